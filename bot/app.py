@@ -24,6 +24,7 @@ from bot.delivery.mail_server import MailServer
 from bot.delivery.outbox import Delivery
 from bot.delivery.slack_client import CountingClient
 from bot.handlers.core.context import HandlerContext
+from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.handlers.listeners import create_bolt_app
 from bot.jobs import sweep
 from bot.scheduler import Scheduler, list_jobs
@@ -105,6 +106,7 @@ class Quorate:
         await self._open_store()
         self.clock.by = self.store.time
         self._on_stop(CLOSE_SECONDS, self.store.stop)
+        await store_outstanding_minutes(self.store)
         self._connect()
         self._on_stop(CLOSE_SECONDS, self._session.close)
         words().say("help")  # Load the message catalogue now, so that the first request does not wait for it.

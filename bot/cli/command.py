@@ -247,8 +247,8 @@ def _parse_target(args: argparse.Namespace) -> tuple[str, Path | None, str]:
 
 
 def _run_migrate(args: argparse.Namespace) -> int:
-    from storage.store import open_store  # noqa: PLC0415
+    from bot.cli.migrate import migrate  # noqa: PLC0415
 
-    open_store(_read_database_option(args)).migrate(args.role)
+    migrate(_read_database_option(args), args.role)
     print("The database is up to date.")
     return 0

@@ -6,6 +6,7 @@ import asyncio
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, TextIO
 
+from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.services.bodies.erasure import Erase, WordsErased, erase
 from bot.text import words as words_of
 from bot.views.bodies.erasing import instead
@@ -41,6 +42,7 @@ async def _erase(wanted: Wanted, database: str, out: TextIO, err: TextIO) -> int
     said, store = words_of(), open_store(database)
     await store.start()
     try:
+        await store_outstanding_minutes(store)
         bodies = [one for one in await store.bodies() if one.key == wanted.body]
         if not bodies:
             print(said.say("replay-no-body", body=wanted.body), file=err)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, TextIO
 
 from bot.delivery.files import issue, make_file
+from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.rules.facts.findings import Refusal
 from bot.services.read_models.documents import OF_A_MEETING, OF_REGISTERS, Document, DocumentQuery, document
 from bot.text import words
@@ -74,6 +75,7 @@ async def _written(wanted: Wanted, database: str, out: TextIO, err: TextIO) -> i
     store = open_store(database)
     await store.start()
     try:
+        await store_outstanding_minutes(store)
         teams = sorted(body.team for body in await store.bodies() if body.key == wanted.body)
         if not teams:
             print(words().say("replay-no-body", body=wanted.body), file=err)

@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, TextIO
 
 from bot.cli.site_folder import SiteFolder
+from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.papers import Book, Para
 from bot.rules.facts.findings import Refusal
 from bot.services.common.visibility import Readers
@@ -47,6 +48,7 @@ async def _publish(body: str, folder: Path, database: str, to: tuple[TextIO, Tex
     store = open_store(database)
     await store.start()
     try:
+        await store_outstanding_minutes(store)
         teams = [one.team for one in await store.bodies() if one.key == body]
         acts = [Act(team=team, person="", request="", via="terminal") for team in teams]
         found = [(act, await store.read(site, SiteQuery(act=act, body=body))) for act in acts]

@@ -11,7 +11,7 @@ from functools import cache
 from importlib.metadata import version
 from typing import Any
 
-from sqlalchemy import bindparam, insert, select, update
+from sqlalchemy import bindparam, insert, select, text, update
 
 from storage import tables as t
 from storage.canonical import encode, moment, plain
@@ -21,6 +21,7 @@ from storage.facts import AuditEvent
 from storage.queries.audit import VERSION, genesis, leaf_hash
 from storage.queries.outcomes import OutcomeQueries
 from storage.queries.row_mapper import RowMapper
+from storage.tables.ledger import STORES_MINUTES
 
 REFUSED = ":refused"
 """The suffix of event types that record a refusal."""
@@ -63,6 +64,14 @@ _OF_TYPE = Prepared(
     EVENTS.select()
     .where(_events.c.origin == bindparam("origin"), _events.c.type == bindparam("type"))
     .order_by(_events.c.seq)
+)
+_STORED_MINUTES = Prepared(
+    EVENTS.select().where(_events.c.origin == bindparam("origin"), text(STORES_MINUTES)).order_by(_events.c.seq)
+)
+_SALTED_TEXT = Prepared(
+    select(_texts.c.salt, _texts.c.words).where(
+        _texts.c.team == bindparam("team"), _texts.c.commitment == bindparam("commitment")
+    )
 )
 _COMMIT_TEXT = Prepared(insert(_texts).values({c.name: bindparam(c.name) for c in _texts.c}))
 _TEXT = Prepared(
@@ -142,6 +151,14 @@ class AuditLogQueries(OutcomeQueries):
         row = self._link.row(_TEXT, team=self.team, commitment=commitment)
         return None if row is None else str(row[0])
 
+    def verified_text(self, commitment: str) -> str | None:
+        """Return the text for a commitment, or None if it is missing or no longer matches."""
+        row = self._link.row(_SALTED_TEXT, team=self.team, commitment=commitment)
+        try:
+            return str(row[1]) if row is not None and _commitment(bytes.fromhex(row[0]), row[1]) == commitment else None
+        except ValueError:  # The salt has been altered.
+            return None
+
     def altered_texts(self) -> int:
         """Count the tenant's stored texts that no longer match their commitments. Erased texts are not counted."""
         altered, after = 0, ""
@@ -168,6 +185,10 @@ class AuditLogQueries(OutcomeQueries):
     def entries_of(self, body: str, type: str) -> tuple[AuditEvent, ...]:  # noqa: A002 - the event's field name
         """Return the body's events of one type, earliest first."""
         return self._all(EVENTS, _OF_TYPE, origin=self.origin(body), type=type)
+
+    def stored_minutes_events(self, body: str) -> tuple[AuditEvent, ...]:
+        """Return the events that stored the body's minutes, earliest first. Unlike `entries_of`, it has an index."""
+        return self._all(EVENTS, _STORED_MINUTES, origin=self.origin(body))
 
     def audit_head(self, body: str) -> tuple[int, str]:
         """Return the number of events that the log should have, and the hash it should end with, in hex."""

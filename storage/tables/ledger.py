@@ -16,6 +16,9 @@ ASKING = (
     " 'concern-raised', 'statement-receipt', 'proxy-reminder', 'rule-changed')"
 )
 """The messages about a decision that ask for something and are drawn anew when it is settled; an index knows them."""
+MINUTES_STORED = "record:minutes:stored"
+"""The type of the event that lists the hashes of a meeting's stored minutes."""
+STORES_MINUTES = f"type = '{MINUTES_STORED}'"
 REQUESTS = "kind IN ('signature-request', 'casting-request', 'confirmation-request')"
 """The messages whose first sending starts a deadline."""
 
@@ -57,6 +60,7 @@ class Events(Row, table=True):
         UniqueConstraint("team", "origin", "prev"),
         ForeignKeyConstraint(("team", "origin"), ("heads.team", "heads.origin")),
         holds("seq", "seq >= 0"),
+        where(STORES_MINUTES, "ix_events_minutes_stored", "team", "origin", "type", "seq"),
     )
 
 

@@ -16,13 +16,13 @@ from bot.handlers.core.meeting_answers import (
     respond_to_meeting_form,
     show_result_page,
 )
+from bot.handlers.core.stored_minutes import answer_and_store
 from bot.services.minutes.copies import SEND, CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.minutes.corrections import (
     AmendNotes,
     AnswerCorrection,
     Correct,
     amend_notes,
-    answer_correction,
     correct,
 )
 from bot.services.minutes.witnessing import WitnessRecord, witness_record
@@ -86,7 +86,7 @@ async def answer_asked(desk: HandlerContext, tap: Interaction) -> Answer:
         elsewhere=notes_elsewhere(tap),
     )
     return await respond_to_meeting_form(
-        desk, tap, await desk.run(answer_correction, command), "correction-answered-done", meeting
+        desk, tap, await desk.run(answer_and_store, command), "correction-answered-done", meeting
     )
 
 

@@ -16,6 +16,7 @@ from bot.handlers.core.meeting_answers import (
     respond_to_meeting_form,
 )
 from bot.handlers.core.naming import build_ephemeral
+from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.fields import FieldErrors
@@ -31,7 +32,7 @@ from bot.services.minutes.actions import (
     add_action,
     finish_action,
 )
-from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
+from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_decision, meeting_of_item
 from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
@@ -233,13 +234,13 @@ async def read_minutes(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def send(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(send_minutes, SendMinutes(act=tap.act_on_page, meeting=tap.value))
+    result = await desk.run(send_and_store, SendMinutes(act=tap.act_on_page, meeting=tap.value))
     await refresh_current_modal(desk, tap, result, "minutes-sent-done")
     return None
 
 
 async def approve(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(approve_minutes, ApproveMinutes(act=tap.act_on_page, meeting=tap.value))
+    result = await desk.run(approve_and_store, ApproveMinutes(act=tap.act_on_page, meeting=tap.value))
     await refresh_current_modal(desk, tap, result, "minutes-approved-done")
     return None
 

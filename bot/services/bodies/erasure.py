@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.papers import Paper
 from bot.papers.kept import said_in, unpacked
 from bot.rules.facts.findings import Finding
 from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.minutes.erasing import Erasure, erase_from_minutes, erase_from_paper
 from bot.services.people.in_body import bodies_for
 from bot.services.people.places import roles_in
 from storage.facts import Act
@@ -60,6 +62,7 @@ def erase(tx: Transaction, command: Erase) -> WordsErased | FieldErrors | Refusa
         return wrong
 
     places = _forget_papers(tx, body.id, words, command.person)
+    places += _erase_from_minutes(tx, body.id, words, command)
     places += tx.forget_person(body.id, command.person, command.instead) if command.person else 0
     found = tx.erase(body.id, words, command.instead) if words else None
     places += found.places if found else 0
@@ -84,10 +87,23 @@ def _forget_papers(tx: Transaction, body: str, words: str, person: str) -> int:
             paper = unpacked(kept)
             gone = {words if one == body else "", tx.name_at(known, paper.at) if known else ""} - {""}
             said = said_in(paper)
-            if any(some in said for some in gone):
+            # Stored minutes keep a name from before their own date, and a layout may cut words short.
+            erasure = Erasure(instead="", words=words if one == body else "", person=person)
+            if any(some in said for some in gone) or (
+                isinstance(paper, Paper) and erase_from_paper(paper, erasure) != paper
+            ):
                 tx.forget_text(tree)
                 forgotten += 1
     return forgotten
+
+
+def _erase_from_minutes(tx: Transaction, body: str, words: str, command: Erase) -> int:
+    """Words and interests are erased from this body's stored minutes, and a name from every body's."""
+    known = tx.person(command.person) if command.person else None
+    name = Erasure(instead=command.instead, person=command.person, name=known.name if known else "")
+    others = [other.id for other in tx.bodies() if other.id != body] if known else []
+    places = erase_from_minutes(tx, body, replace(name, words=words, interests=True))
+    return places + sum(erase_from_minutes(tx, other, name) for other in others)
 
 
 def _wrong(tx: Transaction, words: str, person: str, reason: str) -> FieldErrors | None:

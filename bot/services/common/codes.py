@@ -388,6 +388,8 @@ CODES: Mapping[str, str] = {
     "copy-way-missing": "It must be said how the minutes went.",
     "copy-address-unknown": "The program knows no e-mail address of people in the workspace.",
     "minutes-not-approved": "The minutes are not approved yet, so they are not released.",
+    "minutes-altered": "The stored copy of the minutes is missing or does not match its logged hash.",
+    "minutes-now-confidential": "The approved minutes describe an item that has since been made confidential.",
     "minutes-released-already": "The minutes were released to the members already.",
     # --- after the close -----------------------------------------------------------------------------
     "no-signature-wanted": "The decision waits for no signature. Facts: ref, result.",

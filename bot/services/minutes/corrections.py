@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
     from bot.rules.facts.findings import Finding
+    from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts.issued import Issued
     from storage.transaction import Transaction
@@ -164,7 +165,9 @@ def correct(tx: Transaction, command: Correct) -> Corrected | Refusal | FieldErr
     return Corrected(meeting=house.meeting.id)
 
 
-def answer_correction(tx: Transaction, command: AnswerCorrection) -> CorrectionAnswered | Refusal | FieldErrors:
+def answer_correction(
+    tx: Transaction, command: AnswerCorrection, store_copies: StoreCopies | None = None
+) -> CorrectionAnswered | Refusal | FieldErrors:
     """Say once what became of a correction, and put the notes right; whoever asked for it is told."""
     house = load_meeting(tx, command.meeting)
     known = {} if house is None else {one.id: one for one in tx.corrections(house.meeting.id)}
@@ -189,6 +192,8 @@ def answer_correction(tx: Transaction, command: AnswerCorrection) -> CorrectionA
     tx.log(house.body.id, "slack:minutes:correction-answered", {**data, "words": tx.text(words) if words else None})
 
     tell_at(tx, "minutes-corrected", house, asked.person, ident, correction=asked.id)
+    if command.taken and store_copies is not None and house.sitting.minutes is MinutesState.DRAFT:
+        store_copies(tx, house.meeting.id)
     if command.taken:
         send_redraft(tx, house, asked, ident, changed)
     for person in _answering(tx, house):

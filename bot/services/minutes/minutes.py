@@ -30,6 +30,7 @@ from storage.facts import Act, ItemKind, MinutesState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from bot.services.minutes.stored import StoreCopies
     from storage.transaction import Transaction
 
 
@@ -60,7 +61,9 @@ class MinutesApproved:
     meeting: str
 
 
-def send_minutes(tx: Transaction, command: SendMinutes) -> MinutesSent | Refusal:
+def send_minutes(
+    tx: Transaction, command: SendMinutes, store_copies: StoreCopies | None = None
+) -> MinutesSent | Refusal:
     """Send the draft minutes to every member, or of very many to the channel, to say whether they are accurate."""
     house = load_meeting(tx, command.meeting)
     if house is None:
@@ -73,6 +76,8 @@ def send_minutes(tx: Transaction, command: SendMinutes) -> MinutesSent | Refusal
 
     house = change(tx, house, minutes=MinutesState.DRAFT, minutes_sent_at=tx.now())
     tx.log(house.body.id, "slack:minutes:sent", {"meeting": house.meeting.id})
+    if store_copies is not None:
+        store_copies(tx, house.meeting.id)
     people = members(house)
 
     for person in list_members_and_deputies(tx, house):
@@ -96,8 +101,13 @@ def approved_already(house: MeetingFacts) -> Finding | None:
     return None
 
 
-def approve_minutes(tx: Transaction, command: ApproveMinutes) -> MinutesApproved | Refusal:
-    """Record that the next meeting, with a quorum, approved the minutes; with them goes its agenda item."""
+def approve_minutes(
+    tx: Transaction, command: ApproveMinutes, store_copies: StoreCopies | None = None
+) -> MinutesApproved | Refusal:
+    """Record that the next meeting, with a quorum, approved the minutes; with them goes its agenda item.
+
+    Without `store_copies`, the approved text is stored when Quorate next starts.
+    """
     house = load_meeting(tx, command.meeting)
     if house is None:
         return refuse_unknown("no-such-meeting-here")
@@ -117,6 +127,8 @@ def approve_minutes(tx: Transaction, command: ApproveMinutes) -> MinutesApproved
     now = tx.now()
     house = change(tx, house, minutes=MinutesState.APPROVED, minutes_approved_at=now)
     tx.log(house.body.id, "slack:minutes:approved", {"meeting": house.meeting.id, "by_meeting": at})
+    if store_copies is not None:
+        store_copies(tx, house.meeting.id)
 
     announce_at(tx, "minutes-approved", house)
     for person in list_members_and_deputies(tx, house):

@@ -16,7 +16,7 @@ from bot.services.common.visibility import Readers, Shown
 from bot.services.people.in_body import bodies_for, body_asked, roles_in
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.parents import above
-from bot.services.read_models.meeting import MeetingBrief, meeting_brief
+from bot.services.read_models.meeting import MeetingBrief, meeting_brief, with_stored_minutes
 from bot.services.read_models.outside import NoticeBrief, last_closed, notice, told_outside
 from bot.services.read_models.report import ReportBrief, may_read, report
 from bot.services.record.checkpoints import latest_checkpoint
@@ -206,6 +206,12 @@ def _of_meeting(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusa
         brief = told_outside(tx, _asked(tx, query, brief.body), brief)
     day = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
     part_two = query.part_two and brief.has_part_two
+    if query.document is Document.MINUTES:
+        reader = person if person and query.part_two and query.readers is Readers.MEMBERS else ""
+        brief = with_stored_minutes(tx, brief, reader, query.readers)
+        if brief.stored is not None and brief.stored.problem:
+            return Refusal(finding=_no(code=brief.stored.problem))
+        part_two = part_two if brief.stored is None else brief.stored.part_two
     return DocumentBrief(
         document=query.document, body=brief.body, day=day, about=brief, readers=query.readers, part_two=part_two
     )

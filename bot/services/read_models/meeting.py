@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.notice import check_notice
 from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
-from bot.services.common.visibility import WITHHELD, Shown, can_see
+from bot.services.common.visibility import WITHHELD, Readers, Shown, can_see
 from bot.services.meetings.quorum import out_of_reach, quorum_at
 from bot.services.meetings.replacing import list_replaceable
 from bot.services.meetings.standing_down import agreed_to_stand_down
@@ -26,6 +26,7 @@ from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
 from bot.services.read_models.minuted import Minuted, minuted
 from bot.services.read_models.readers import MeetingReader, reader_of
+from bot.services.read_models.stored_minutes import Reader, ReadersCopy, find_readers_copy
 from bot.services.read_models.withheld import actions_shown, items_shown, redact_around
 from bot.services.record.budgets import budgets_now, budgets_of
 from bot.services.record.roll import take_roll
@@ -82,6 +83,8 @@ class MeetingBrief:
     """Of a closed meeting, what only its minutes tell."""
     named_until: datetime | None = None
     """By when members name who comes in their place; None: the terms set no deadline."""
+    stored: ReadersCopy | None = None
+    """The minutes as they were sent or approved, in the reader's edition. None if they are not stored."""
 
     @property
     def held(self) -> Mapping[str, str]:
@@ -141,20 +144,37 @@ def meeting_brief(tx: Transaction, query: MeetingQuery) -> MeetingBrief | None:
     if house is None:
         return None
     whole = told_to(tx, _whole(tx, house, query.reader), asks or query.reader or "")
-    return _for(whole, asks, seen_at(tx, house, asks, query.channel)) if asks else whole
+    brief = _for(whole, asks, seen_at(tx, house, asks, query.channel)) if asks else whole
+    return with_stored_minutes(tx, brief, asks or query.reader or "")
 
 
 def brief_of_house(tx: Transaction, house: MeetingFacts, reader: str, channel: str = "") -> MeetingBrief:
     """A meeting as somebody who asks in `channel` may see it."""
     whole = told_to(tx, _whole(tx, house, reader), reader)
-    return _for(whole, reader, seen_at(tx, house, reader, channel))
+    return with_stored_minutes(tx, _for(whole, reader, seen_at(tx, house, reader, channel)), reader)
+
+
+def unredacted_brief(tx: Transaction, house: MeetingFacts) -> MeetingBrief:
+    """Return the meeting with all its confidential matters. Pass it through `told_to` before showing it."""
+    return _whole(tx, house, None)
+
+
+def with_stored_minutes(
+    tx: Transaction, brief: MeetingBrief, person: str, readers: Readers = Readers.MEMBERS
+) -> MeetingBrief:
+    """Attach the fullest edition of the stored minutes that `person` may read."""
+    if Shown.MINUTES not in brief.shown:
+        return brief
+    sees_interests = readers is Readers.MEMBERS and Shown.INTERESTS in brief.shown
+    reader = Reader(person=person, readers=readers, sees_interests=sees_interests)
+    return replace(brief, stored=find_readers_copy(tx, brief.sitting, reader))
 
 
 def told_to(tx: Transaction, brief: MeetingBrief, person: str) -> MeetingBrief:
     """Redact the confidential matters that `person` may not read. An empty `person` may read none of them."""
     is_partial = bool(person) and any(budget.left_out for budget in brief.budgets)
     return replace(
-        brief,
+        brief if brief.stored is None else with_stored_minutes(tx, brief, person),
         minuted=replace(brief.minuted, earlier=actions_shown(tx, brief.minuted.earlier, person)),
         around=redact_around(tx, brief.around, person),
         reader_budgets=budgets_of(tx, brief.body, brief.sitting.closed_at, person) if is_partial else (),

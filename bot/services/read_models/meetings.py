@@ -7,11 +7,17 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.services.common.looking import list_visible_bodies
-from bot.services.common.visibility import Shown
+from bot.services.common.visibility import Readers, Shown
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.in_body import bodies_for
 from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import brief_of_house, meeting_brief, meeting_known_to, told_to
+from bot.services.read_models.meeting import (
+    brief_of_house,
+    meeting_brief,
+    meeting_known_to,
+    told_to,
+    with_stored_minutes,
+)
 from storage.facts import Act, SittingState
 
 if TYPE_CHECKING:
@@ -126,7 +132,10 @@ def named_meeting(tx: Transaction, query: MeetingQuery) -> NamedMeeting | None:
     if brief is None:
         return None
     known = tx.people(_people(brief))
-    names, outside = {person: one.name for person, one in known.items()}, told_to(tx, brief, "")
+    names, outside = (
+        {person: one.name for person, one in known.items()},
+        with_stored_minutes(tx, told_to(tx, brief, ""), "", Readers.OUTSIDE),
+    )
     return NamedMeeting(brief=brief, names=names, outside=outside)
 
 

@@ -28,8 +28,8 @@ from bot.views.meetings.buttons import minutes_button
 from bot.views.meetings.meeting import heading, render_message
 from bot.views.minutes.copies import copy_button, copying_blocks, copying_lines
 from bot.views.minutes.notes import untranslated
-from bot.views.papers import minutes as papers
 from bot.views.papers.in_short import in_short
+from bot.views.papers.stored_minutes import current_minutes
 
 if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
@@ -40,7 +40,7 @@ Data = Mapping[str, object]
 
 def minutes_blocks(brief: MeetingBrief, words: Words) -> list[Block]:
     """The minutes whole, as every file says them."""
-    return blocks_of(papers.minutes(brief, words))
+    return blocks_of(current_minutes(brief, words))
 
 
 def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:

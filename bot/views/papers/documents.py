@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Literal
 
-from bot.papers import Paper, Para
+from bot.papers import Paper
 from bot.services.read_models.documents import OF_REGISTERS, Document
 from bot.services.read_models.meeting import MeetingBrief
 from bot.views.papers import agenda, minutes
@@ -18,7 +18,8 @@ from bot.views.papers.financial_log import financial_log
 from bot.views.papers.notice import notice
 from bot.views.papers.registers import registers
 from bot.views.papers.report import report
-from bot.views.papers.runs import runs
+from bot.views.papers.stored_minutes import current_minutes
+from bot.views.papers.verification import add_verification_code
 from storage.facts import MinutesState
 
 if TYPE_CHECKING:
@@ -44,7 +45,7 @@ class Kind:
 DOCUMENTS: Mapping[Document, Kind] = {
     Document.AGENDA: Kind(agenda.agenda),
     Document.PACK: Kind(agenda.pack),
-    Document.MINUTES: Kind(minutes.minutes),
+    Document.MINUTES: Kind(current_minutes),
     Document.NOTE: Kind(minutes.note),
     Document.NOTICE: Kind(notice),
     Document.REPORT: Kind(report),
@@ -58,12 +59,9 @@ DOCUMENTS: Mapping[Document, Kind] = {
 def drawn(brief: DocumentBrief, words: Words) -> Paper | Book:
     """The document in one language."""
     made = DOCUMENTS[brief.document].draw(brief.about, words)
-    if not isinstance(made, Paper) or brief.checked is None:
-        return made
-    facts = {"body": made.body, "entry": words.number(brief.checked.size), "words": brief.checked.words}
-    proof = Para(runs=runs(words.say("paper-proof-words", **facts), words), look="quiet")
-    said = (one for one in made.parts if not (isinstance(one, Para) and one.look == "quiet"))
-    return replace(made, parts=(*said, proof))
+    stored = brief.about.stored if isinstance(brief.about, MeetingBrief) else None
+    is_fixed = brief.document is Document.MINUTES and stored is not None and stored.is_approved
+    return add_verification_code(made, brief.checked, words) if isinstance(made, Paper) and not is_fixed else made
 
 
 def file_name(brief: DocumentBrief, words: Words, ending: str) -> str:

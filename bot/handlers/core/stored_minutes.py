@@ -1,0 +1,50 @@
+"""The services that store minutes, joined to the renderer that they need."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+import structlog
+
+from bot.services.minutes.corrections import answer_correction
+from bot.services.minutes.minutes import approve_minutes, send_minutes
+from bot.services.read_models.storing_minutes import (
+    StoreEarlierMinutes,
+    UnstoredQuery,
+    list_unstored,
+    store_earlier_minutes,
+    store_minutes,
+)
+from bot.views.papers.minutes_renderer import MinutesRenderer
+from storage.database.failures import FrozenError
+from storage.facts import Act
+
+if TYPE_CHECKING:
+    from storage.store import Store
+
+log = structlog.get_logger(__name__)
+
+_RENDERER = MinutesRenderer()
+_store_copies = partial(store_minutes, renderer=_RENDERER)
+send_and_store = partial(send_minutes, store_copies=_store_copies)
+answer_and_store = partial(answer_correction, store_copies=_store_copies)
+approve_and_store = partial(approve_minutes, store_copies=_store_copies)
+
+
+async def store_outstanding_minutes(store: Store) -> int:
+    """Store all minutes that were sent or approved without being stored, and return how many.
+
+    Several processes can run this at once. A meeting that fails is tried again on the next run.
+    """
+    service, count = partial(store_earlier_minutes, renderer=_RENDERER), 0
+    for body in await store.bodies():
+        act = Act(team=body.team, person="", via="upgrade")
+        for meeting in await store.read(list_unstored, UnstoredQuery(act=act, body=body.id)):
+            try:
+                count += await store.run(service, StoreEarlierMinutes(act=act, meeting=meeting))
+            except FrozenError:
+                break
+            except Exception:
+                log.exception("minutes not stored", meeting=meeting)
+    return count

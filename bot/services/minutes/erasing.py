@@ -1,0 +1,110 @@
+"""Erase words or a person from stored minutes. Nothing else ever changes an approved text."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.papers import Run
+from bot.papers.kept import packed
+from bot.papers.rewriting import list_runs, map_runs, substitute
+from bot.services.minutes.stored import NATURE_PLACEHOLDER, list_stored, load_copy, log_stored, save_copy
+
+if TYPE_CHECKING:
+    from bot.papers.paper import Paper, Runs
+    from bot.services.minutes.stored import Copy, Nature, StoredMinutes
+    from storage.transaction import Transaction
+
+MIN_FRAGMENT = 12
+"""Part of the erased text is only erased if it is this long. Anything shorter may belong to another sentence."""
+MAX_CUT = 500
+"""The greatest length at which minutes cut a text short."""
+ELLIPSIS = "…"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Erasure:
+    """`person` loses their name, and also the nature of their interests if `interests` is set."""
+
+    instead: str
+    words: str = ""
+    person: str = ""
+    name: str = ""
+    interests: bool = False
+
+
+def erase_from_paper(paper: Paper, erasure: Erasure) -> Paper:
+    """Return the paper without the words, and without the person under any name that it gives them."""
+    names = {run.words for run in list_runs(paper) if erasure.person and run.person == erasure.person}
+    patterns = [rf"(?<!\w){re.escape(name)}(?!\w)" for name in sorted({*names, erasure.name} - {"", erasure.instead})]
+    patterns = [*_list_patterns(erasure.words), *sorted(patterns, key=len, reverse=True)]
+    if not patterns:
+        return paper
+    pattern = re.compile("|".join((f"(?P<placeholder>{NATURE_PLACEHOLDER.pattern})", *patterns)))
+    return map_runs(
+        paper, lambda runs: substitute(runs, pattern, lambda match: match["placeholder"] or erasure.instead)
+    )
+
+
+def _list_patterns(words: str) -> list[str]:
+    """Match the words however a layout has spaced them, split them into paragraphs or cut them short."""
+    if not words:
+        return []
+    lines = [line for line in words.splitlines() if len(line.strip()) >= MIN_FRAGMENT]
+    patterns = [r"\s+".join(map(re.escape, text.split())) for text in dict.fromkeys((words, *lines))]
+    flat = " ".join(words.split())
+    beginnings = (flat[:length].rstrip() for length in range(min(len(flat) - 1, MAX_CUT), MIN_FRAGMENT - 1, -1))
+    cut_short = "|".join(map(re.escape, beginnings))
+    return [*patterns, f"(?:{cut_short}) ?{ELLIPSIS}"] if cut_short else patterns
+
+
+def erase_from_minutes(tx: Transaction, body: str, erasure: Erasure) -> int:
+    """Rewrite the body's current copies and log their new hashes. Return the number of meetings affected.
+
+    A superseded draft that contains the words is deleted.
+    """
+    for sitting in tx.sittings(body):
+        if sitting.closed_at is not None and sitting.minutes_approved_at is None:
+            tx.lock_meeting(sitting.meeting)  # Wait for a draft that is being sent or approved.
+    versions = list_stored(tx, body)
+    latest = {stored.meeting: stored for stored in versions}
+    erased: dict[str, Copy] = {}
+    for commitment in {commitment for stored in versions for commitment in _list_hashes(stored)}:
+        copy = load_copy(tx, commitment)
+        if copy is not None and (changed := _erase_from_copy(copy, erasure)) is not None:
+            erased[commitment] = replace(changed, erased_at=(*copy.erased_at, tx.now().isoformat()))
+            tx.forget_text(commitment)
+
+    affected = [stored for stored in latest.values() if erased.keys() & _list_hashes(stored)]
+    for stored in affected:
+        new = {old: save_copy(tx, erased[old]) for old in erased.keys() & _list_hashes(stored)}
+        editions = tuple(
+            replace(edition, hashes={language: new.get(old, old) for language, old in edition.hashes.items()})
+            for edition in stored.editions
+        )
+        log_stored(tx, body, replace(stored, editions=editions))
+    return len(affected)
+
+
+def _list_hashes(stored: StoredMinutes) -> set[str]:
+    return {commitment for edition in stored.editions for commitment in edition.hashes.values()}
+
+
+def _erase_from_copy(copy: Copy, erasure: Erasure) -> Copy | None:
+    """Return None if the copy contains nothing to erase."""
+    paper = copy.unpack()
+    erased = erase_from_paper(paper, erasure)
+    natures = {number: _erase_from_nature(nature, erasure) for number, nature in copy.natures.items()}
+    if erased == paper and natures == copy.natures:
+        return None
+    return replace(copy, tree=packed(erased), natures=natures)
+
+
+def _erase_from_nature(nature: Nature, erasure: Erasure) -> Nature:
+    if erasure.interests and nature.person == erasure.person:
+        return replace(nature, words=erasure.instead)
+    runs: Runs = (Run(words=nature.words),)
+    for pattern in _list_patterns(erasure.words):
+        runs = substitute(runs, re.compile(pattern), lambda _: erasure.instead)
+    return replace(nature, words="".join(run.words for run in runs))

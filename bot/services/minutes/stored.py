@@ -1,0 +1,161 @@
+"""The stored copies of minutes: the draft that members were sent, and then the text that was approved.
+
+Each copy is kept as erasable text, and one event in the audit log lists the salted hashes of them all. There is no
+other table to alter: the meeting's latest event says which copies are the minutes.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Mapping
+from dataclasses import asdict, dataclass, field
+from enum import StrEnum
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from bot.papers import Paper
+from bot.papers.kept import unpacked
+from bot.services.common.visibility import Readers
+from storage.tables.ledger import MINUTES_STORED
+from storage.transaction import Transaction
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from storage.facts import Correction
+
+StoreCopies: TypeAlias = Callable[[Transaction, str], object]
+"""Renders a meeting's minutes and stores them. Services cannot render, so their callers supply this."""
+
+NATURE_PLACEHOLDER = re.compile(r"NATURE([0-9]+)OFINTEREST")
+"""Marks the place of an interest's nature in a tree, because whether a reader may see it can change later."""
+
+
+class Source(StrEnum):
+    """Where the text came from, for minutes that were approved before drafts were stored."""
+
+    DRAFT = "draft"
+    ISSUED = "issued"
+    """The first file that was issued after the approval, by a version that did not store drafts."""
+    RECONSTRUCTED = "reconstructed"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Nature:
+    """What a member wrote about an interest."""
+
+    interest: str
+    person: str
+    words: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Copy:
+    """One edition in one language. `tree` is packed, and `natures` fills its placeholders, by number."""
+
+    tree: str
+    natures: Mapping[str, Nature] = field(default_factory=dict)
+    withheld: str = ""
+    """What replaces the nature of an interest for a reader who may not see it."""
+    erased_at: tuple[str, ...] = ()
+
+    def unpack(self) -> Paper:
+        paper = unpacked(self.tree)
+        if not isinstance(paper, Paper):
+            raise TypeError("minutes are a paper")
+        return paper
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Edition:
+    """The minutes for one kind of reader, who must be allowed to read all of its `items` and `decisions`."""
+
+    readers: Readers
+    part_two: bool
+    items: tuple[str, ...]
+    decisions: tuple[str, ...]
+    hashes: Mapping[str, str]
+    """The commitment to each copy, by language."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StoredMinutes:
+    """The contents of the logged event."""
+
+    meeting: str
+    is_approved: bool
+    editions: tuple[Edition, ...]
+    confidential_items: tuple[str, ...]
+    corrections: tuple[str, ...]
+    """The requests and answers that existed when the text was written."""
+    results: Mapping[str, str]
+    """How each decision stood when the text was written, so that a later change can be noted beneath it."""
+
+
+def make_placeholder(number: int) -> str:
+    return f"NATURE{number}OFINTEREST"
+
+
+def save_copy(tx: Transaction, copy: Copy) -> str:
+    """Store a copy and return its commitment. As a JSON object, it is skipped by the erasure of plain texts."""
+    return tx.text(json.dumps(asdict(copy), ensure_ascii=False))
+
+
+def load_copy(tx: Transaction, commitment: str) -> Copy | None:
+    """Return None if the copy is missing or does not match its commitment."""
+    text = tx.verified_text(commitment)
+    if text is None:
+        return None
+    data = json.loads(text)
+    natures = {number: Nature(**nature) for number, nature in data["natures"].items()}
+    return Copy(tree=data["tree"], natures=natures, withheld=data["withheld"], erased_at=tuple(data["erased_at"]))
+
+
+def log_stored(tx: Transaction, body: str, stored: StoredMinutes) -> None:
+    tx.log(body, MINUTES_STORED, asdict(stored))
+
+
+def list_stored(tx: Transaction, body: str) -> list[StoredMinutes]:
+    """List every version of the body's stored minutes, earliest first."""
+    return [_parse(json.loads(event.bytes)["data"]) for event in tx.stored_minutes_events(body)]
+
+
+def find_stored(tx: Transaction, body: str, meeting: str) -> StoredMinutes | None:
+    """Return the latest version of a meeting's stored minutes."""
+    events = (event.bytes for event in reversed(tx.stored_minutes_events(body)) if meeting.encode() in event.bytes)
+    versions = (_parse(json.loads(event)["data"]) for event in events)
+    return next((stored for stored in versions if stored.meeting == meeting), None)
+
+
+def is_current(tx: Transaction, stored: StoredMinutes, corrections: Iterable[Correction]) -> bool:
+    """Return False for a draft if a correction has since been accepted, or an item has moved to or from Part II."""
+    if stored.is_approved:
+        return True
+    if any(correction.taken and correction.id not in stored.corrections for correction in corrections):
+        return False
+    return stored.confidential_items == list_confidential_items(tx, stored.meeting)
+
+
+def list_confidential_items(tx: Transaction, meeting: str) -> tuple[str, ...]:
+    return tuple(sorted(item.id for item in tx.items(meeting) if item.confidential is not None))
+
+
+def _parse(data: Mapping[str, Any]) -> StoredMinutes:
+    editions = tuple(
+        Edition(
+            readers=Readers(edition["readers"]),
+            part_two=edition["part_two"],
+            items=tuple(edition["items"]),
+            decisions=tuple(edition["decisions"]),
+            hashes=edition["hashes"],
+        )
+        for edition in data["editions"]
+    )
+    return StoredMinutes(
+        meeting=data["meeting"],
+        is_approved=data["is_approved"],
+        editions=editions,
+        confidential_items=tuple(data["confidential_items"]),
+        corrections=tuple(data["corrections"]),
+        results=data["results"],
+    )

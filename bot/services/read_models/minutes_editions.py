@@ -1,0 +1,113 @@
+"""The editions in which minutes are stored: one for each kind of reader, with what that reader may not see removed."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.services.common.visibility import Readers
+from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.read_models.meeting import told_to
+from bot.services.read_models.outside import told_outside
+from bot.services.registers.asked import Asked
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+    from datetime import datetime
+
+    from bot.services.read_models.meeting import MeetingBrief
+    from storage.facts import ActionPoint, Decision
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EditionBrief:
+    """`items` and `decisions` are the IDs of everything whose content the edition gives."""
+
+    readers: Readers
+    part_two: bool
+    brief: MeetingBrief
+    source: MeetingBrief
+    """The same business as the members see it. It has the nature of each interest, even if `brief` withholds it."""
+    items: tuple[str, ...]
+    decisions: tuple[str, ...]
+
+
+def list_editions(tx: Transaction, whole: MeetingBrief) -> list[EditionBrief]:
+    """List Part I for members, outsiders and the public, then each combination of confidential matters in use."""
+    part_one = _narrow(tx, whole, "")
+    editions = [part_one]
+    for readers in (Readers.OUTSIDE, Readers.PUBLIC):
+        asked = Asked(body=whole.body, terms=whole.terms, now=whole.now, readers=readers)
+        editions.append(replace(part_one, readers=readers, brief=told_outside(tx, asked, whole)))
+    everything = replace(
+        part_one, part_two=True, brief=whole, source=whole, items=list_items(whole),
+        decisions=tuple(sorted({decision.id for decision in list_decisions(whole)})),
+    )  # fmt: skip
+    if (everything.items, everything.decisions) == (part_one.items, part_one.decisions):
+        return editions
+    for edition in (everything, *(_narrow(tx, whole, person) for person in _list_special_readers(tx, everything))):
+        if all((edition.items, edition.decisions) != (other.items, other.decisions) for other in editions):
+            editions.append(edition)
+    return editions
+
+
+def _narrow(tx: Transaction, whole: MeetingBrief, person: str) -> EditionBrief:
+    """Make the edition for everyone with the same access as `person`, so it has nothing that is theirs alone."""
+    items = tuple(item for item in list_items(whole) if not is_item_hidden(tx, item, person))
+    decisions = {decision.id for decision in list_decisions(whole) if decision_told(tx, decision, person) is decision}
+
+    def keep(actions: Iterable[ActionPoint]) -> tuple[ActionPoint, ...]:
+        return tuple(action for action in actions if not action.item or action.item in items)
+
+    brief = told_to(tx, whole, person)
+    views = tuple(view for view in brief.around.views if not view.item or view.item in items)
+    brief = replace(
+        brief,
+        reader_budgets=(),  # These balances count confidential decisions that the edition does not list.
+        actions=keep(brief.actions),
+        minuted=replace(brief.minuted, earlier=keep(brief.minuted.earlier)),
+        around=replace(brief.around, views=views),
+    )
+    return EditionBrief(
+        readers=Readers.MEMBERS, part_two=bool(person), brief=brief, source=brief, items=items,
+        decisions=tuple(sorted(decisions)),
+    )  # fmt: skip
+
+
+def list_items(whole: MeetingBrief) -> tuple[str, ...]:
+    """List the meeting's items, and those at earlier meetings whose actions it reports."""
+    earlier = {action.item for action in (*whole.actions, *whole.minuted.earlier) if action.item}
+    return tuple(sorted({*earlier, *(entry.item.id for entry in whole.items)}))
+
+
+def list_decisions(whole: MeetingBrief) -> list[Decision]:
+    put = [put.decision for entry in whole.items for put in entry.put]
+    decisions = (*put, *(entry.about for entry in whole.items if entry.about is not None))
+    return list({decision.id: decision for decision in decisions}.values())
+
+
+def _list_special_readers(tx: Transaction, everything: EditionBrief) -> list[str]:
+    """List who may be able to read some confidential matters but not all: they brought one or declared an interest."""
+    people = set()
+    for item in filter(None, map(tx.item, everything.items)):
+        if item.confidential is not None:
+            people |= {item.proposed_by, *(entry.declared_by for entry in tx.item_conflicts(item.meeting, item.id))}
+    for decision in list_decisions(everything.brief):
+        if decision.confidential is not None:
+            people |= {decision.opened_by, *(entry.declared_by for entry in tx.conflicts(decision.id))}
+    return sorted(people - {""})
+
+
+def without_later_disputes(whole: MeetingBrief) -> MeetingBrief:
+    """Remove the disputes that began after the minutes were approved. They are noted beneath the stored text."""
+    approved_at = whole.sitting.minutes_approved_at
+
+    def is_later(disputed_at: datetime | None) -> bool:
+        return approved_at is not None and disputed_at is not None and disputed_at > approved_at
+
+    items = []
+    for entry in whole.items:
+        motions = tuple(replace(put, dispute=None) if is_later(put.disputed_at) else put for put in entry.put)
+        items.append(replace(entry, put=motions, dispute=None if is_later(entry.disputed_at) else entry.dispute))
+    return replace(whole, items=tuple(items))

@@ -1,0 +1,104 @@
+"""Choose the stored copy of a meeting's minutes that a reader may have, and check it against the audit log."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING
+
+from bot.services.common.visibility import Readers
+from bot.services.interests.publication import is_publishable
+from bot.services.minutes.stored import find_stored, is_current, load_copy
+from bot.services.people.confidence import decision_told, is_item_hidden
+from storage.facts import MinutesState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+    from bot.services.minutes.stored import Copy, Edition
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.record.disputes import Dispute
+    from storage.facts import Sitting
+    from storage.transaction import Transaction
+
+ALTERED, NOW_CONFIDENTIAL = "minutes-altered", "minutes-now-confidential"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReadersCopy:
+    """The stored minutes for one reader. If `problem` is set, it is the code of the refusal and there are no copies."""
+
+    copies: Mapping[str, Copy] = field(default_factory=dict)
+    problem: str = ""
+    is_approved: bool = False
+    part_two: bool = False
+    results: Mapping[str, str] = field(default_factory=dict)
+    """See `StoredMinutes.results`. This has only the decisions that the reader's edition describes."""
+    corrections: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Reader:
+    """An empty `person` may read nothing confidential. `sees_interests` is for people who belong to the body."""
+
+    person: str = ""
+    readers: Readers = Readers.MEMBERS
+    sees_interests: bool = False
+
+
+def find_readers_copy(tx: Transaction, sitting: Sitting, reader: Reader) -> ReadersCopy | None:
+    """Return None if the minutes are not stored, so that they are rendered from the record."""
+    stored = None if sitting.minutes is MinutesState.NONE else find_stored(tx, sitting.body, sitting.meeting)
+    if stored is None or not is_current(tx, stored, tx.corrections(sitting.meeting)):
+        return None
+    editions = [edition for edition in stored.editions if edition.readers is reader.readers]
+    editions.sort(key=lambda edition: (len(edition.items) + len(edition.decisions), edition.part_two), reverse=True)
+    edition = next((edition for edition in editions if _can_read(tx, edition, reader.person)), None)
+    if edition is None:
+        return ReadersCopy(problem=NOW_CONFIDENTIAL) if stored.is_approved else None
+    copies = {}
+    for language, commitment in edition.hashes.items():
+        copy = load_copy(tx, commitment)
+        if copy is None:
+            return ReadersCopy(problem=ALTERED)
+        copies[language] = copy if reader.sees_interests else _withhold_natures(tx, copy)
+    return ReadersCopy(
+        copies=copies,
+        is_approved=stored.is_approved,
+        part_two=edition.part_two,
+        results={decision: result for decision, result in stored.results.items() if decision in edition.decisions},
+        corrections=stored.corrections,
+    )
+
+
+def _can_read(tx: Transaction, edition: Edition, person: str) -> bool:
+    """Apply today's rulings and markings, which may be stricter than those at the time of storing."""
+    if edition.part_two and not person:
+        return False
+    decisions = filter(None, map(tx.decision, edition.decisions))
+    return not any(is_item_hidden(tx, item, person) for item in edition.items) and all(
+        decision_told(tx, decision, person) is decision for decision in decisions
+    )
+
+
+def _withhold_natures(tx: Transaction, copy: Copy) -> Copy:
+    natures = {number: nature for number, nature in copy.natures.items() if is_publishable(tx, nature.interest)}
+    return replace(copy, natures=natures)
+
+
+def list_results(items: Iterable[ItemBrief]) -> dict[str, str]:
+    """Summarise how each decision that was put to a meeting, or ratified at it, stands."""
+    results = {}
+    for item in items:
+        for put in item.put:
+            result = put.outcome.result.value if put.outcome is not None else "none"
+            results[put.decision.id] = f"{result} {_summarise_dispute(put.dispute)}"
+        if item.about is not None and item.answer is not None:
+            results[item.about.id] = f"{item.answer.ratified} {_summarise_dispute(item.dispute)}"
+    return results
+
+
+def _summarise_dispute(dispute: Dispute | None) -> str:
+    if dispute is None:
+        return "undisputed"
+    flags = [name for name in ("stands", "refused", "overtaken", "fallen", "again") if getattr(dispute, name)]
+    return " ".join(("disputed", str(len(dispute.seats) + len(dispute.denials)), *flags))

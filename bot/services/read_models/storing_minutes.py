@@ -1,0 +1,239 @@
+"""Store a meeting's minutes for every kind of reader: the draft when it is sent, and that draft when it is approved."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Protocol, TypeVar
+
+from bot.papers.kept import packed
+from bot.services.minutes.stored import (
+    Copy,
+    Edition,
+    Nature,
+    Source,
+    StoredMinutes,
+    find_stored,
+    is_current,
+    list_confidential_items,
+    list_stored,
+    load_copy,
+    log_stored,
+    make_placeholder,
+    save_copy,
+)
+from bot.services.people.at_meeting import load_meeting
+from bot.services.read_models.issued_minutes import find_issued_minutes
+from bot.services.read_models.meeting import unredacted_brief
+from bot.services.read_models.minutes_editions import list_editions, without_later_disputes
+from bot.services.read_models.stored_minutes import list_results
+from bot.services.record.checkpoints import latest_checkpoint
+from storage.facts import Act, Conflict, ItemConflict, MinutesState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from bot.papers import Paper
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.read_models.minutes_editions import EditionBrief
+    from storage.facts import Checkpoint
+    from storage.transaction import Transaction
+
+LANGUAGES = ("en", "cy")
+_Declared = TypeVar("_Declared", Conflict, ItemConflict)
+
+
+class Renderer(Protocol):
+    """The rendering that storage needs. `bot.views.papers.minutes_renderer` provides it."""
+
+    def render_draft(self, edition: EditionBrief, language: str) -> Paper: ...
+
+    def render_in_first_layout(self, edition: EditionBrief, language: str) -> Paper: ...
+
+    def mark_approved(self, paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | None) -> Paper: ...
+
+    def mark_as_earlier(self, paper: Paper, source: Source, *, is_confidential: bool) -> Paper: ...
+
+    def describe_withheld(self, language: str) -> str: ...
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UnstoredQuery:
+    act: Act
+    body: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StoreEarlierMinutes:
+    act: Act
+    meeting: str
+
+
+def store_minutes(tx: Transaction, meeting: str, *, renderer: Renderer) -> None:
+    """Store the draft that is being sent, or mark the stored draft as approved. The caller has locked the meeting."""
+    brief = _load_brief(tx, meeting)
+    if brief is not None:
+        _store(tx, brief, find_stored(tx, brief.body.id, meeting), renderer)
+
+
+def list_unstored(tx: Transaction, query: UnstoredQuery) -> list[str]:
+    """List the meetings whose minutes were sent or approved without being stored, such as before an upgrade."""
+    is_approved = {stored.meeting: stored.is_approved for stored in list_stored(tx, query.body)}
+    return [
+        sitting.meeting
+        for sitting in tx.sittings(query.body)
+        if sitting.minutes is not MinutesState.NONE
+        and is_approved.get(sitting.meeting) is not (sitting.minutes is MinutesState.APPROVED)
+        and (meeting := tx.meeting(sitting.meeting)) is not None
+        and not meeting.earlier
+    ]
+
+
+def store_earlier_minutes(tx: Transaction, command: StoreEarlierMinutes, *, renderer: Renderer) -> bool:
+    """Store minutes that `list_unstored` found. Return False if another process has done so since."""
+    tx.lock_meeting(command.meeting)
+    brief = _load_brief(tx, command.meeting)
+    if brief is None:
+        return False
+    stored, is_approved = find_stored(tx, brief.body.id, command.meeting), _is_approved(brief)
+    if stored is not None and (stored.is_approved or not is_approved):
+        return False
+    if stored is None and is_approved:
+        _store_from_before(tx, brief, renderer)
+    else:
+        _store(tx, brief, stored, renderer)
+    return True
+
+
+def _load_brief(tx: Transaction, meeting: str) -> MeetingBrief | None:
+    """Return None for minutes that were not written in Quorate."""
+    facts = load_meeting(tx, meeting, lock=False)
+    return None if facts is None or facts.meeting.earlier else unredacted_brief(tx, facts)
+
+
+def _is_approved(brief: MeetingBrief) -> bool:
+    return brief.sitting.minutes is MinutesState.APPROVED
+
+
+def _store(tx: Transaction, brief: MeetingBrief, draft: StoredMinutes | None, renderer: Renderer) -> None:
+    if not _is_approved(brief):
+        stored = _render_drafts(tx, brief, renderer)
+    elif draft is not None and is_current(tx, draft, brief.corrections):
+        stored = _approve(tx, draft, brief, renderer)
+    else:
+        # No stored draft applies, so members have been reading one that is rendered from the record.
+        sitting = replace(brief.sitting, minutes=MinutesState.DRAFT, minutes_approved_at=None)
+        draft = _render_drafts(tx, replace(brief, sitting=sitting), renderer)
+        stored = _approve(tx, draft, brief, renderer)
+        for commitment in {commitment for edition in draft.editions for commitment in edition.hashes.values()}:
+            tx.forget_text(commitment)  # These are never logged, so an erasure would not find them.
+    log_stored(tx, brief.body.id, stored)
+
+
+def _render_drafts(tx: Transaction, brief: MeetingBrief, renderer: Renderer) -> StoredMinutes:
+    editions = []
+    for edition in list_editions(tx, brief):
+        natures = _collect_natures(edition.source)
+        numbers = {nature.interest: number for number, nature in enumerate(natures)}
+        marked = replace(edition, brief=_insert_placeholders(edition.brief, numbers))
+        copies = {
+            language: Copy(
+                tree=packed(renderer.render_draft(marked, language)),
+                natures={str(number): nature for number, nature in enumerate(natures)},
+                withheld=renderer.describe_withheld(language),
+            )
+            for language in LANGUAGES
+        }
+        editions.append(_save_edition(tx, edition, copies))
+    return _describe(tx, brief, editions)
+
+
+def _approve(tx: Transaction, draft: StoredMinutes, brief: MeetingBrief, renderer: Renderer) -> StoredMinutes:
+    checkpoint = latest_checkpoint(tx, brief.body.id)
+
+    def approve_copy(commitment: str) -> str:
+        copy = load_copy(tx, commitment)
+        if copy is None:
+            return commitment  # It has been altered, and stays unreadable.
+        return save_copy(tx, replace(copy, tree=packed(renderer.mark_approved(copy.unpack(), brief, checkpoint))))
+
+    editions = tuple(
+        replace(edition, hashes={language: approve_copy(old) for language, old in edition.hashes.items()})
+        for edition in draft.editions
+    )
+    return replace(draft, is_approved=True, editions=editions)
+
+
+def _store_from_before(tx: Transaction, brief: MeetingBrief, renderer: Renderer) -> None:
+    """Store minutes that were approved before drafts were stored: as they were issued, or else as they stand."""
+    brief, checkpoint = without_later_disputes(brief), latest_checkpoint(tx, brief.body.id)
+    editions = []
+    for edition in list_editions(tx, brief):
+        copies = {}
+        for language in LANGUAGES:
+            issued = find_issued_minutes(tx, brief, edition, language)
+            paper, source = issued or (renderer.render_in_first_layout(edition, language), Source.RECONSTRUCTED)
+            paper = renderer.mark_approved(paper, brief, checkpoint)
+            paper = renderer.mark_as_earlier(paper, source, is_confidential=edition.part_two)
+            copies[language] = Copy(tree=packed(paper))
+        editions.append(_save_edition(tx, edition, copies))
+    log_stored(tx, brief.body.id, replace(_describe(tx, brief, editions), is_approved=True))
+
+
+def _save_edition(tx: Transaction, edition: EditionBrief, copies: Mapping[str, Copy]) -> Edition:
+    return Edition(
+        readers=edition.readers,
+        part_two=edition.part_two,
+        items=edition.items,
+        decisions=edition.decisions,
+        hashes={language: save_copy(tx, copy) for language, copy in copies.items()},
+    )
+
+
+def _describe(tx: Transaction, brief: MeetingBrief, editions: list[Edition]) -> StoredMinutes:
+    return StoredMinutes(
+        meeting=brief.meeting.id,
+        is_approved=False,
+        editions=tuple(editions),
+        confidential_items=list_confidential_items(tx, brief.meeting.id),
+        corrections=tuple(correction.id for correction in brief.corrections),
+        results=list_results(brief.items),
+    )
+
+
+def _collect_natures(brief: MeetingBrief) -> list[Nature]:
+    declarations = (entry for entry in _list_declarations(brief) if entry.nature)
+    natures = {
+        _get_interest_id(entry): Nature(interest=_get_interest_id(entry), person=entry.declared_by, words=entry.nature)
+        for entry in declarations
+    }
+    return list(natures.values())
+
+
+def _list_declarations(brief: MeetingBrief) -> Iterator[Conflict | ItemConflict]:
+    for item in brief.items:
+        yield from item.declared
+        yield from (conflict for put in item.put for conflict in put.conflicts)
+
+
+def _get_interest_id(entry: Conflict | ItemConflict) -> str:
+    return entry.interest or entry.id
+
+
+def _insert_placeholders(brief: MeetingBrief, numbers: Mapping[str, int]) -> MeetingBrief:
+    def mark(entries: tuple[_Declared, ...]) -> tuple[_Declared, ...]:
+        return tuple(
+            replace(entry, nature=make_placeholder(numbers[key]))
+            if (key := _get_interest_id(entry)) in numbers
+            else entry
+            for entry in entries
+        )
+
+    items = tuple(
+        replace(
+            item,
+            declared=mark(item.declared),
+            put=tuple(replace(put, conflicts=mark(put.conflicts)) for put in item.put),
+        )
+        for item in brief.items
+    )
+    return replace(brief, items=items)

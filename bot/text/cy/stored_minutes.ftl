@@ -1,0 +1,15 @@
+## Minutes that are read from their stored copy.
+
+stored-minutes-since = Cofnodwyd ers hynny (nid yw’n rhan o’r cofnodion)
+stored-minutes-erased = Cafodd geiriau neu enw eu dileu o’r cofnodion hyn { MEDDAL($day) }. Mae’r testun yn dangos ble.
+stored-minutes-stands = Mae ateb y cyfarfod yn sefyll.
+stored-minutes-nature-withheld = manylion heb eu cyhoeddi
+stored-minutes-unavailable = Ddim ar gael
+stored-minutes-confidential = CYFRINACHOL · AELODAU YN UNIG
+stored-minutes-draft = Dyma’r drafft a anfonwyd cyn i’r cofnodion hyn gael eu cymeradwyo.
+stored-minutes-issued = Dyma’r copi cyntaf a anfonwyd ar ôl i’r cofnodion hyn gael eu cymeradwyo.
+stored-minutes-reconstructed = Ail-luniwyd y cofnodion hyn o’r cofnod, am na chadwyd copi pan gawsant eu cymeradwyo. Gall manylion fod yn wahanol i’r drafft a gymeradwywyd.
+finding-minutes-altered = Mae’r copi o’r cofnodion hyn a gadwyd ar goll neu wedi’i newid, felly ni all Quorate ei ddangos
+    .next = Gofynnwch i’ch gweinyddwr Quorate ddilysu’r cofnod a’i adfer o gopi wrth gefn.
+finding-minutes-now-confidential = Mae’r cofnodion hyn yn disgrifio eitem a wnaed yn gyfrinachol ar ôl eu cymeradwyo
+    .next = Gall aelodau sy’n cael darllen yr eitem honno agor y cofnodion yn Slack. Fel arall, gofynnwch i’r ysgrifennydd.

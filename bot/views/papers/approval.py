@@ -1,0 +1,36 @@
+"""Turn the stored draft of minutes into the approved copy, changing only what says that it is a draft."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.papers import Para
+from bot.text import words as get_words
+from bot.views.papers.runs import runs
+from bot.views.papers.verification import add_verification_code
+
+if TYPE_CHECKING:
+    from bot.papers.paper import Paper, Part
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+    from storage.facts import Checkpoint
+
+
+def get_words_of(paper: Paper) -> Words:
+    return get_words(paper.lang.partition("-")[0])
+
+
+def mark_approved(paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | None) -> Paper:
+    """The draft may be in an earlier layout or wording, so its parts are recognised by their look."""
+    words, approved_at = get_words_of(paper), brief.sitting.minutes_approved_at or brief.now
+    day = words.date(approved_at, brief.meeting.zone)
+    parts: list[Part] = list(paper.parts)
+    if isinstance(lead := parts[0], Para) and lead.look == "lead":
+        # Drop the invitation to request corrections, and keep the line in the other language.
+        parts[0] = replace(lead, runs=tuple(run for run in lead.runs if run.lang))
+    signatures = [index for index, part in enumerate(parts) if isinstance(part, Para) and part.look == "signature"]
+    if signatures:
+        parts[signatures[0] : signatures[-1] + 1] = [Para(runs=runs(words.say("paper-approved-on", day=day), words))]
+    approved = replace(paper, status=words.say("paper-status-approved", day=day), at=approved_at, parts=tuple(parts))
+    return add_verification_code(approved, checkpoint, words)

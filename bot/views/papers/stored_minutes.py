@@ -1,0 +1,102 @@
+"""Present stored minutes. Their text is never rendered again: what has happened since is added beneath it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime
+from typing import TYPE_CHECKING
+
+from bot.papers import Bullets, Heading, Para
+from bot.papers.rewriting import map_runs, substitute
+from bot.rules.facts.findings import Finding
+from bot.services.minutes.stored import NATURE_PLACEHOLDER
+from bot.services.read_models.stored_minutes import list_results
+from bot.text import clean
+from bot.views.decisions.hindrances import denied, ended_as, way_out
+from bot.views.papers import minutes
+from bot.views.papers.approval import mark_approved
+from bot.views.papers.corrected import corrections
+from bot.views.papers.head import by_name, paper_of
+from bot.views.papers.runs import runs
+
+if TYPE_CHECKING:
+    import re
+    from collections.abc import Iterator
+
+    from bot.papers.paper import Paper, Part, Runs
+    from bot.services.minutes.stored import Copy
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.read_models.stored_minutes import ReadersCopy
+    from bot.text import Words
+
+
+def current_minutes(brief: MeetingBrief, words: Words) -> Paper:
+    """Return the minutes from the stored copy, or from the record if there is none yet. Use this to show minutes."""
+    stored = brief.stored
+    if stored is None:
+        return minutes.minutes(brief, words)
+    if stored.problem:
+        refusal = words.finding(Finding(code=stored.problem, met=False, reading="state"), None)
+        status = words.say("stored-minutes-unavailable")
+        return paper_of(brief, "minutes", status, [Para(runs=runs(refusal, words))], words)
+    copy = stored.copies[words.language]
+    paper = _fill_natures(copy)
+    if brief.sitting.minutes_approved_at is not None:
+        paper = map_runs(paper if stored.is_approved else mark_approved(paper, brief, None), _without_mentions)
+    return _add_postscript(paper, _list_later_events(brief, stored, copy, by_name(brief, words)), words)
+
+
+def _fill_natures(copy: Copy) -> Paper:
+    def get_nature(match: re.Match[str]) -> str:
+        nature = copy.natures.get(match[1])
+        return copy.withheld if nature is None else " ".join(clean(nature.words).split()).removesuffix(".")
+
+    return map_runs(copy.unpack(), lambda text: substitute(text, NATURE_PLACEHOLDER, get_nature))
+
+
+def _without_mentions(text: Runs) -> Runs:
+    """Slack would show a mention with the person's name of today."""
+    return tuple(replace(run, person="") if run.person else run for run in text)
+
+
+def _add_postscript(paper: Paper, lines: list[Runs], words: Words) -> Paper:
+    if not lines:
+        return paper
+    heading = Heading(level=1, runs=runs(words.say("stored-minutes-since"), words))
+    postscript: tuple[Part, ...] = (heading, Bullets(items=tuple(lines)))
+    return replace(paper, parts=(*paper.parts, *postscript))
+
+
+def _list_later_events(brief: MeetingBrief, stored: ReadersCopy, copy: Copy, words: Words) -> list[Runs]:
+    now = list_results(brief.items)
+    changed = {decision for decision, result in now.items() if stored.results.get(decision, result) != result}
+    lines = [line for item in brief.items for line in _describe_changes(item, changed, brief, words)]
+    if brief.sitting.minutes_approved_at is None:
+        recent = [entry for entry in brief.corrections if entry.id not in stored.corrections]
+        answered = {entry.answers for entry in recent}
+        earlier = [entry for entry in brief.corrections if entry.id in answered and entry not in recent]
+        lines += corrections(replace(brief, corrections=(*earlier, *recent)), words)
+    days = dict.fromkeys(words.date(datetime.fromisoformat(at), brief.meeting.zone) for at in copy.erased_at)
+    lines += [words.say("stored-minutes-erased", day=day) for day in days]
+    return [runs(line, words) for line in lines]
+
+
+def _describe_changes(item: ItemBrief, changed: set[str], brief: MeetingBrief, words: Words) -> Iterator[str]:
+    for put in item.put:
+        if put.decision.id in changed and put.outcome is not None:
+            state = f"{ended_as(put.outcome, put.dispute, words)} {way_out(put.dispute, words)}".strip()
+            yield words.say("colon", label=put.decision.ref, said=state)
+    if item.about is not None and item.about.id in changed and item.answer is not None:
+        yield words.say("colon", label=item.about.ref, said=_describe_ratification(item, brief, words))
+
+
+def _describe_ratification(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    dispute = item.dispute
+    if dispute is not None and dispute.fallen == brief.meeting.id:
+        return denied(dispute, brief.terms, words)
+    if dispute is not None and dispute.overtaken:
+        return words.say("overtaken-by", ref=dispute.again)
+    if dispute is not None and not dispute.stands:
+        return words.say("minutes-disputed", way=way_out(dispute, words))
+    return words.say("stored-minutes-stands")
