@@ -34,6 +34,7 @@ from storage.facts.meetings import (
     PresenceState,
     Sitting,
     SittingState,
+    StandingItem,
     Tabled,
 )
 from storage.facts.money import Budget, Funding
@@ -94,6 +95,7 @@ __all__ = [
     "Signature",
     "Sitting",
     "SittingState",
+    "StandingItem",
     "Statement",
     "Step",
     "StepKind",

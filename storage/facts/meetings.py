@@ -44,6 +44,16 @@ class ItemKind(StrEnum):
     RATIFICATION = "ratification"
     NOTING = "noting"
     MATTER = "matter"
+    STANDING = "standing"
+
+
+class StandingItem(StrEnum):
+    """The items of kind `standing`, which are on every new agenda and take no motions."""
+
+    WELCOME = "welcome"
+    MATTERS_ARISING = "matters-arising"
+    """Holds the place of the minutes until there are some to approve."""
+    OTHER_BUSINESS = "other-business"
 
 
 class PresenceState(StrEnum):
@@ -102,6 +112,8 @@ class Sitting:
     """Why it was stood down."""
     lasts: int | None = None
     """For how many minutes it is called; None: nobody said."""
+    agenda_posts: str | None = None
+    """The times at which the agenda was posted, in ISO format and separated by spaces."""
     agenda_edited_at: datetime | None = None
     """When the agenda was last edited, if that change has not been sent to the members yet."""
 
@@ -142,10 +154,13 @@ class AgendaItem:
     """The ID of the person who presents it."""
     minutes_allowed: int | None = None
     standing: str = ""
-    """Which standing item it is, such as "welcome" or "other-business". Empty for every other item."""
+    """A `StandingItem` value if its kind is `standing`. Its title is then empty unless someone has renamed it."""
     former_titles: str | None = None
     """The titles that it had before it was renamed, one per line."""
+    proposed_title: str | None = None
+    """A new title that awaits the agreement of those who set the agenda."""
     renamed_at: datetime | None = None
+    """When a new title was last typed."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -18,7 +18,16 @@ from storage.tables.base import METADATA
 
 TYPED = {
     "actionpoints": ("words",),
-    "agendaitems": ("title", "words", "papers", "note", "confidential", "translated", "former_titles"),
+    "agendaitems": (
+        "title",
+        "words",
+        "papers",
+        "note",
+        "confidential",
+        "translated",
+        "former_titles",
+        "proposed_title",
+    ),
     "appointments": ("agreed", "ended_why"),
     "ballots": ("reason",),
     "budgets": ("name", "source"),

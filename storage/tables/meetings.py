@@ -39,6 +39,7 @@ class Sittings(Row, table=True):
     released_at: datetime | None = column(Instant(), nullable=True)
     reason: str = column(Text())
     lasts: int | None
+    agenda_posts: str | None = None
     agenda_edited_at: datetime | None = column(Instant(), nullable=True)
     __table_args__ = (
         _of_meeting(),
@@ -77,13 +78,14 @@ class AgendaItems(Row, table=True):
     minutes_allowed: int | None = None
     standing: str = Field(default="", sa_column=Column(String(), nullable=False, server_default=text("''")))
     former_titles: str | None = column(Text(), nullable=True)
+    proposed_title: str | None = column(Text(), nullable=True)
     renamed_at: datetime | None = column(Instant(), nullable=True)
     __table_args__ = (
         _of_meeting(),
         owned("bodies", "body"),
         Index(None, "team", "meeting", "place"),
         Index(None, "team", "matter"),
-        holds("kind", "kind IN ('declarations', 'minutes', 'ratification', 'noting', 'matter')"),
+        holds("kind", "kind IN ('declarations', 'minutes', 'ratification', 'noting', 'matter', 'standing')"),
         holds("state", "state IN ('proposed', 'accepted', 'not-taken', 'done', 'deferred', 'referred')"),
     )
 

@@ -13,6 +13,7 @@ from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.declarations import ask_to_declare
 from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import is_late
+from bot.services.agenda.order import place_item
 from bot.services.agenda.typed_items import add_linked_item, find_item_links
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
@@ -209,6 +210,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
 def _set(tx: Transaction, house: MeetingFacts, now: datetime) -> None:
     for item in proposed(tx, house):
         tx.update_item(item.id, state=ItemState.ACCEPTED)
+        place_item(tx, item)
     update_agendas(tx, house.body.id, revived=house.meeting.id)
     for item in tx.items(house.meeting.id):
         if item.notified_at is None and item.state is ItemState.ACCEPTED:
@@ -245,6 +247,7 @@ def leave_out(tx: Transaction, command: LeaveOut) -> LeftOut | Refusal:
         return refuse_at(tx, "agenda-agreement", finding, house)
 
     tx.update_item(item.id, state=ItemState.NOT_TAKEN, settled_at=tx.now(), left_off_by=command.act.person)
+    place_item(tx, item)
     tx.log(house.body.id, "slack:agenda:item-left-out", {"item": item.id})
 
     if item.proposed_by and item.kind is ItemKind.MATTER:

@@ -55,8 +55,8 @@ def proposed(tx: Transaction, house: MeetingFacts) -> tuple[AgendaItem, ...]:
 
 
 def anything_on(tx: Transaction, house: MeetingFacts) -> bool:
-    """Whether an agenda has anything besides declarations, so that one can agree to it."""
+    """Whether an agenda has anything besides declarations and the standing items, so that one can agree to it."""
     return any(
-        item.kind is not ItemKind.DECLARATIONS and item.state is not ItemState.NOT_TAKEN
+        item.kind not in (ItemKind.DECLARATIONS, ItemKind.STANDING) and item.state is not ItemState.NOT_TAKEN
         for item in tx.items(house.meeting.id)
     )

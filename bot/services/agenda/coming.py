@@ -6,6 +6,7 @@ Where business goes next is derived from its current state. Call `update_agendas
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
@@ -20,7 +21,7 @@ from bot.services.agenda.unfinished import plan_matter
 from bot.services.people.at_meeting import change, load_meeting, redraw_agenda, refresh_panel, unsettled
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.outcomes import A_WORD
-from storage.facts import Act, DecisionState, ItemKind, ItemState, MinutesState, SittingState
+from storage.facts import Act, DecisionState, ItemKind, ItemState, MinutesState, SittingState, StandingItem
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -180,17 +181,38 @@ def _refresh_screens(tx: Transaction, meeting: MeetingFacts) -> None:
 
 
 def _enter_standing_items(tx: Transaction, meeting: MeetingFacts, now: datetime) -> MeetingFacts:
-    """Start the agenda with declarations of interest and, unless the notice limits it, the minutes to approve."""
+    """Start a new agenda with the standing items and, unless the notice limits it, add the minutes to approve."""
     if not meeting.stored:
         meeting = change(tx, meeting, called_at=now)
     known = {(item.kind, item.decision) for item in tx.items(meeting.meeting.id)}
     if (ItemKind.DECLARATIONS, "") not in known:
-        enter_item(tx, meeting, now, title="", kind=ItemKind.DECLARATIONS, automatic=True)
+        _start_agenda(tx, meeting, now)
     for earlier in () if names_matters(meeting) else _unapproved(tx, meeting):
         if (ItemKind.MINUTES, earlier.id) not in known:
-            papers, kind = _where_kept(tx, earlier), ItemKind.MINUTES
-            enter_item(tx, meeting, now, title="", papers=papers, kind=kind, decision=earlier.id, automatic=True)
+            _enter_minutes(tx, meeting, earlier, now)
     return meeting
+
+
+def _start_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> None:
+    """Enter the items that every agenda has. A committee's first meeting has no matters arising."""
+    enter = partial(enter_item, tx, meeting, now, title="", automatic=True)
+    enter(kind=ItemKind.STANDING, standing=StandingItem.WELCOME.value)
+    enter(kind=ItemKind.DECLARATIONS)
+    is_first = all(other.held_at >= meeting.meeting.held_at for other in tx.meetings_at_hand(meeting.body.id))
+    if not (is_first or names_matters(meeting)):
+        enter(kind=ItemKind.STANDING, standing=StandingItem.MATTERS_ARISING.value)
+    enter(kind=ItemKind.STANDING, standing=StandingItem.OTHER_BUSINESS.value)
+
+
+def _enter_minutes(tx: Transaction, meeting: MeetingFacts, earlier: Meeting, now: datetime) -> None:
+    """Put an earlier meeting's minutes on the agenda, in the place that is held for them if there is one."""
+    papers, kind = _where_kept(tx, earlier), ItemKind.MINUTES
+    for item in unsettled(tx.items(meeting.meeting.id)):
+        if item.standing == StandingItem.MATTERS_ARISING and not item.title and item.confidential is None:
+            papers = "\n".join(filter(None, (papers, item.papers)))
+            tx.update_item(item.id, kind=kind, standing="", decision=earlier.id, papers=papers)
+            return
+    enter_item(tx, meeting, now, title="", papers=papers, kind=kind, decision=earlier.id, automatic=True)
 
 
 def _unapproved(tx: Transaction, house: MeetingFacts) -> list[Meeting]:

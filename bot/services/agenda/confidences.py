@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.items import is_automatic, lies_ahead
+from bot.services.agenda.order import is_listed, place_item
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import refresh_card, refresh_result, send_confidential_copies
 from bot.services.common.permissions import check_role
@@ -65,7 +66,7 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
     if (wrong := check_words(reason, name="reason", limit=REASON_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"reason": wrong})
 
-    tx.update_item(item.id, confidential=reason or None)
+    _mark(tx, item, reason or None)
     data = {"item": item.id, "reason": tx.text(reason) if reason else None}
     tx.log(house.body.id, "slack:agenda:item-confidential" if reason else "slack:agenda:item-open", data)
     _decisions(tx, item, reason or None)
@@ -73,6 +74,12 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
 
     _redraw(tx, house)
     return Kept(item=item.id, meeting=house.meeting.id, title=item.title, confidential=bool(reason))
+
+
+def _mark(tx: Transaction, item: AgendaItem, reason: str | None) -> None:
+    tx.update_item(item.id, confidential=reason)
+    if is_listed(item) and (item.confidential is None) != (reason is None):
+        place_item(tx, item)
 
 
 def _decisions(tx: Transaction, item: AgendaItem, reason: str | None) -> None:
@@ -95,7 +102,7 @@ def _mark_later_items(tx: Transaction, item: AgendaItem, reason: str | None) -> 
         follows = is_automatic(later) and lies_ahead(later) and later.proposed_at >= item.proposed_at
         meeting = load_meeting(tx, later.meeting) if follows and later.meeting != item.meeting else None
         if meeting is not None and later.confidential == item.confidential:
-            tx.update_item(later.id, confidential=reason)
+            _mark(tx, later, reason)
             _redraw(tx, meeting)
 
 

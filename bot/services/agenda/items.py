@@ -9,6 +9,7 @@ from bot.rules.calendar.duties import from_meeting
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.parsing.lists import lines_typed
 from bot.services.agenda.item_interests import apply_to_item
+from bot.services.agenda.order import place_item
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Phase
 from bot.services.people.at_meeting import days_off, out_of_phase
@@ -66,6 +67,11 @@ def matters_of(notice: str) -> list[str]:
     return lines_typed(notice)
 
 
+def list_titles(item: AgendaItem) -> list[str]:
+    """Return an item's title, followed by any that it had before it was renamed."""
+    return [item.title, *(item.former_titles or "").splitlines()]
+
+
 def is_automatic(item: AgendaItem) -> bool:
     """Return whether Quorate put an item on the agenda without anyone proposing it."""
     return not item.proposed_by
@@ -114,7 +120,7 @@ def enter_item(
     standing: str = "",
     former_titles: str | None = None,
 ) -> AgendaItem:
-    """Store an item at the end of the agenda; one that comes late is proposed only.
+    """Store an item in its usual position on the agenda; one that comes late is proposed only.
 
     An item about a decision is confidential if that is, and belongs to its matter. Otherwise it continues `matter`, or
     starts a matter of its own. An `automatic` item has no proposer.
@@ -144,6 +150,7 @@ def enter_item(
         former_titles=former_titles,
     )
     tx.add_item(item)
+    place_item(tx, item)
     if item.matter != item.id:
         apply_to_item(tx, item)
     return item

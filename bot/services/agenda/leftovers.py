@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
 from bot.services.agenda.items import enter_item, is_withdrawn, lies_ahead, names_matters
+from bot.services.agenda.order import place_item
 from bot.services.agenda.schedule import Schedule
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.dispute_stage import goes_to_dispute
@@ -109,6 +110,7 @@ def _put_under(tx: Transaction, decision: Decision) -> AgendaItem | None:
 def take_off(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> None:
     """Take an item off an agenda because it has moved or no longer applies. No one is recorded as leaving it off."""
     tx.update_item(item.id, state=ItemState.NOT_TAKEN, settled_at=tx.now())
+    place_item(tx, item)
     tx.log(house.body.id, "slack:agenda:item-left-out", {"item": item.id})
 
 

@@ -47,6 +47,7 @@ AT_MEETINGS: Mapping[str, str] = {
     "link-unreadable": "A paper has a link that begins with https://.",
     "papers-too-many": "The item has no room for more papers.",
     "agenda-not-agreed": "Those who set the agenda have not agreed to it, so it cannot go out.",
+    "standing-item": "A standing item takes no motions.",
     "papers-sent-already": "Somebody has said that agenda and papers are out.",
     "partner-wrote": "A commitment of an absent partner keeps to what it wrote. Facts: organisation.",
 }

@@ -10,6 +10,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.item_interests import apply_to_item
+from bot.services.agenda.standing import complete_welcome
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.ratification import settle_answered_items
@@ -65,6 +66,7 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
 
     house = prepared(tx, house, now)
     settle_answered_items(tx, house.meeting.id)
+    complete_welcome(tx, house.meeting.id)
     mine = {*house.seats_of(command.act.person), *named_for(tx, house, command.act.person)}
     chair = next((seat for seat in (*house.terms.may_preside, house.stand_in) if seat in mine), "")
     items = unsettled(tx.items(house.meeting.id))

@@ -128,7 +128,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
 
     result = led_to(tx, item)
     became = command.outcome if result is None else AFTER_A_VOTE.get(result, command.outcome)
-    note_outcome(tx, house, item, became, note)
+    note_outcome(tx, house, item, ItemState.DONE if item.standing else became, note)
     left = unsettled(tx.items(house.meeting.id))
     following = next((one.id for one in left if one.place > item.place), left[0].id if left else "")
     house = return_seats(tx, change(tx, house, item=following), following)
@@ -228,7 +228,7 @@ def _say_what_came_of_it(tx: Transaction, house: MeetingFacts, closer: str) -> N
 def _finish(tx: Transaction, house: MeetingFacts, *, taken: bool) -> None:
     """What was decided, or is said to have been dealt with, is done: only what was not taken is for the next agenda."""
     for item in unsettled(tx.items(house.meeting.id)):
-        if decided_under(tx, item) or (taken and item.id == house.sitting.item):
+        if decided_under(tx, item) or ((taken or item.standing) and item.id == house.sitting.item):
             note_outcome(tx, house, item, ItemState.DONE, item.note)
 
 

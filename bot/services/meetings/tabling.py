@@ -222,6 +222,8 @@ def _unheard(tx: Transaction, roll: MeetingRoll, declared: str, *, agreed: bool)
 
 def _not_now(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> Finding | None:
     """Why nothing can be put under this item now."""
+    if item.standing:
+        return not_met(house.terms, "standing-item", "meeting")
     if item.state is not ItemState.ACCEPTED or item.kind is not ItemKind.MATTER:
         in_dispute = still_in_dispute(tx, put_before(tx, item)) if item.state is ItemState.NOT_TAKEN else None
         return in_dispute or not_met(house.terms, "item-settled", "meeting", title=item.title)

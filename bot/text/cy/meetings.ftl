@@ -125,7 +125,7 @@ item-suggest-later = Gallwch ei hawgrymu ar gyfer cyfarfod arall.
 ## Agenda items, on screen and in documents
 
 item-declarations = Datganiadau o fuddiant
-item-minutes = Cofnodion y cyfarfod, { $date }
+item-minutes = Cofnodion y cyfarfod, { $date }, a materion yn codi
 item-noting = Penderfyniad brys y cadeirydd, i’w nodi: { $title } ({ $ref })
 item-to-ratify = I’w gadarnhau: { $title } ({ $ref })
 item-confidential = { $title } (cyfrinachol: { $reason })

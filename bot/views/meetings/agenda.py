@@ -114,8 +114,9 @@ def _leave_out_button(late: ItemBrief, words: Words) -> Block:
 
 def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Message:
     """Ask in one message about all the late items after `first`. Each can be left out, or all agreed at once."""
-    place = next((item.item.place for item in brief.items if item.item.id == first), 0)
-    late = [item for item in brief.items if item.item.late and item.item.place > place]
+    in_order = sorted(brief.items, key=lambda item: (item.item.proposed_at, item.item.place))
+    start = next((index for index, item in enumerate(in_order, 1) if item.item.id == first), 0)
+    late = [item for item in in_order[start:] if item.item.late]
     waiting = [item for item in late if item.item.state == "proposed"]
     if not waiting:
         outcomes = [

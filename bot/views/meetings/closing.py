@@ -27,7 +27,7 @@ ASKED = frozenset({"matter", "declarations", "noting"})
 
 def closing(brief: MeetingBrief, words: Words) -> Block:
     """The last questions: what became of the item in hand, and the financial log, where the terms ask for one."""
-    left = [one for one in brief.items if one.item.state == "accepted" and not one.decided]
+    left = [one for one in brief.items if one.item.state == "accepted" and not (one.decided or one.item.standing)]
     current = next((one for one in left if one.item.id == brief.sitting.item and one.item.kind.value in ASKED), None)
     blocks: list[Block] = [which(brief, words)]
     if ties := [put_line(put, words) for item in brief.items for put in item.put if _lapses_at_close(put)]:

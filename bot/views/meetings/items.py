@@ -25,6 +25,8 @@ TITLE = 150
 def item_title(one: ItemBrief, words: Words) -> str:
     """What an agenda item is called; those that come by themselves have their own words."""
     kind = one.item.kind.value
+    if one.item.standing and not one.item.title:
+        return words.say(f"item-standing-{one.item.standing}")
     if kind == "declarations":
         return words.say("item-declarations")
     if kind == "minutes":

@@ -156,7 +156,9 @@ def _rest(brief: MeetingBrief, words: Words) -> list[Block]:
 
 def _anything_on(brief: MeetingBrief) -> bool:
     """Whether there is something to agree to besides the declarations, which are on every agenda."""
-    return any(one.item.kind != "declarations" and one.item.state != "not-taken" for one in brief.items)
+    return any(
+        one.item.kind not in ("declarations", "standing") and one.item.state != "not-taken" for one in brief.items
+    )
 
 
 def _how_far(brief: MeetingBrief, words: Words) -> str:

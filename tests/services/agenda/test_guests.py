@@ -97,7 +97,7 @@ async def test_a_guest_comes_in_with_their_own_item_and_goes_after_it(either):
     """While the item before theirs is taken, what is said of it is not for them."""
     slack = Slack("bot")
     meeting, (invited,) = await meets(either, COLLEAGUE)
-    before = (await look(either, meeting)).items[0].item
+    before = (await look(either, meeting)).items[1].item
     await take(either, before.id)
     await settle(either, slack)
     assert (slack.members, slack.calls) == ({"bot"}, [])

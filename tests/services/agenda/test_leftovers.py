@@ -78,7 +78,7 @@ async def test_what_is_left_over_waits_for_the_next_ordinary_meeting(world):
     assert list(await matters_of(world, extra)) == ["Home care overspend"]
     assert list(await matters_of(world, second)) == ["Falls pilot"]
     kinds = {one.item.kind for one in (await look(world, extra)).items}
-    assert kinds == {ItemKind.DECLARATIONS, ItemKind.MATTER}
+    assert kinds == {ItemKind.STANDING, ItemKind.DECLARATIONS, ItemKind.MATTER}
 
 
 async def test_minutes_are_approved_by_an_ordinary_meeting(world):

@@ -87,7 +87,7 @@ async def test_a_replacement_takes_the_place_of_the_first_decision(world):
     await world.votes(second, SEATS[:10])
     await world.close(second, DEADLINE + timedelta(days=7))
     assert await list_decisions(world, meeting) == [second]
-    assert len((await look(world, meeting)).items) == 2
+    assert len([brief for brief in (await look(world, meeting)).items if not brief.item.standing]) == 2
 
 
 async def test_business_follows_when_a_meeting_is_called_moved_or_cancelled(either):

@@ -134,7 +134,10 @@ async def test_minutes_and_actions_wait_where_others_do_and_the_meeting_counts_n
     brief = await look(world, meeting)
     (item,) = [one for one in brief.items if one.minutes_of is not None]
     assert (item.minutes_of.id, item.item.papers) == (before.id, "https://example.org/october")
-    assert item_title(item, words()) == "Minutes of the meeting on 12 October 2026 (recorded before Quorate)"
+    assert (
+        item_title(item, words())
+        == "Minutes of the meeting on 12 October 2026 and matters arising (recorded before Quorate)"
+    )
     approved = await world.do(approve_minutes, ApproveMinutes, PEOPLE["lead"], meeting=before.id)
     assert isinstance(approved, MinutesApproved), approved
     assert f"minutes-approval:{before.id}" not in await owed(world, HELD + timedelta(days=20))

@@ -95,7 +95,7 @@ async def test_what_is_not_agreed_goes_on_the_next_agenda_and_the_second_time_to
     first, second = await partners(world)
     item = (await add(world, first, CHIEF, title="Pooled budget")).item
     assert (await not_agreed(world, first, item, HELD)).result == "referred"
-    assert (await look(world, first)).items[-1].item.state is ItemState.REFERRED
+    assert (await look(world, first)).items[-2].item.state is ItemState.REFERRED
     await world.do(close_meeting, CloseMeeting, CHIEF, meeting=first)
     carried = [one.item for one in (await look(world, second)).items if one.item.kind is ItemKind.MATTER]
     assert [one.title for one in carried] == ["Pooled budget"]
@@ -149,7 +149,7 @@ async def test_what_was_ratified_at_the_meeting_is_dealt_with(world):
     await add(world, meeting)
     await world.do(ratify, Ratify, LEAD, decision=decision, ratified=True, declared="Asked at the start.")
     brief = await look(world, meeting)
-    states = {one.item.kind: one.item.state for one in brief.items}
+    states = {one.item.kind: one.item.state for one in brief.items if not one.item.standing}
     assert states == {
         ItemKind.DECLARATIONS: ItemState.DONE,
         ItemKind.RATIFICATION: ItemState.DONE,

@@ -37,7 +37,7 @@ async def test_calling_a_meeting_gives_notice_to_the_channel_every_member_and_th
     notices = [p["to"] for p in await either.parcels("meeting-notice")]
     assert sorted(notices) == sorted(["C0CLUSTER", SECRETARY, *PEOPLE.values()])
     brief = await look(either, meeting)
-    assert [one.item.title for one in brief.items] == ["", "Winter pressures", "Flu clinics"]
+    assert [one.item.title for one in brief.items] == ["", "", "Winter pressures", "Flu clinics", ""]
     assert (brief.meeting.held_at, brief.sitting.place, brief.notice.met) == (HELD, "Town hall", True)
     assert "slack:meeting:called" in await either.events()
 

@@ -25,7 +25,7 @@ async def test_who_came_after_an_item_or_left_before_the_last_is_told_by_its_num
     await here(either, meeting, "dental")
     await either.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, taken=True)
     told = (await look(either, meeting, LEAD)).minuted
-    assert (told.came, told.left) == ({"medicines": 2}, {"gp": 2})
+    assert (told.came, told.left) == ({"medicines": 3}, {"gp": 3})
 
 
 async def test_actions_have_numbers_of_their_year_and_those_still_open_stand_in_the_next_minutes(world):
