@@ -126,10 +126,20 @@ def after(here: BodyThatDay, meeting: Meeting, following: Meeting | None) -> Ite
     if release is not None and sitting.minutes_approved_at is not None and sitting.released_at is None:
         on = here.day(sitting.minutes_approved_at) + timedelta(days=release.due.days_after or 0)
         yield here.about(meeting, RELEASE, on, here.who(release.owner), RELEASE, clause=release.clause)
+    elif release is None:
+        yield from release_for_site(here, meeting)
     copying = copying_of(here.tx, here.house(meeting, with_attendance=False))
     if copying is not None and copying.due is not None and (copying.missing or not copying.recipients):
         fields = {"clause": copying.clause}
         yield here.about(meeting, "minutes-copies", copying.due, here.secretariat, "minutes-copies", **fields)
+
+
+def release_for_site(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
+    """The public site shows approved minutes only once they are released, even if the terms ask for no release."""
+    sitting = here.sittings[meeting.id]
+    if here.body.public and not meeting.earlier and sitting.minutes_approved_at and sitting.released_at is None:
+        fields: DutyFields = {"name": "minutes-release-site", "since": sitting.minutes_approved_at}
+        yield here.about(meeting, RELEASE, date.max, here.secretariat, RELEASE, **fields)
 
 
 def apologies_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Duty | None:

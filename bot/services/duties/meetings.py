@@ -15,6 +15,7 @@ from bot.services.duties.around_meetings import (
     during,
     from_before,
     minutes_to_send,
+    release_for_site,
 )
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
 from bot.services.duties.calendar import dated
@@ -46,6 +47,7 @@ def by_meetings(here: BodyThatDay) -> Iterator[Duty]:
         if sitting is None and place < past - LAST:
             continue
         if sitting is not None and sitting.minutes is MinutesState.APPROVED and place < past - LAST:
+            yield from release_for_site(here, meeting)
             continue
         dues = from_meeting(
             here.terms, here.day(meeting.held_at), days_off(here.terms, meeting.held_at), kind=meeting.kind

@@ -18,7 +18,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.read_models.documents import OF_REGISTERS, Document, DocumentQuery, document, unready
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.read_models.report import may_read
-from storage.facts import Act, Body
+from storage.facts import Act, Body, MinutesState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -90,7 +90,7 @@ class OfferQuery:
 
 
 def offered(tx: Transaction, query: OfferQuery) -> tuple[Offer, ...]:
-    """The documents that whoever asks can have as files: of meetings first, then of the whole body."""
+    """List the documents that the user can download: of current meetings, of the whole body, then past minutes."""
     decision = tx.decision(query.about) if query.about else None
     if decision is not None and (body := tx.body(decision.body)) is not None:
         told = Offer(document=Document.NOTICE, body=body, about=decision.id, ref=decision.ref)
@@ -100,12 +100,26 @@ def offered(tx: Transaction, query: OfferQuery) -> tuple[Offer, ...]:
         return (*_of_meeting(tx, query.about, query), *_of_body(tx, house.body, query)) if house is not None else ()
     here = tx.body_in_channel(query.channel) if query.channel else None
     found: list[Offer] = []
+    earlier: list[Offer] = []
     for body in (here,) if here is not None else bodies_for(tx, query.act.person):
         ahead = [one.id for one in tx.meetings(body.id) if one.held_at >= tx.now()][:1]
         over = [one.id for one in tx.meetings(body.id) if one.held_at < tx.now()][-1:]
         found += [offer for one in (*over, *ahead) for offer in _of_meeting(tx, one, query)]
         found += _of_body(tx, body, query)
-    return tuple(found)
+        earlier += _list_circulated_minutes(tx, body, query, skip={*over, *ahead})
+    return (*found, *sorted(earlier, key=lambda offer: offer.held_at or tx.now(), reverse=True))
+
+
+def _list_circulated_minutes(tx: Transaction, body: Body, query: OfferQuery, skip: set[str]) -> list[Offer]:
+    """Offer all minutes that have been sent to members or approved, however many meetings have followed."""
+    if not can_see(Shown.MINUTES, roles_in_body(tx, body, query.act.person)):
+        return []
+    circulated = {sitting.meeting for sitting in tx.sittings(body.id) if sitting.minutes is not MinutesState.NONE}
+    return [
+        Offer(document=Document.MINUTES, body=body, about=meeting.id, held_at=meeting.held_at, zone=meeting.zone)
+        for meeting in tx.meetings(body.id)
+        if meeting.id in circulated - skip and not meeting.earlier
+    ]
 
 
 def _of_meeting(tx: Transaction, meeting: str, query: OfferQuery) -> list[Offer]:

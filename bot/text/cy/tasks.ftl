@@ -48,6 +48,7 @@ duty-accuracy = Gwirio cofnodion drafft { $date }
 duty-minutes-approval = Cymeradwyo cofnodion { $date } yn y cyfarfod
 duty-minutes-approval-earlier = Cymeradwyo cofnodion { $date } (wedi’u mewnforio) yn y cyfarfod
 duty-minutes-copies = Anfon copïau o gofnodion { $date }
+duty-minutes-release-site = Rhyddhau cofnodion { $date }, er mwyn iddynt ymddangos ar y wefan gyhoeddus
 duty-minutes-release = Rhyddhau cofnodion { $date } i’r aelodau
 duty-meeting-gap = Galw’r cyfarfod nesaf
 duty-no-meeting = Galw cyfarfod: dim un ers 3 mis

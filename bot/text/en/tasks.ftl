@@ -48,6 +48,7 @@ duty-accuracy = Check the draft minutes of { $date }
 duty-minutes-approval = Approve the minutes of { $date } at the meeting
 duty-minutes-approval-earlier = Approve the imported minutes of { $date } at the meeting
 duty-minutes-copies = Send copies of the { $date } minutes
+duty-minutes-release-site = Release the { $date } minutes, so that they appear on the public site
 duty-minutes-release = Release the { $date } minutes to members
 duty-meeting-gap = Call the next meeting
 duty-no-meeting = Call a meeting: none held for 3 months

@@ -6,6 +6,7 @@ from datetime import UTC, date, datetime, timedelta
 
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
+from bot.services.duties.owed import to_do
 from bot.services.minutes.copies import CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
@@ -15,6 +16,7 @@ from tests.services.decisions.test_casting import confirms, gives, tied
 from tests.services.duties.conftest import partners, planning
 from tests.services.duties.owing import meet, named, owed
 from tests.services.meeting_world import HELD, called
+from tests.services.minutes.stored_world import change
 from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SECRETARY, TEAM
 
 __all__ = ["partners", "planning"]
@@ -102,3 +104,17 @@ async def test_a_change_of_the_terms_is_owed_a_second_persons_look(world):
     assert (look.owners, look.on, look.act) == ((LEAD,), date(2026, 12, 1), "activate")
     await world.do(answer_draft, AnswerDraft, LEAD, draft=draft, activate=True)
     assert look.key not in await owed(world, world.now + WEEK)
+
+
+async def test_the_secretary_is_asked_to_release_approved_minutes_that_the_site_waits_for(world):
+    async def list_releases():
+        tasks = await world.look(lambda tx: to_do(tx, tx.body(world.body), world.now, world.now))
+        return {task.subject: task.owners for task in tasks if task.act == "minutes-release"}
+
+    first = datetime(2027, 1, 14, 14, tzinfo=UTC)
+    meetings = [await held(world, first + WEEK * number, MinutesState.APPROVED) for number in range(5)]
+    assert await list_releases() == {}
+    await change(world, lambda tx: tx.update_body(world.body, public=True))
+    assert await list_releases() == dict.fromkeys(meetings, (SECRETARY,))
+    await world.do(release_minutes, ReleaseMinutes, SECRETARY, meeting=meetings[0])
+    assert set(await list_releases()) == set(meetings[1:])

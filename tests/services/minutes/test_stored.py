@@ -12,17 +12,20 @@ from bot.papers.kept import alike, said_in
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.common.visibility import Readers
+from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import FinishAction, finish_action
 from bot.services.minutes.corrections import AnswerCorrection, Correct, correct
 from bot.services.minutes.erasing import Erasure, erase_from_minutes
 from bot.services.minutes.minutes import approve_minutes
 from bot.services.minutes.stored import find_stored, list_stored, load_copy
+from bot.services.read_models.asking import OfferQuery, offered
 from bot.services.read_models.meeting import told_to
 from bot.text import words
 from bot.views.minutes.drafted import minutes_blocks
 from bot.views.papers import minutes as layout
 from bot.views.papers.stored_minutes import current_minutes
 from storage.queries.log import _COMMIT_TEXT
+from tests.services.conflicts.denying import by_the_secretary, says
 from tests.services.meeting_world import LEAD, look
 from tests.services.minutes.stored_world import (
     DENTIST,
@@ -31,6 +34,7 @@ from tests.services.minutes.stored_world import (
     NURSE,
     OPEN_NOTE,
     STAFFING_NOTE,
+    Held,
     approve,
     approved_meeting,
     change,
@@ -40,7 +44,7 @@ from tests.services.minutes.stored_world import (
     send,
     text,
 )
-from tests.services.world import SECRETARY, refused
+from tests.services.world import CHANNEL, SECRETARY, refused
 
 ERASED = "[Erased: by request]"
 
@@ -203,3 +207,32 @@ async def test_a_person_is_erased_under_the_name_that_the_minutes_give_them(worl
     stored = await list_all_stored_text(world)
     assert ("Dewi" in stored, "trustee" in stored) == (False, False)
     assert OPEN_NOTE in await text(world, held, GP)
+
+
+async def test_approved_minutes_are_offered_during_and_after_the_meeting_that_approved_them(world):
+    async def list_minutes(person):
+        offers = await world.ask(offered, OfferQuery, person, channel=CHANNEL)
+        return [offer.about for offer in offers if offer.document == "minutes"]
+
+    held = await hold_meeting(world)
+    await send(world, held)
+    following = await approve(world, held)
+    world.now += timedelta(hours=1)
+    assert await list_minutes(GP) == [held.meeting]
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=following, confirmed=True)
+    assert await list_minutes(GP) == [held.meeting]
+    assert await list_minutes(SECRETARY) == [following, held.meeting]
+    assert await list_minutes("U-STRANGER") == []
+
+
+async def test_a_later_dispute_is_noted_beneath_the_stored_text(world):
+    decision = await by_the_secretary(world)
+    held = Held((await world.look(lambda tx: tx.tabled(decision))).meeting, "", "", decision, "")
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=held.meeting, confirmed=True)
+    await send(world, held)
+    draft = await read(world, held, SECRETARY)
+    assert (await says(world, decision, "gp", words="I was against it.")).disputed
+    disputed = await read(world, held, SECRETARY)
+    text_before, _, postscript = said_in(disputed.parts).partition("Recorded since")
+    assert said_in(draft.parts[:-1]) in text_before
+    assert "dispute" in postscript.lower()
