@@ -44,6 +44,8 @@ class Sheet:
     columns: tuple[Column, ...]
     rows: tuple[tuple[Value, ...], ...]
     chart: Chart | None = None
+    is_grid: bool = False
+    """Whether it has a column for each date. CSV leaves it out, because its readers need fixed columns."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,3 +57,7 @@ class Book:
     lang: str
     at: datetime
     sheets: tuple[Sheet, ...]
+
+    @property
+    def csv_sheets(self) -> tuple[Sheet, ...]:
+        return tuple(sheet for sheet in self.sheets if not sheet.is_grid)

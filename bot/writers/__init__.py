@@ -29,14 +29,14 @@ OF_BOOK: tuple[Form, ...] = ("workbook", "csv", "json")
 
 
 def written(document: Paper | Book, form: Form, own: bytes | None = None) -> bytes:
-    """The document as a file. `own`: the Word file that a body puts around its papers.
+    """The document as a file. `own`: the body's letterhead. A PDF takes only its logo.
 
     Work for a thread: typst and the reading of Word files take their time. ValueError for a form that the document
     does not have.
     """
     if isinstance(document, Paper) and form in OF_PAPER:
         write = import_module(f"bot.writers.{form}").write
-        made: bytes | str = write(document, own) if form == "word" else write(document)
+        made: bytes | str = write(document) if form == "page" else write(document, own)
     elif isinstance(document, Book) and form in OF_BOOK:
         module, name = {
             "workbook": ("workbook", "write"),
@@ -51,4 +51,4 @@ def written(document: Paper | Book, form: Form, own: bytes | None = None) -> byt
 
 def ending(document: Paper | Book, form: Form) -> str:
     """Of the file's name: several tables as CSV come as a zip."""
-    return "zip" if form == "csv" and isinstance(document, Book) and len(document.sheets) != 1 else ENDINGS[form]
+    return "zip" if form == "csv" and isinstance(document, Book) and len(document.csv_sheets) != 1 else ENDINGS[form]

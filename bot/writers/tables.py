@@ -22,7 +22,7 @@ UNITS = {"money": "pence", "share": "hundredths"}
 
 def comma_separated(book: Book) -> bytes:
     """One sheet as a file; several as a zip, with a file for each."""
-    files = {f"{one.key}.csv": sheet(one) for one in book.sheets}
+    files = {f"{one.key}.csv": sheet(one) for one in book.csv_sheets}
     return next(iter(files.values())) if len(files) == 1 else packed(files)
 
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import io
 import re
-from collections.abc import Iterator
-from dataclasses import dataclass, field
+from collections.abc import Container, Iterator
+from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime
 from typing import TYPE_CHECKING, Any
 
@@ -39,6 +39,7 @@ FORMATS: dict[str, dict[str, Any]] = {
     "share": {"num_format": "0%_)"},
     "head": {**HEAD, **LEFT},
     "head-figures": {**HEAD, "align": "right", "indent": 2},  # beside the button that filters
+    "head-upright": {**HEAD, "align": "center", "rotation": 90},
 }
 FIGURES = ("money", "count", "share")
 TONGUES = {"en": "[$-809]", "cy": "[$-452]"}
@@ -49,8 +50,9 @@ UNIT, EDGE = 6.75, 5.25
 LINE = 15.5
 MAX_LETTERS = 32_767
 """A cell holds no more."""
-ACROSS = 130
-"""Characters side by side on one sheet of paper: more would be too small to read."""
+ACROSS = 175
+"""The characters that fit across a landscape page when 12-point type is scaled to 8 points."""
+MIN_TEXT_WIDTH = 12
 
 
 @dataclass(slots=True, kw_only=True)
@@ -96,35 +98,69 @@ def _sheet(made: _Made, one: Sheet) -> None:
     """The title in A1, what the sheet holds in A2, and the table from row 3 on: no gaps, and nothing merged."""
     made.names.append(_name(one.name, made.names))
     sheet, formats = made.book.add_worksheet(made.names[-1]), made.formats
-    widths = [_width(column, one.rows, place) for place, column in enumerate(one.columns)]
+    widths, upright = _fit_columns(one)
     for at, (words, look, high) in enumerate(((one.title, "title", 26), (one.said, "said", 22))):
         sheet.set_row(at, high)
         sheet.write_string(at, 0, _held(words), formats[look])
-    heads = list(_heads(one.columns, formats))
+    heads = list(_heads(one.columns, formats, upright))
     for place, (column, width) in enumerate(zip(one.columns, widths, strict=True)):
         sheet.set_column(place, place, width, formats[column.kind])
     last = 2 + max(len(one.rows), 1)
     named = {"name": f"Table_{len(made.names)}", "style": None, "columns": heads}
     sheet.add_table(2, 0, last, len(heads) - 1, named)
-    high = max(lines(head["header"], _points(width) - 25, bold=True) for head, width in zip(heads, widths, strict=True))
-    sheet.set_row(2, LINE * high + 5)
+    heights = (
+        needs(head["header"], bold=True) + 25
+        if place in upright
+        else LINE * lines(head["header"], _points(width) - 25, bold=True) + 5
+        for place, (head, width) in enumerate(zip(heads, widths, strict=True))
+    )
+    sheet.set_row(2, min(max(heights), 409))
     for at, row in enumerate(one.rows, start=3):
         sheet.set_row(at, min(LINE * _high(row, one.columns, widths) + 2, 409))
         for place, (value, column) in enumerate(zip(row, one.columns, strict=True)):
             _cell(sheet, (at, place), value, column.kind, formats[column.kind])
     _page(sheet, sum(widths), made.foot)
+    if sum(widths) > ACROSS:  # A title in the first column would be cut off where that column is repeated.
+        sheet.print_area(2, 0, last, len(heads) - 1)
+        sheet.set_header(f'&L&"Arial,Bold"&12 {_as_margin_text(one.title)}')
     if one.chart and one.rows:
         _chart(made, sheet, one, one.chart)
 
 
-def _heads(columns: tuple[Column, ...], formats: dict[str, Any]) -> Iterator[dict[str, Any]]:
+def _heads(columns: tuple[Column, ...], formats: dict[str, Any], upright: Container[int]) -> Iterator[dict[str, Any]]:
     """A table wants a name for each column, and no two alike."""
     taken: set[str] = set()
     for at, column in enumerate(columns, start=1):
         said = re.sub(r"\s+", " ", legible(column.heading)).strip()[:200] or str(at)
         said = f"{said} ({at})" if said.lower() in taken else said
         taken.add(said.lower())
-        yield {"header": said, "header_format": formats["head-figures" if column.kind in FIGURES else "head"]}
+        look = "head-upright" if at - 1 in upright else "head-figures" if column.kind in FIGURES else "head"
+        yield {"header": said, "header_format": formats[look]}
+
+
+def _fit_columns(sheet: Sheet) -> tuple[list[float], set[int]]:
+    """Return the column widths, and the positions of the headings that stand upright.
+
+    A table that is too wide for one page has the headings of its counts turned and its text wrapped, if it then fits.
+    """
+    widths = [_width(column, sheet.rows, place) for place, column in enumerate(sheet.columns)]
+    if sum(widths) <= ACROSS:
+        return widths, set()
+    upright = {place for place, column in enumerate(sheet.columns) if column.kind in ("count", "share")}
+    narrowest = []
+    for place, column in enumerate(sheet.columns):
+        indent = 22 if column.kind in FIGURES else 10
+        heading = 0 if place in upright else (needs(column.heading, bold=True) + indent) / UNIT
+        bare = replace(column, heading="", width=MIN_TEXT_WIDTH if column.kind == "text" else 6)
+        narrowest.append(min(widths[place], max(heading, _width(bare, sheet.rows, place))))
+    if sum(narrowest) > ACROSS:
+        return widths, set()
+    wanted = [
+        full - least if column.kind == "text" else 0
+        for column, full, least in zip(sheet.columns, widths, narrowest, strict=True)
+    ]
+    share = min(1, (ACROSS - 1 - sum(narrowest)) / (sum(wanted) or 1))
+    return [least + extra * max(share, 0) for least, extra in zip(narrowest, wanted, strict=True)], upright
 
 
 def _points(width: float) -> float:
@@ -147,7 +183,7 @@ def _shown(value: Value, kind: str) -> str:
 def _high(row: tuple[Value, ...], columns: tuple[Column, ...], widths: list[float]) -> int:
     """In lines. Programs do not agree on whether they work it out themselves."""
     return max(
-        lines(value, _points(width) - 14) if isinstance(value, str) and column.kind == "text" else 1
+        lines(value, _points(width) - 20) if isinstance(value, str) and column.kind == "text" else 1
         for value, column, width in zip(row, columns, widths, strict=True)
     )
 
@@ -180,8 +216,11 @@ def _page(sheet: Any, wide: float, foot: str) -> None:
     sheet.repeat_rows(2)
     sheet.repeat_columns(0)
     sheet.set_margins(0.4, 0.4, 0.6, 0.6)
-    said = re.sub(r"\s+", " ", legible(foot))[:100].replace("&", "&&")
-    sheet.set_footer(f'&L&"Arial"&10 {said}&R&"Arial"&10&P / &N')
+    sheet.set_footer(f'&L&"Arial"&10 {_as_margin_text(foot)}&R&"Arial"&10&P / &N')
+
+
+def _as_margin_text(text: str) -> str:
+    return re.sub(r"\s+", " ", legible(text))[:100].replace("&", "&&")
 
 
 def _chart(made: _Made, sheet: Any, one: Sheet, drawn: Chart) -> None:

@@ -124,3 +124,16 @@ def test_json_is_exact():
     }  # fmt: skip
     assert log["units"] == {"amount": "pence", "filled": "hundredths"}
     assert (read["language"], log["rows"][2]["decision"], log["rows"][2]["amount"]) == ("en-GB", "=1+1", None)
+
+
+@pytest.mark.parametrize(("texts", "pages"), [(3, 1), (5, 1), (12, 4)])
+def test_a_wide_table_is_narrowed_to_one_page_or_else_keeps_its_title_on_each(texts, pages):
+    kinds = ["text"] * texts + ["count"] * 5 + ["date"]
+    columns = tuple(
+        Column(key=f"c{at}", heading=f"Abstained {at}", width=40 if kind == "text" else 10, kind=kind)
+        for at, kind in enumerate(kinds)
+    )
+    row = ("Wound-care clinic",) * texts + (12,) * 5 + (date(2026, 12, 30),)
+    sheet = opened(replace(BOOK, sheets=(replace(LOG, columns=columns, rows=(row,)),))).active
+    assert (sheet.page_setup.fitToWidth or 1) == pages
+    assert (LOG.title in (sheet.oddHeader.left.text or "")) == (pages > 1)

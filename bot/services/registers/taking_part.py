@@ -33,6 +33,8 @@ class PartLine:
     came: Mapping[Came, int]
     asked: int
     voted: int
+    by_meeting: tuple[tuple[date, Came | None], ...] = ()
+    """Each meeting's day and how the seat was filled. None for a meeting before the member was appointed."""
 
     @property
     def meetings(self) -> int:
@@ -62,6 +64,9 @@ def part_lines(tx: Transaction, asked: Asked, decided: tuple[DecisionLine, ...])
             came=Counter(how.get(seat, Came.NEITHER) for day, how in noted if day >= since.get(seat, date.min)),
             asked=votes[seat, who],
             voted=voted[seat, who],
+            by_meeting=tuple(
+                (day, how.get(seat, Came.NEITHER) if day >= since.get(seat, date.min) else None) for day, how in noted
+            ),
         )
         for seat, who in shown.items()
     )

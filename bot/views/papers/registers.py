@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING
 
+from bot.papers import Column
 from bot.services.common.visibility import Readers
 from bot.services.people.came import Came
 from bot.services.registers.taking_part import PartLine
@@ -26,6 +28,12 @@ if TYPE_CHECKING:
 AGREED = 300
 
 HUNDRED = 100
+GRID_MARKS = {
+    Came.MEMBER: "column-came",
+    Came.ALTERNATE: "acts-as-alternate",
+    Came.APOLOGIES: "column-apologies",
+    Came.NEITHER: "column-neither",
+}
 INTERESTS: tuple[tuple[str, int, Kind], ...] = (
     ("name", 22, "text"), ("seat", 34, "text"), ("kind", 20, "text"), ("interest", 40, "text"),
     ("organisation", 28, "text"), ("from", 14, "date"), ("until", 14, "date"), ("declared-on", 14, "date"),
@@ -51,6 +59,9 @@ def registers(found: Registers, words: Words) -> Book:
     )
     sheets = [draw(found, words) for part, draw in drawn if part is not None]
     name = sheets[0].name if len(sheets) == 1 else words.say("registers-title")
+    if found.attendance and found.attendance[0].by_meeting:
+        after = next(place for place, table in enumerate(sheets, 1) if table.key == "attendance")
+        sheets.insert(after, _render_attendance_grid(found.attendance, found, words))
     return book(found.asked, name, sheets, words)
 
 
@@ -171,6 +182,8 @@ def _interest(one: InterestLine, found: Registers, words: Words) -> tuple[Value,
     confirmed = one.by.confirmed_at if one.by is not None else None
     if made is not None:
         kind: str | None = words.say(f"conflict-kind-{made.kind}")
+    elif one.unpublished:
+        kind = words.say(f"interest-{one.unpublished}")
     elif one.nothing:
         kind = words.say("interest-none-declared")
     else:
@@ -221,6 +234,28 @@ def _part(one: PartLine, found: Registers, words: Words) -> tuple[Value, ...]:
     filled = (came[0] + came[1]) * HUNDRED // one.meetings if one.meetings else None
     seat = _seats((one.seat,), found, words)
     return (_name(one.person, found, words), seat, one.meetings, *came, filled, one.asked, one.voted)
+
+
+def _render_attendance_grid(lines: tuple[PartLine, ...], found: Registers, words: Words) -> Sheet:
+    """Render a row for each member and a column for each meeting."""
+    facts = body_words(found.asked.terms)
+    marks = {came: words.say(key, **facts) for came, key in GRID_MARKS.items()}
+    rows = (
+        (
+            _name(line.person, found, words),
+            _seats((line.seat,), found, words),
+            *(marks[came] if came else None for _, came in line.by_meeting),
+        )
+        for line in lines
+    )
+    about = words.say("attendance-grid-about", days=days(found.asked, words))
+    grid = sheet("attendance-grid", (("name", 22, "text"), ("seat", 30, "text")), rows, found.asked, words, said=about)
+    width = max(len(word) for mark in marks.values() for word in mark.split()) + 3
+    meetings = (
+        Column(key=f"meeting_{number}", heading=words.short_day(day), width=width)
+        for number, (day, _) in enumerate(lines[0].by_meeting, 1)
+    )
+    return replace(grid, columns=(*grid.columns, *meetings), is_grid=True)
 
 
 def acting(found: Registers, words: Words) -> Sheet:
