@@ -102,4 +102,6 @@ async def write_for(store: Store, team: str, wanted: Wanted, several: bool, to: 
     (folder / file.name).write_bytes(file.data)
     await issue(store, query.act, found, file)
     print(folder / file.name, file=to[0])
+    if file.has_missing_letters:
+        print(words().say("pdf-missing-letters"), file=to[1])
     return DONE

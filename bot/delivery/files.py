@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import asyncio
 import hashlib
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import TYPE_CHECKING, cast
 
+from bot.papers import Paper
 from bot.papers.kept import alike, packed, unpacked
 from bot.services.read_models.documents import Document
 from bot.services.read_models.issuing import IssuedQuery, IssueFile, issue_file, issued_before
@@ -22,7 +23,7 @@ from bot.views.papers.documents import DOCUMENTS, drawn, file_name
 from bot.writers import ending, written
 
 if TYPE_CHECKING:
-    from bot.papers import Book, Paper
+    from bot.papers import Book
     from bot.services.read_models.documents import DocumentBrief
     from bot.writers import Form
     from storage.facts import Act
@@ -38,6 +39,8 @@ class MadeFile:
     language: str
     document: Paper | Book
     data: bytes
+    has_missing_letters: bool = False
+    """Whether it is a PDF with letters that no installed font can show."""
 
     @cached_property
     def sha256(self) -> str:
@@ -50,9 +53,7 @@ async def make_file(store: Store, act: Act, brief: DocumentBrief, language: str,
         return await _make_evidence_file(store, act, brief, language)
     query = IssuedQuery(act=act, body=brief.body.id, document=brief.document.value, about=brief.day, language=language)
     issued = await store.read(issued_before, query)
-    letterhead = (
-        await store.read(letterhead_file, LetterheadQuery(act=act, body=brief.body.id)) if form == "word" else None
-    )
+    letterhead = await store.read(letterhead_file, LetterheadQuery(act=act, body=brief.body.id))
     return await asyncio.to_thread(_write_file, brief, language, form, issued, letterhead)
 
 
@@ -83,7 +84,12 @@ def _write_file(
     document = next((earlier for earlier in map(unpacked, issued) if alike(earlier, document)), document)
     name = file_name(brief, wording, ending(document, cast("Form", form)))
     data = written(document, cast("Form", form), letterhead)
-    return MadeFile(name=name, form=form, language=language, document=document, data=data)
+    made = MadeFile(name=name, form=form, language=language, document=document, data=data)
+    if form == "pdf" and isinstance(document, Paper):
+        from bot.writers.pdf import has_missing_letters  # noqa: PLC0415  typst is slow to load
+
+        return replace(made, has_missing_letters=has_missing_letters(document))
+    return made
 
 
 def command_for(brief: DocumentBrief, language: str, form: str) -> str:

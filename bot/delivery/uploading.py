@@ -167,6 +167,8 @@ class Uploads:
             await issue(self.store, act, brief, file, errand.parcel.to)
         unseen = errand.before.get("unseen", 0)
         changed = views.changed_since(brief, errand.parcel.data, words(errand.language))
+        if any(file.has_missing_letters for file in made):
+            changed = f"{changed}\n{words(errand.language).say('pdf-missing-letters')}".strip()
         progress = {"files": files, "said": views.comment([file.document for file in made], changed), "unseen": unseen}
         await self._save_progress(errand, under_way=progress)
         await self._complete(errand.channel, progress)

@@ -18,6 +18,7 @@ UNSEEN = re.compile(
 FLAG = re.compile("([\U0001f1e6-\U0001f1ff]{2})|\U0001f3f4([\U000e0061-\U000e007a]+)\U000e007f")
 FOLLOWED = re.compile(r"(?:https?://|mailto:)[!-~]{1,2000}|[a-z0-9/-]+\.(?:html|docx|pdf)")
 """Addresses on the web, and pages beside one that is published."""
+MISSING = "[…]"
 
 
 def legible(words: str) -> str:
@@ -28,11 +29,12 @@ def legible(words: str) -> str:
 
 
 def spelt(words: str, known: Container[int]) -> str:
-    """With the name of each character that a font lacks, as (party popper). `known`: the code points that it has."""
+    """Replace the characters that are not in `known`: a symbol by its name, and a run of letters by one mark."""
     if words.isascii():
         return words
     words = FLAG.sub(_flag, unicodedata.normalize("NFC", words))
-    return "".join(one if one in "\n\t" or ord(one) in known else _named(one, known) for one in words)
+    shown = "".join(one if one in "\n\t" or ord(one) in known else _named(one, known) for one in words)
+    return re.sub(f"{re.escape(MISSING)}(?: ?{re.escape(MISSING)})+", MISSING, shown)
 
 
 def mended(paper: Paper, say: Callable[[str], str] = legible) -> Paper:
@@ -100,4 +102,4 @@ def _named(one: str, known: Container[int]) -> str:
     plain = unicodedata.normalize("NFKC", one)
     if plain != one and all(ord(letter) in known for letter in plain):
         return plain
-    return f"({name.lower() or f'U+{ord(one):04X}'})"
+    return MISSING if unicodedata.category(one)[0] in "LM" else f"({name.lower() or f'U+{ord(one):04X}'})"

@@ -53,10 +53,10 @@ def unfit(file: bytes) -> list[Problem]:
 
 
 def _opened(file: bytes) -> Document | None:
-    import docx  # noqa: PLC0415 - only here: whoever asks for the names needs no Word
+    from bot.writers.letterhead_content import open_without_history  # noqa: PLC0415 - python-docx is slow to load
 
     try:
-        doc = docx.Document(io.BytesIO(file))
+        doc = open_without_history(file)
         _ = doc.styles, doc.sections[0], doc.settings
     except (ValueError, KeyError, IndexError, AttributeError, SyntaxError, zipfile.BadZipFile, zlib.error):
         return None

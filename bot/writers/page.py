@@ -26,23 +26,27 @@ class Way:
     lang: str = ""
 
 
-def write(paper: Paper, *, home: Way | None = None, other: Way | None = None, skip: str = "", figure: str = "") -> str:
+def write(
+    paper: Paper, *, home: Way | None = None, other: Way | None = None, skip: str = "", figure: str = "", logo: str = ""
+) -> str:
     """`home`: the list that this page belongs to; `other`: the same page in the other language.
 
     `skip`: words of the link past all that, for whoever goes by keyboard. `figure`: ready HTML that stands below the
-    status; whoever gives it has escaped what is in it.
+    status; whoever gives it has escaped what is in it. `logo` is the address of a picture on the same site.
     """
     paper = mended(paper)
     named = " – ".join(one for one in (paper.subtitle, paper.title, paper.body) if one)
     past = f'<a class="skip" href="#main">{escape(skip)}</a>' if skip else ""
     lines = (("lead", paper.subtitle), ("status", paper.status))
+    picture = f'<img src="{escape(logo)}" alt="">' if logo else ""
+    policy = f"{NOTHING_ELSE} 'self'" if logo else NOTHING_ELSE
     head = "".join(f'<p class="{look}">{escape(words)}</p>' for look, words in lines if words)
     return (
         f'<!doctype html>\n<html lang="{escape(paper.lang)}"><head><meta charset="utf-8">'
-        f'<meta http-equiv="Content-Security-Policy" content="{NOTHING_ELSE}">'
+        f'<meta http-equiv="Content-Security-Policy" content="{policy}">'
         '<meta name="viewport" content="width=device-width, initial-scale=1">'
         f"<title>{escape(named)}</title><style>{_style()}</style></head>\n<body>{past}"
-        f"<header><strong>{escape(paper.body)}</strong>{_way(home)}{_way(other)}</header>\n"
+        f"<header>{picture}<strong>{escape(paper.body)}</strong>{_way(home)}{_way(other)}</header>\n"
         f'<main id="main"><h1>{escape(paper.title)}</h1>{head}{figure}\n{inner(paper)}</main>\n'
         f"<footer>{escape(paper.foot)}</footer></body></html>\n"
     )

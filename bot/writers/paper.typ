@@ -7,7 +7,7 @@
 #let tint = rgb("#eaf1f0")
 
 #set document(title: paper.name, author: paper.body, description: paper.about, date: auto)
-#set text(font: "Liberation Sans", fallback: false, size: 12pt, fill: ink, hyphenate: false,
+#set text(font: "Liberation Sans", fallback: paper.fallback, size: 12pt, fill: ink, hyphenate: false,
   lang: paper.lang, region: paper.region)
 #set page(paper: "a4", margin: (x: 2cm, top: 1.8cm, bottom: 2.1cm), footer: context {
   set text(size: 10pt, fill: grey)
@@ -37,6 +37,12 @@
   if one.lang != "" { text(lang: one.lang, words) } else { words }
 }
 
+#if "logo" in paper {
+  block(below: 1.2em, pdf.artifact(layout(_ => {
+    let logo = image(bytes(paper.logo), height: 1.8cm)
+    if measure(logo).width > 8cm { image(bytes(paper.logo), width: 8cm) } else { logo }
+  })))
+}
 #if paper.body != "" { text(weight: "bold", fill: grey, paper.body) }
 #v(-0.5em)
 #title(text(size: 26pt, fill: teal, paper.title))

@@ -4,15 +4,19 @@ from __future__ import annotations
 
 import json
 import re
-from functools import cache
+import unicodedata
+from contextlib import suppress
+from functools import cache, lru_cache
 from itertools import zip_longest
 from typing import Any
 
 import typst
 
 from bot.papers import Bullets, Heading, Paper, Para, Part, Run, Table
-from bot.papers.awkward import legible, mended, spelt
+from bot.papers.awkward import MISSING, legible, mended, spelt
+from bot.papers.kept import said_in
 from bot.writers.font import FOLDER, known
+from bot.writers.letterhead_content import find_logo
 from bot.writers.room import TALL, columns, contents_at, in_pieces, leads_to, said, titles
 
 LOOK = FOLDER.with_name("paper.typ")
@@ -25,26 +29,62 @@ ROUNDS = 11
 """It forgets what was not asked for in ten compilations."""
 
 
-def write(paper: Paper) -> bytes:
-    """The same paper gives the same bytes, on each machine: no font of the system is used."""
-    tree = json.dumps(_tree(mended(paper, lambda words: spelt(legible(words), known()))), ensure_ascii=False)
+def write(paper: Paper, letterhead: bytes | None = None) -> bytes:
+    """Write a PDF, with the letterhead's logo if it has one.
+
+    The same paper gives the same bytes on every machine, unless it has letters that only a system font can show.
+    """
+    borrowed = frozenset(code for code in _list_other_letters(paper) if _has_system_font(code))
+    available = known() | borrowed
+    tree = _tree(mended(paper, lambda words: spelt(legible(words), available))) | {"fallback": bool(borrowed)}
+    logo = find_logo(letterhead)
+    if logo is not None:
+        with suppress(typst.TypstError):  # A damaged picture must not stop the minutes.
+            return _compile(tree | {"logo": list(logo.blob)})
+    return _compile(tree)
+
+
+def has_missing_letters(paper: Paper) -> bool:
+    """Return whether the PDF shows a mark in place of letters that no installed font has."""
+    return not all(map(_has_system_font, _list_other_letters(paper)))
+
+
+def _compile(tree: dict[str, Any]) -> bytes:
+    source = json.dumps(tree, ensure_ascii=False)
     written = typst.compile(
         LOOK.read_bytes(),
-        font_paths=_fonts(),
-        sys_inputs={"paper": tree},
+        font_paths=_fonts(with_system=tree["fallback"]),
+        sys_inputs={"paper": source},
         pdf_standards=["ua-1"],
-        timestamp=int(paper.at.timestamp()),
+        timestamp=tree["timestamp"],
     )
     if not isinstance(written, bytes):
         raise TypeError("typst gave no file")
-    for _ in range(ROUNDS if len(tree) > MUCH else 0):
+    for _ in range(ROUNDS if len(source) > MUCH else 0):
         typst.compile(b"", font_paths=_fonts())
     return written
 
 
+def _list_other_letters(paper: Paper) -> set[int]:
+    """Return the letters that the bundled font can show neither as they are nor in a plainer form."""
+    characters = set(unicodedata.normalize("NFC", said_in(paper)))
+    return {ord(character) for character in characters if spelt(character, known()) == MISSING}
+
+
+@lru_cache(maxsize=4096)
+def _has_system_font(code: int) -> bool:
+    """Try the letter in regular and bold type. For PDF/UA, typst refuses a letter that no font has."""
+    source = f'#set document(title: "-")\n#set text(font: "Liberation Sans")\n\\u{{{code:x}}} #strong[\\u{{{code:x}}}]'
+    try:
+        typst.compile(source.encode(), font_paths=_fonts(with_system=True), pdf_standards=["ua-1"])
+    except typst.TypstError:
+        return False
+    return True
+
+
 @cache
-def _fonts() -> typst.Fonts:
-    return typst.Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=[FOLDER])
+def _fonts(*, with_system: bool = False) -> typst.Fonts:
+    return typst.Fonts(include_system_fonts=with_system, include_embedded_fonts=False, font_paths=[FOLDER])
 
 
 def _tree(paper: Paper) -> dict[str, Any]:
@@ -60,7 +100,7 @@ def _tree(paper: Paper) -> dict[str, Any]:
             for one in re.split("({pages?})", paper.page_of)
         ],
         **{one: in_pieces(getattr(paper, one), WIDTH / 2.3) for one in ("title", "subtitle", "body", "status", "foot")},
-        "marking": paper.marking,
+        "marking": paper.marking, "timestamp": int(paper.at.timestamp()),
     }  # fmt: skip
 
 

@@ -17,6 +17,7 @@ from docx.oxml.parser import parse_xml
 from bot.papers import Heading, Paper, Para, Part
 from bot.papers.awkward import mended
 from bot.writers import letterhead
+from bot.writers.letterhead_content import open_without_history
 from bot.writers.room import contents_at, titles
 from bot.writers.word_base import SPACES, Lists, empty, styles
 from bot.writers.word_marking import append_marked, is_marked, mark_pages
@@ -35,7 +36,7 @@ HUNG = ("w:drawing", "w:pict", "w:object")
 def write(paper: Paper, own: bytes | None = None) -> bytes:
     """`own`: a body's file in which `letterhead.unfit` finds nothing; ValueError where it has no place for a paper."""
     paper = mended(paper)
-    doc = docx.Document(io.BytesIO(own or empty()))
+    doc = open_without_history(own) if own else docx.Document(io.BytesIO(empty()))
     _facts(doc, paper)
     parts = Parts(
         ids=styles(doc), width=_width(doc), begun=Lists(doc).begun, titles=titles(paper),

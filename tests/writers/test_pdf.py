@@ -70,3 +70,13 @@ def test_a_cell_and_a_result_that_are_higher_than_a_page_go_on_on_the_next():
     table = Table(about="x", columns=("a", "b"), widths=(70, 30), rows=rows((endless, "b")))
     assert len(opened(paper(table)).pages) > 4
     assert len(opened(paper(Para(runs=run(endless), look="decision"))).pages) > 3
+
+
+def test_letters_of_other_scripts_use_a_system_font_or_are_reported():
+    named = paper(Para(runs=run("\N{ARABIC LETTER MEEM}\N{ARABIC LETTER HAH}")))
+    unusual = paper(Para(runs=run("Wei \U00030000")))
+    assert not pdf.has_missing_letters(SHORT)
+    assert pdf.has_missing_letters(unusual)
+    assert opened(unusual).pages
+    fonts = {str(font.BaseFont) for page in opened(named).pages for font in page.Resources.Font.values()}
+    assert any("Liberation" not in font for font in fonts) != pdf.has_missing_letters(named)
