@@ -34,6 +34,7 @@ from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.duties.home import HomeQuery, prepare_home
 from bot.services.duties.settled_decisions import SettleDecision
 from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly
+from bot.services.interests.publication_notices import BodyRequest, send_notices
 from bot.services.meetings.ratification import PromptRatification, prompt_ratification
 from bot.services.reminders.next_check import Look, LookAt, Looked, find_due_work, record_check, retry_check
 from bot.services.reminders.redrawn_digests import RedrawDigests, redraw_digests
@@ -147,8 +148,7 @@ async def _do_due_work(store: Store, act: Act, work: Look) -> bool:
         done.append(await _run_step(store, bring_into_force, BringIntoForce(act=act, body=body)))
     if work.acting:
         done.append(await _run_step(store, update_cover, BeginMandates(act=act, body=body)))
-    if work.yearly:
-        done.append(await _run_step(store, ask_yearly, AskYearly(act=act, body=body)))
+    done += await _contact_declarers(store, act, work)
     if work.guests:
         done.append(await _run_step(store, settle_guests, SettleGuests(act=act, body=body)))
     if work.duties and work.since is not None:
@@ -159,6 +159,15 @@ async def _do_due_work(store: Store, act: Act, work: Look) -> bool:
         done.append(await _run_step(store, redraw_digests, RedrawDigests(act=act, body=body)))
     done += [await _run_step(store, settle_and_refer, SettleDecision(act=act, decision=vote)) for vote in work.settled]
     return all(done)
+
+
+async def _contact_declarers(store: Store, act: Act, work: Look) -> list[bool]:
+    done = []
+    if work.yearly:
+        done.append(await _run_step(store, ask_yearly, AskYearly(act=act, body=work.body)))
+    if work.publication:
+        done.append(await _run_step(store, send_notices, BodyRequest(act=act, body=work.body)))
+    return done
 
 
 def _system_act(team: str) -> Act:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import hashlib
 import io
+import json
 import os
 import re
 import zipfile
@@ -22,11 +23,13 @@ from bot.services.bodies.publishing import SetPublic, set_public
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.copies import ReleaseMinutes, release_minutes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
+from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
 from tests.browsers import browser
 from tests.databases import sqlite_url
 from tests.services.meeting_world import LEAD, SEVEN, attended, close, gathered, matters, put
 from tests.services.meetings.test_meeting_run import begun_again
 from tests.services.world import MEETING, PEOPLE, SECRETARY, World, refused
+from tests.writers.test_letterhead_content import count_pictures, picture, with_pictures
 
 __all__ = ["browser"]
 LONG_AGO = 1_000_000_000
@@ -45,7 +48,7 @@ async def _world(url):
 
 
 @pytest.fixture
-async def decided(tmp_path):
+async def decided(tmp_path, request):
     """A meeting that carried one thing openly and one in confidence, with approved minutes; nothing is public yet."""
     url = sqlite_url(tmp_path)
     async with _world(url) as world:
@@ -64,7 +67,8 @@ async def decided(tmp_path):
         await begun_again(world, following)
         await attended(world, following)
         await world.do(approve_minutes, ApproveMinutes, LEAD, meeting=meeting)
-        await world.do(release_minutes, ReleaseMinutes, SECRETARY, meeting=meeting)
+        if getattr(request, "param", "released") == "released":
+            await world.do(release_minutes, ReleaseMinutes, SECRETARY, meeting=meeting)
     return url
 
 
@@ -160,6 +164,27 @@ async def test_what_did_not_change_keeps_its_bytes_and_its_time_and_the_list_nam
     assert listed == {name: hashlib.sha256(data).hexdigest() for name, data in before.items() if name != "files.txt"}
 
 
+@pytest.mark.parametrize("decided", ["approved"], indirect=True)
+def test_approved_minutes_stay_off_the_site_until_they_are_released(site):
+    assert [name for name in _files(site) if "meetings/" in name] == []
+    assert "No minutes have been approved and released" in (site / "meetings.html").read_text(encoding="utf-8")
+
+
+async def test_every_published_file_is_logged_once_and_passes_the_auditors_check(site, decided, tmp_path, capsys):
+    async def list_logged():
+        async with _world_again(decided) as world:
+            events = await world.look(lambda tx: list(tx.written(tx.bodies()[0].id)))
+        return sorted(json.loads(entry)["data"]["sha256"] for kind, _, entry in events if kind == "site:paper:issued")
+
+    hashes = sorted(hashlib.sha256(data).hexdigest() for name, data in _files(site).items() if name != "files.txt")
+    assert await list_logged() == hashes
+    await _in_thread(_publish, decided, site, capsys)
+    assert await list_logged() == hashes
+    assert await _in_thread(main, ["export", "--body", "cluster", "--out", str(tmp_path), "--database", decided]) == 0
+    (bundle,) = tmp_path.glob("*-evidence.zip")
+    assert await _in_thread(main, ["verify", str(bundle), "--file", str(site / "meetings/2026-12-03.pdf")]) == 0
+
+
 async def test_a_folder_with_other_files_is_left_alone(decided, tmp_path, capsys):
     await _says(decided, public=True)
     other = _documents(tmp_path / "documents")
@@ -200,3 +225,17 @@ async def test_axe_finds_nothing_on_any_kind_of_page(site, browser, width):
 async def _in_thread(work, *given):
     """The command has a loop of its own."""
     return await asyncio.to_thread(work, *given)
+
+
+async def test_the_letterheads_logo_is_on_every_page_and_pdf(site, decided, capsys):
+    async with _world_again(decided) as world:
+        (body,) = await world.look(lambda tx: tx.bodies())
+        own = with_pictures(header=picture())
+        await world.do(keep_letterhead, KeepLetterhead, SECRETARY, "letterhead", body=body.id, name="a.docx", data=own)
+    await _in_thread(_publish, decided, site, capsys)
+    files = _files(site)
+    assert files["logo.png"] == picture()
+    assert count_pictures(files["meetings/2026-12-03.pdf"]) == 1
+    for name in (name for name in files if name.endswith(".html")):
+        (address,) = re.findall(r'<img src="([^"]+)"', files[name].decode())
+        assert urljoin(f"/{name}", address) == "/logo.png"

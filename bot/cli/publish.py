@@ -3,26 +3,28 @@
 from __future__ import annotations
 
 import asyncio
-from collections import Counter
+import hashlib
 from dataclasses import replace
 from typing import TYPE_CHECKING, TextIO
 
 from bot.cli.site_folder import SiteFolder
 from bot.handlers.core.stored_minutes import store_outstanding_minutes
-from bot.papers import Book, Para
+from bot.papers.kept import packed
 from bot.rules.facts.findings import Refusal
-from bot.services.common.visibility import Readers
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.read_models.documents import document
+from bot.services.read_models.issuing import IssueFile, issue_file, was_issued
+from bot.services.read_models.letterheads import LetterheadQuery, letterhead_file
 from bot.services.registers.published import Site, SiteQuery, site
 from bot.text import own, words
-from bot.views.papers import site as lists
-from bot.views.papers.documents import drawn
-from bot.writers import page, pdf, plot, word
+from bot.views.papers.site_pages import list_documents, render_document, render_lists
+from bot.writers import page, plot, written
+from bot.writers.letterhead_content import find_logo
+from storage.database.failures import FrozenError
 from storage.facts import Act
 from storage.store import Store, open_store
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
+    from collections.abc import AsyncIterator
     from pathlib import Path
 
     from bot.papers import Paper
@@ -32,11 +34,12 @@ if TYPE_CHECKING:
 DONE, NOT_ALLOWED, COULD_NOT = 0, 1, 2
 LANGUAGES = {"en": "", "cy": "cy/"}
 """Each with its folder."""
-BOOKS = {"interests": Document.INTERESTS, "money": Document.LOG}
+SITE = "site"
+"""What the audit log calls a published file."""
 
 
 def publish(body: str, folder: Path, *, database: str, out: TextIO, err: TextIO) -> int:
-    """`quorate publish`: 0 written; 1 the body publishes nothing; 2 no such body, or the folder is not one of ours."""
+    """Run `quorate publish`. Return 0 if written, 1 if the body may not publish, or 2 for a wrong body or folder."""
     return asyncio.run(_publish(body, folder, database, (out, err)))
 
 
@@ -58,82 +61,54 @@ async def _publish(body: str, folder: Path, database: str, to: tuple[TextIO, Tex
             print(words().say(key, body=body), file=to[1])
             return NOT_ALLOWED if found else COULD_NOT
         with site_folder:
-            async for name, data in _pages(store, *published):
-                site_folder.put(name, data)
+            await _write_site(store, *published, site_folder)
+    except FrozenError:
+        print(words().say("publish-frozen", body=body), file=to[1])
+        return NOT_ALLOWED
     finally:
         await store.stop()
     print(f"{folder}: {len(site_folder)} files", file=to[0])
     return DONE
 
 
-async def _pages(store: Store, act: Act, about: Site) -> AsyncIterator[tuple[str, bytes]]:
-    """Every file with its name, each page in both languages."""
-    for name, paper in _lists(about):
-        yield name, paper
-    for line in about.decisions:
-        asked = _asked(act, about, Document.NOTICE, line.decision.id)
-        for name, made in await _drawn(store, about, asked, f"decisions/{line.decision.ref}"):
-            yield name, _page(made[0], name, made[1], _votes(line, made[1])).encode()
-    for meeting, called in zip(about.meetings, _names(about), strict=True):
-        for name, made in await _drawn(
-            store, about, _asked(act, about, Document.MINUTES, meeting.id), f"meetings/{called}"
-        ):
-            yield name, _page(made[0], name, made[1]).encode()
-            yield name.replace(".html", ".docx"), await asyncio.to_thread(word.write, made[0])
-            yield name.replace(".html", ".pdf"), await asyncio.to_thread(pdf.write, made[0])
-    for called, kind in BOOKS.items():
-        for name, made in await _drawn(store, about, _asked(act, about, kind, ""), called):
-            yield name, _page(made[0], name, made[1]).encode()
+async def _write_site(store: Store, act: Act, about: Site, folder: SiteFolder) -> None:
+    """Write each page in both languages. Every file is logged before the folder replaces the old site."""
+    lines = {f"decisions/{line.decision.ref}": line for line in about.decisions}
+    letterhead = await store.read(letterhead_file, LetterheadQuery(act=act, body=about.asked.body.id))
+    logo = find_logo(letterhead)
+    logo_name = f"logo.{logo.ext}" if logo else ""
+    async for name, paper, wording in _render_pages(store, act, about):
+        path = f"{LANGUAGES[wording.language]}{name}"
+        figure = _votes(lines[name], wording) if name in lines else ""
+        files = {"page": (f"{path}.html", _page(paper, f"{path}.html", wording, figure, logo_name).encode())}
+        if name.startswith("meetings/"):
+            files["word"] = (f"{path}.docx", await asyncio.to_thread(written, paper, "word"))
+            files["pdf"] = (f"{path}.pdf", await asyncio.to_thread(written, paper, "pdf", letterhead))
+        if logo and path == "index":
+            files["logo"] = (logo_name, logo.blob)
+        for form, (file_name, data) in files.items():
+            folder.put(file_name, data)
+            command = IssueFile(
+                act=replace(act, via="site"), body=about.asked.body.id, document=SITE, about=name,
+                language=wording.language, form=form, tree=packed(paper), sha256=hashlib.sha256(data).hexdigest(),
+            )  # fmt: skip
+            if not await store.read(was_issued, command):
+                await store.run(issue_file, command)
 
 
-def _lists(about: Site) -> Iterator[tuple[str, bytes]]:
-    every = list(lists.lists(about))
-    for language, folder in LANGUAGES.items():
-        said = words(language)
-        papers = {name: lists.decisions(about, name, every, said) for name, *_ in every}
-        papers |= {"meetings": lists.meetings(about, _names(about), said), "about": lists.about(about, said)}
-        for name, paper in papers.items():
-            yield f"{folder}{name}.html", _page(paper, f"{folder}{name}.html", said).encode()
+async def _render_pages(store: Store, act: Act, about: Site) -> AsyncIterator[tuple[str, Paper, Words]]:
+    wordings = [words(language) for language in LANGUAGES]
+    for wording in wordings:
+        for name, paper in render_lists(about, wording).items():
+            yield name, paper, wording
+    for name, query in list_documents(about, act).items():
+        brief = await store.read(document, query)
+        if not isinstance(brief, Refusal):
+            for wording in wordings:
+                yield name, render_document(about, name, brief, wording), wording
 
 
-def _names(about: Site) -> list[str]:
-    """What the pages of the minutes are called: by the day, and of a second meeting of the day with a number."""
-    seen: Counter[str] = Counter()
-    said = []
-    for one in about.meetings:
-        day = about.asked.day(one.held_at).isoformat()
-        seen[day] += 1
-        said.append(day if seen[day] == 1 else f"{day}-{seen[day]}")
-    return said
-
-
-def _asked(act: Act, about: Site, kind: Document, ident: str) -> DocumentQuery:
-    return DocumentQuery(
-        act=act, document=kind, body=about.asked.body.key, about=ident, readers=Readers.PUBLIC, owed=True
-    )
-
-
-async def _drawn(store: Store, about: Site, asked: DocumentQuery, name: str) -> list[tuple[str, tuple[Paper, Words]]]:
-    """A document in each language with the name of its page; none where the public may not have it."""
-    found = await store.read(document, asked)
-    if isinstance(found, Refusal):
-        return []
-    made = []
-    for language, folder in LANGUAGES.items():
-        said = words(language)
-        tree = drawn(found, said)
-        paper = lists.of_book(about, tree, name, said) if isinstance(tree, Book) else _still(tree)
-        made.append((f"{folder}{name}.html", (paper, said)))
-    return made
-
-
-def _still(paper: Paper) -> Paper:
-    """What it is about stands first. When it was drawn up is left out: a page changes only with what it says."""
-    parts = tuple(one for one in paper.parts if not (isinstance(one, Para) and one.look == "quiet"))
-    return replace(paper, title=paper.subtitle, subtitle=paper.title, parts=parts)
-
-
-def _page(paper: Paper, name: str, said: Words, figure: str = "") -> str:
+def _page(paper: Paper, name: str, said: Words, figure: str, logo: str) -> str:
     """With the way to the list, and to the same page in the other language."""
     there = next(words(one) for one in LANGUAGES if one != said.language)
     up = "../" * name.count("/")
@@ -142,7 +117,9 @@ def _page(paper: Paper, name: str, said: Words, figure: str = "") -> str:
         words=there.say("site-other"), address=f"{up}{LANGUAGES[there.language]}{bare}", lang=there.language
     )
     home = page.Way(words=said.say("site-home"), address=f"{up}{LANGUAGES[said.language]}index.html")
-    return page.write(paper, home=home, other=other, skip=said.say("site-skip"), figure=figure)
+    return page.write(
+        paper, home=home, other=other, skip=said.say("site-skip"), figure=figure, logo=logo and f"{up}{logo}"
+    )
 
 
 def _votes(line: DecisionLine, said: Words) -> str:

@@ -32,7 +32,7 @@ from bot.views.meetings.confidences import redact_for_notification
 from bot.views.minutes import actions as points
 from bot.views.minutes import copy_forms, corrections, drafted, letters
 from bot.views.papers import files
-from bot.views.people import cover_requests, mandates, missed, yearly
+from bot.views.people import cover_requests, mandates, missed, publication, yearly
 from bot.views.votes import (
     abstaining,
     answers,
@@ -229,6 +229,7 @@ RENDER: Mapping[str, Render] = {
     "practice-result": practice.result,
     **petitions.MESSAGES,
     **proposals.MESSAGES,
+    **publication.MESSAGES,
     "matter-question": matter_questions.render_question,
     "item-ruling": item_conflicts.ruling_asked,
     "item-ruled": item_conflicts.ruled,

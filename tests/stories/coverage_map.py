@@ -80,7 +80,7 @@ _STORIES = {
         /earlier earlier.ask earlier.give+
     """,
     "test_the_secretary_has_decisions_published_and_stops_it": """
-        /publish publish.start publish.stop
+        /publish publish.preview publish.start publish.stop interests.publication interest.withhold interest.allow
     """,
     "test_an_interest_is_declared_read_and_used_on_a_decision": """
         /declare interest.about interest.nothing interest.use

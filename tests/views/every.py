@@ -169,6 +169,15 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "interest-suggestion": {"interest": "I1", "organisation": own, "kind": "indirect", "seat": "gp", "own": False},
         "confirmation-prompt": {**yearly, "confirms": "membership"},
         "confirmations-missing": {**yearly, "confirms": "declarations", "people": ["U0AHP", own]},
+        "publishing-started": {"body": "B0", "body_name": own, "by": "U0LEAD"},
+        "publication-notice": {
+            "body": "B0",
+            "body_name": own,
+            "count": 2,
+            "from": "2026-12-10T14:00:00+00:00",
+            "zone": "Europe/London",
+        },
+        "details-withheld": {"body_name": own, "key": "cluster", "person": "U0AHP"},
         "member-stops": {"body": own, "person": "U0AHP"},
         "channel-alert": {"body_name": own, "key": "cluster", "why": "archived"},
         "item-ruling": item,
@@ -261,6 +270,7 @@ def views(own: str):
     yield "nothing to open", pages_views.nothing_to_open(SAY)
     yield from duty_briefs.views(own)
     yield from interest_briefs.views(own)
+    yield from interest_briefs.publication_views(own)
     yield from vote_briefs.views(own, SAY)
     yield from away_briefs.views(own)
 

@@ -10,9 +10,14 @@ from bot.rules.terms.interests import Confirms
 from bot.services.conflicts.declaration_options import DeclarationOptions
 from bot.services.conflicts.items_ahead import ItemToDeclareOn
 from bot.services.interests.open_votes import OpenVote
+from bot.services.interests.publication import Publication
+from bot.services.interests.publication_notices import OwnInterests, PublicInterest
 from bot.services.interests.register import DeclaredBy, DeclaredOn, DeclareIn, InterestsBrief, Outstanding
+from bot.services.registers.asked import Asked
+from bot.services.registers.published import Site, SitePreview
 from bot.text import words
-from bot.views.people import interests
+from bot.views.bodies import publishing
+from bot.views.people import interests, publication
 from bot.views.people import yearly as confirming
 from bot.views.people.declaration_form import render_form
 from storage.facts import Conflict, Interest, Round
@@ -153,3 +158,19 @@ def views(own: str):
     yield "confirm", confirming.confirming(full, SAY)
     yield "confirm, nothing asked", confirming.confirming(register(people=()), SAY)
     yield "confirm, barred", confirming.confirming(register(barred=barred, people=()), SAY)
+
+
+def publication_views(own: str):
+    states = (
+        Publication(),
+        Publication(is_withheld=True),
+        Publication(public_from=b.OPENED),
+        Publication(public_from=b.CLOSES),
+    )
+    rows = tuple(PublicInterest(declaration=interest(nature=own, organisation=own), publication=s) for s in states)
+    page = OwnInterests(body=b.body(name=own, public=True), zone="Europe/London", now=b.OPENED, interests=rows)
+    yield "withhold details", publication.render_page(page, SAY)
+    yield "withhold details, no interests", publication.render_page(None, SAY)
+    asked = Asked(body=b.body(name=own), terms=b.terms(), now=b.OPENED)
+    site = Site(asked=asked, decisions=(), meetings=(), holders={}, names={})
+    yield "site preview", publishing.render_preview(SitePreview(site=site, pending=rows), None, SAY)

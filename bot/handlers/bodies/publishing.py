@@ -7,7 +7,11 @@ from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.publishing import PublicQuery, SetPublic, set_public, to_publish
+from bot.services.interests.publication_notices import BodyRequest
+from bot.services.read_models.documents import document
+from bot.services.registers.published import preview_site
 from bot.views.bodies import publishing as views
+from bot.views.papers import site_pages
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -30,5 +34,21 @@ async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-ACTIONS = {"publish.start": choose, "publish.stop": choose}
+async def preview(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show one page of the site. The value is the body's ID, then a space and the page's name."""
+    body, _, name = tap.value.partition(" ")
+    result = await desk.read(preview_site, BodyRequest(act=tap.act, body=body))
+    if isinstance(result, Refusal):
+        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+        return None
+    words = await desk.words(tap)
+    paper = site_pages.render_lists(result.site, words).get(name)
+    if (query := site_pages.list_documents(result.site, tap.act).get(name)) is not None:
+        brief = await desk.read(document, query)
+        paper = None if isinstance(brief, Refusal) else site_pages.render_document(result.site, name, brief, words)
+    await desk.update_modal(tap, views.render_preview(result, paper, words))
+    return None
+
+
+ACTIONS = {"publish.start": choose, "publish.stop": choose, "publish.preview": preview}
 VERBS = {"publish": ask}

@@ -27,13 +27,19 @@ from bot.services.interests.declarations import (
     declare_interest,
     end_interest,
 )
+from bot.services.interests.publication_notices import (
+    BodyRequest,
+    WithholdInterest,
+    load_own_interests,
+    withhold_interest,
+)
 from bot.services.interests.register import (
     InterestQuery,
     InterestsQuery,
     interest_of,
     interests_of,
 )
-from bot.views.people import declaration_form
+from bot.views.people import declaration_form, publication
 from bot.views.people import interests as views
 
 REGISTER = "page.interests"
@@ -106,6 +112,24 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def show_publication(desk: HandlerContext, tap: Interaction) -> Answer:
+    own = await desk.read(load_own_interests, BodyRequest(act=tap.act, body=tap.value))
+    await desk.open_modal(tap, publication.render_page(own, await desk.words(tap)))
+    return None
+
+
+async def withhold(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Withhold an interest's details, or allow them to be published again."""
+    command = WithholdInterest(act=tap.act_on_page, interest=tap.value, withheld=tap.name == "interest.withhold")
+    result = await desk.run(withhold_interest, command)
+    if isinstance(result, Refusal):
+        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+        return None
+    own = await desk.read(load_own_interests, BodyRequest(act=tap.act, body=result.body))
+    await desk.update_modal(tap, publication.render_page(own, await desk.words(tap)))
+    return None
+
+
 async def _redraw(desk: HandlerContext, tap: Interaction) -> None:
     found = await desk.read(interests_of, InterestsQuery(act=tap.act, body=tap.value))
     if found is not None:
@@ -132,6 +156,9 @@ ACTIONS = {
     "interest.end": ask_change,
     "interest.use": use,
     "interests.show": show,
+    "interests.publication": show_publication,
+    "interest.withhold": withhold,
+    "interest.allow": withhold,
 }
 VIEWS = {"interest.change": change, "interest.end": end}
 VERBS = {"declare": ask, "interests": show}

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.interests.publication_notices import announce_publishing
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.places import roles_in
 from storage.facts import Act
@@ -43,7 +44,7 @@ class PublicQuery:
 
 
 def set_public(tx: Transaction, command: SetPublic) -> PublicSet | Refusal:
-    """Said twice it is no fault."""
+    """Turn publishing on or off. Turning it on tells the members. Repeating a choice does nothing."""
     body = tx.lock_body(command.body)
     if body is None:
         return refuse_unknown("no-such-body")
@@ -54,6 +55,8 @@ def set_public(tx: Transaction, command: SetPublic) -> PublicSet | Refusal:
     if body.public != command.public:
         tx.update_body(body.id, public=command.public)
         tx.log(body.id, "slack:publishing:set", {"public": command.public})
+        if command.public:
+            announce_publishing(tx, replace(body, public=True))
     return PublicSet(body=body.id, public=command.public)
 
 

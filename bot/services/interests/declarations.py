@@ -13,9 +13,11 @@ from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.interests.form import Declared, day_in, late, misplaced, read_interest, stands
+from bot.services.interests.publication import find_publication, record_disclosure
 from bot.services.interests.suggestions import suggest_interest
 from bot.services.people.in_body import roles_in
 from storage.facts import Act, Interest, InterestEnd
+from storage.facts.disclosures import DisclosureKind
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -113,7 +115,10 @@ def change_interest(tx: Transaction, command: ChangeInterest) -> InterestDeclare
     if isinstance(said, FieldErrors):
         return said
     tx.end_interest(interest.id, InterestEnd.CHANGED, now, interest.ends_on)
-    return _declared(tx, body, said, now, replaces=interest.id)
+    declared = _declared(tx, body, said, now, replaces=interest.id)
+    if find_publication(tx, interest.id).is_withheld:
+        record_disclosure(tx, body.id, declared.interest, DisclosureKind.WITHHELD)
+    return declared
 
 
 def end_interest(tx: Transaction, command: EndInterest) -> InterestEnded | Refusal | FieldErrors:

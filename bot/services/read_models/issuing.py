@@ -72,6 +72,11 @@ def issued_before(tx: Transaction, query: IssuedQuery) -> tuple[str, ...]:
     return tuple(one for one in found if one is not None)
 
 
+def was_issued(tx: Transaction, query: IssueFile) -> bool:
+    """Return whether exactly this file has been logged before."""
+    return any(file.sha256 == query.sha256 for file in tx.issued(query.body, query.document, query.about))
+
+
 def keep_with(tx: Transaction, command: KeepWith) -> bool:
     """Whether it is still ours to send."""
     return tx.keep_with(command.parcel, command.data)

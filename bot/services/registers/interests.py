@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Literal
 
 from bot.rules.terms.interests import NOTHING
 from bot.services.common.visibility import Readers
+from bot.services.interests.publication import find_publication
+from bot.services.interests.publication_notices import list_public_register
 from bot.services.interests.register import declarants, reads_all
 
 if TYPE_CHECKING:
@@ -17,9 +18,6 @@ if TYPE_CHECKING:
     from bot.services.registers.asked import Asked
     from storage.facts import Interest
     from storage.transaction import Transaction
-
-PUBLIC_FOR = timedelta(days=183)
-"""So long after its end the public still reads an interest."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,6 +35,8 @@ class InterestLine:
     rulings: tuple[DeclaredOn, ...] = ()
     by: DeclaredBy | None = None
     """The whole of what the person declared, for when it was confirmed; None outside the body."""
+    unpublished: Literal["", "withheld", "pending"] = ""
+    """Why the public register has no details of an interest: its member asked for that, or is still on notice."""
 
 
 def interest_lines(tx: Transaction, asked: Asked) -> tuple[InterestLine, ...]:
@@ -86,13 +86,8 @@ def _ruled(one: DeclaredBy, asked: Asked) -> tuple[DeclaredOn, ...]:
 
 
 def _public(tx: Transaction, asked: Asked) -> Iterable[InterestLine]:
-    """Members alone: what each declared, until half a year after its end."""
-    since = asked.last - PUBLIC_FOR
-    known = [
-        one
-        for one in (*tx.interests(asked.body.id), *tx.interests_ended(asked.body.id))
-        if one.ends_on is None or one.ends_on >= since
-    ]
+    """Yield the members' lines for the public register."""
+    known = list_public_register(tx, asked.body.id, asked.last)
     seated: dict[str, tuple[str, ...]] = {}
     for seat in asked.terms.seats:
         if (person := tx.holders(asked.body.id).get(seat.id)) is not None:
@@ -101,6 +96,12 @@ def _public(tx: Transaction, asked: Asked) -> Iterable[InterestLine]:
         theirs = [one for one in known if one.person == person]
         found = [one for one in theirs if one.kind != NOTHING]
         for made in found:
-            yield InterestLine(person=person, seats=seats, interest=made)
+            publication = find_publication(tx, made.id)
+            if publication.is_public(asked.now):
+                yield InterestLine(person=person, seats=seats, interest=made)
+            elif publication.is_withheld:
+                yield InterestLine(person=person, seats=seats, unpublished="withheld")
+            else:
+                yield InterestLine(person=person, seats=seats, unpublished="pending")
         if not found:
             yield InterestLine(person=person, seats=seats, nothing=bool(theirs), declared=bool(theirs))

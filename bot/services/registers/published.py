@@ -5,7 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Refusal
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.visibility import Readers
+from bot.services.interests.publication import find_publication
+from bot.services.interests.publication_notices import BodyRequest, PublicInterest, list_declarations
+from bot.services.people.in_body import roles_in
 from bot.services.registers.asked import Asked
 from bot.services.registers.decisions import decision_lines
 from bot.services.registers.people import names_told
@@ -38,6 +44,13 @@ class Site:
     names: Mapping[str, str]
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SitePreview:
+    site: Site
+    pending: tuple[PublicInterest, ...]
+    """The interests that are not on the site yet, and will be once their members have had notice."""
+
+
 def site(tx: Transaction, query: SiteQuery) -> Site | None:
     """None where the workspace has no such body. Whether it publishes anything stands in the body."""
     body = tx.body_by_key(query.body)
@@ -52,6 +65,24 @@ def site(tx: Transaction, query: SiteQuery) -> Site | None:
         holders=holders,
         names=names_told(tx, asked, holders.values()),
     )
+
+
+def preview_site(tx: Transaction, query: BodyRequest) -> SitePreview | Refusal:
+    """Return what the site would show, to someone who may turn publishing on."""
+    body = tx.body(query.body)
+    found = None if body is None else site(tx, SiteQuery(act=query.act, body=body.key))
+    if body is None or found is None:
+        return refuse_unknown("no-such-body")
+    if finding := check_role("publishing", roles_in(tx, body, query.act.person), found.asked.terms):
+        return Refusal(finding=finding)
+    interests = (
+        PublicInterest(declaration=declaration, publication=find_publication(tx, declaration.id))
+        for declaration in list_declarations(tx, body)
+    )
+    pending = tuple(
+        entry for entry in interests if not (entry.publication.is_withheld or entry.publication.is_public(tx.now()))
+    )
+    return SitePreview(site=found, pending=pending)
 
 
 def _released(tx: Transaction, meeting: str) -> bool:

@@ -25,6 +25,7 @@ from bot.services.decisions.vote_reminders import due_slot, reminder_times
 from bot.services.duties.reading_ahead import read_ahead
 from bot.services.duties.settled_decisions import is_settled
 from bot.services.interests.confirmation_rounds import AskYearly, next_yearly, yearly_due
+from bot.services.interests.publication_notices import list_unnotified
 from bot.services.meetings.ratification import PromptRatification, ratification_due
 from bot.services.meetings.ratification_notices import compute_notice_time, list_coming_meetings
 from bot.services.people.at_meeting import JUST_AFTER
@@ -110,6 +111,8 @@ class Look:
     """Planned proposals that need a vote called, because a proxy or ballot now counts against them."""
     ties: tuple[str, ...] = ()
     """Ties whose casting vote has lapsed, or that no one can give."""
+    publication: bool = False
+    """Tell members that interests of theirs will be published."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -147,6 +150,7 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
         agendas=has_outdated_agendas(tx, body),
         opposed=tuple(decision.id for decision in open_decisions if needs_vote_called(tx, decision)),
         ties=tuple(decision.id for decision in tx.unsettled(body.id) if is_tie_due(tx, decision, now)),
+        publication=bool(list_unnotified(tx, body)),
         early=early,
         remind=tuple(
             decision.id

@@ -194,6 +194,20 @@ TABLE: tuple[Told, ...] = (
         ),
     ),
     Told(
+        what="Publishing starts, or an interest is to be published",
+        who="the channel and every member; later the person whose interest it is, 7 days before it can appear",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("publishing-started", "publication-notice"),
+    ),
+    Told(
+        what="A member withholds details that may already be on the site",
+        who="the secretary, who has it published again",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("details-withheld",),
+    ),
+    Told(
         what="The annual declaration",
         who="every member; then the Chair, once, with who has not answered",
         when="on the day that the terms name",

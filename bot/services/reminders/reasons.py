@@ -33,6 +33,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "conflict-ruling": (OWED, "conflicts"),
     "item-ruling": (OWED, "conflicts"),
     **dict.fromkeys(("abstention-asked", "earlier-ruling"), (ACTED, "conflicts")),
+    **dict.fromkeys(("publishing-started", "publication-notice", "details-withheld"), (ACTED, "")),
     "matter-question": (OWED, "conflicts"),
     "petition": (ACTED, "meeting"),
     "petition-due": (OWED, "meeting"),

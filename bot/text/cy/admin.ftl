@@ -227,7 +227,7 @@ erased-here = [Dilëwyd { MEDDAL($day) }: { $reason }]
 ## Letterheads
 
 title-letterhead = Papur pennawd
-letterhead-intro = { $body } · Defnyddiwch eich papur pennawd eich hun ar gyfer dogfennau Word.
+letterhead-intro = { $body } · Bydd y logo hefyd ar ffeiliau PDF a’r wefan gyhoeddus.
 letterhead-by-command = Ni all Quorate ddarllen ffeiliau yma. Gofynnwch i’ch gweinyddwr Quorate redeg: quorate letterhead FILE --body { $key }
 letterhead-what = Papur pennawd
 letterhead-what-given = Defnyddio’r ffeil hon
@@ -238,6 +238,7 @@ letterhead-missing = Dewiswch ffeil.
 letterhead-given = Mae dogfennau Word { $body } yn defnyddio “{ $name }” nawr.
 letterhead-ended = Nid yw dogfennau Word { $body } yn defnyddio papur pennawd mwyach.
 letterhead-shown = Mae enghraifft ar ei ffordd atoch.
+pdf-missing-letters = Mae’r PDF yn dangos […] yn lle llythrennau nad ydynt yn ei ffontiau. Lawrlwythwch y fersiwn Word i’w gweld.
 letterhead-refused = Nid oes modd defnyddio “{ $name }” fel papur pennawd.
 letterhead-not-word = Cadwch y ffeil yn Word fel .docx. Nid oes modd ei hagor fel y mae.
 letterhead-macros = Cadwch y ffeil yn Word fel .docx, heb facros.
@@ -301,11 +302,11 @@ parent-named = Mae adroddiadau’n mynd i’r pwyllgor hwn nawr: { $name }.
 ## Publishing
 
 title-publish = Cyhoeddi
-publish-what = Yn gyhoeddus: penderfyniadau a chanlyniadau, cofnodion wedi’u cymeradwyo, buddiannau, cyllidebau a’r cylch gorchwyl.
+publish-what = Yn gyhoeddus: aelodau, penderfyniadau a chanlyniadau, cofnodion wedi’u rhyddhau, buddiannau a chyllidebau.
     .never = Byth yn gyhoeddus: pleidlais pob aelod, drafftiau ac unrhyw beth cyfrinachol.
 publish-off = Ddim yn cyhoeddi
 publish-on = Yn cyhoeddi
-publish-sure = Bydd unrhyw un ar y we yn gallu darllen y cofnodion hyn, gan gynnwys enwau’r aelodau.
+publish-sure = Bydd unrhyw un ar y we yn gallu darllen y cofnodion hyn. Caiff yr aelodau wybod nawr, a bydd ganddynt { $days } diwrnod i ddal manylion eu buddiannau yn ôl.
 publish-nobody = Dim ond cadeirydd, is-gadeirydd neu ysgrifennydd pwyllgor all newid beth sy’n cael ei gyhoeddi.
 publish-done = Wedi’i gadw. Bydd y tudalennau cyhoeddus yn newid pan gânt eu diweddaru nesaf.
 button-publish = Dechrau cyhoeddi

@@ -227,7 +227,7 @@ erased-here = [Erased on { $day }: { $reason }]
 ## Letterheads
 
 title-letterhead = Letterhead
-letterhead-intro = { $body } · Use your own letterhead for Word documents.
+letterhead-intro = { $body } · The logo also goes on PDFs and the public site.
 letterhead-by-command = Quorate can’t read uploads here. Ask your Quorate administrator to run: quorate letterhead FILE --body { $key }
 letterhead-what = Letterhead
 letterhead-what-given = Use this file
@@ -238,6 +238,7 @@ letterhead-missing = Choose a file.
 letterhead-given = Word documents for { $body } now use “{ $name }”.
 letterhead-ended = Word documents for { $body } no longer use a letterhead.
 letterhead-shown = A sample is on its way to you.
+pdf-missing-letters = The PDF shows […] for letters that its fonts lack. Download the Word version to see them.
 letterhead-refused = “{ $name }” can’t be used as the letterhead.
 letterhead-not-word = Save the file in Word as .docx. It can’t be opened as it is.
 letterhead-macros = Save the file in Word as .docx, without macros.
@@ -301,11 +302,11 @@ parent-named = Reports now go to { $name }.
 ## Publishing
 
 title-publish = Publishing
-publish-what = Published: decisions and results, approved minutes, declared interests, budgets and terms of reference.
+publish-what = Published: members, decisions and results, released minutes, declared interests and budgets.
     .never = Never published: how each member voted, drafts and anything confidential.
 publish-off = Publishing is off
 publish-on = Publishing is on
-publish-sure = Anyone on the web will be able to read these records, including members’ names.
+publish-sure = Anyone on the web will be able to read these records. Members are told now, and have { $days } days to withhold details of their interests.
 publish-nobody = Only a committee’s Chair, vice-chair or secretary can change what is published.
 publish-done = Saved. The public pages change at their next update.
 button-publish = Start publishing

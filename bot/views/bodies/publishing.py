@@ -1,25 +1,42 @@
-"""The page on which a chair or secretariat says whether a body's decisions may be published."""
+"""The pages on which a Chair or secretary previews the public site, and turns publishing on or off."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import own, strong
+from bot.services.interests.publication import NOTICE_PERIOD
+from bot.services.interests.publication_notices import get_declarer
+from bot.text import own, person, strong
 from bot.views.components.blocks import (
     Block,
+    actions,
     asking_first,
     button,
+    divider,
+    fitted,
+    paragraph,
+    primary,
+    quote,
+    rich,
+    row_button,
     section,
+    select_menu,
 )
-from bot.views.components.form import modal
+from bot.views.components.form import OPTIONS, modal
+from bot.views.components.from_paper import blocks_of
+from bot.views.papers.site_pages import list_titles
+from bot.views.people.publication import describe_declaration
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
+    from bot.papers import Paper
+    from bot.services.registers.published import SitePreview
     from bot.text import Words
     from storage.facts import Body
 
 NAME, MAX_BODIES = 100, 20
+MAX_BLOCKS, MAX_CHARACTERS = 90, 60_000
 
 
 def page(bodies: Sequence[Body], words: Words, *, first: str = "") -> Block:
@@ -27,15 +44,37 @@ def page(bodies: Sequence[Body], words: Words, *, first: str = "") -> Block:
     blocks = [section(strong(first))] if first else []
     for body in bodies[:MAX_BODIES]:
         status = words.say("publish-on" if body.public else "publish-off")
-        blocks.append(section(strong(words.called(own(body.name, NAME))), status, accessory=_switch(body, words)))
+        name = words.called(own(body.name, NAME))
+        preview = row_button("publish.preview", "button-publish-preview", body.id, name, words)
+        stop = row_button("publish.stop", "button-publish-stop", body.id, name, words) if body.public else None
+        blocks += [section(strong(name), status), actions(f"body.{body.id}", preview, stop)]
     explanation = ("publish-what", "publish-what.never") if bodies else ("publish-nobody",)
     blocks.append(section(*map(words.say, explanation)))
     return modal("publish", words.say("title-publish"), blocks, close=words.say("close-page"))
 
 
-def _switch(body: Body, words: Words) -> Block:
-    if body.public:
-        return button("publish.stop", words.say("button-publish-stop"), body.id)
+def render_preview(preview: SitePreview, paper: Paper | None, words: Words) -> Block:
+    """Render a page of the site as the public would read it. Without one, list the interests that are to follow."""
+    site, body = preview.site, preview.site.asked.body
+    pages = [("", words.say("publish-pending")), *list_titles(site, words)][:OPTIONS]
+    choices = (button("publish.preview", title, f"{body.id} {name}") for name, title in pages)
     label = words.say("button-publish")
-    made = button("publish.start", label, body.id)
-    return asking_first(made, label, words.say("publish-sure"), label, words.say("close-form"))
+    start = primary(button("publish.start", label, body.id))
+    start = asking_first(
+        start, label, words.say("publish-sure", days=NOTICE_PERIOD.days), label, words.say("close-form")
+    )
+    controls = actions("preview", select_menu(words.say("publish-page"), *choices), None if body.public else start)
+    counts = words.say("publish-contents", decisions=len(site.decisions), minutes=len(site.meetings))
+    content = _render_pending(preview, words) if paper is None else blocks_of(paper)
+    blocks = [section(strong(words.called(own(body.name, NAME))), counts), controls, divider()]
+    blocks += fitted(content, MAX_BLOCKS, MAX_CHARACTERS, words.say("publish-cut"))
+    return modal("publish.preview", words.say("button-publish-preview"), blocks, close=words.say("close-page"))
+
+
+def _render_pending(preview: SitePreview, words: Words) -> list[Block]:
+    key = "publish-pending-about" if preview.pending else "publish-pending-none"
+    blocks = [section(strong(words.say("publish-pending")), words.say(key, days=NOTICE_PERIOD.days))]
+    for entry in preview.pending:
+        name = person(get_declarer(entry.declaration), words.say("somebody"))
+        blocks.append(rich(paragraph(name, bold=True), quote(describe_declaration(entry.declaration, words))))
+    return blocks

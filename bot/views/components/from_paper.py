@@ -21,7 +21,7 @@ UNSHOWN = frozenset({"signature", "quiet"})
 def blocks_of(paper: Paper) -> list[Block]:
     """A block for each section, and for each item."""
     status: Block = {"type": "rich_text_section", "elements": [_text(paper.status, bold=True)]}
-    blocks = [header(f"{paper.body}: {paper.subtitle}"), rich(status)]
+    blocks = [header(f"{paper.body}: {paper.subtitle}"), *([rich(status)] if paper.status else [])]
     held: list[Block] = []
     for part in paper.parts:
         if isinstance(part, Heading) and held:

@@ -25,6 +25,7 @@ from bot.views.components.form import Field, question
 from bot.views.decisions.conflicts import on_matters
 from bot.views.decisions.open_votes import render_own_ruling, render_question
 from bot.views.people.declaration_form import render_register_fields
+from bot.views.people.publication import render_review_button
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -73,7 +74,7 @@ def register(brief: InterestsBrief, words: Words) -> Block:
         return pages.refusal(brief.barred, brief.terms, words)
     blocks = [
         header(own(brief.body.name, NAME)),
-        rich(paragraph(words.say("interests-open"))),
+        rich(paragraph(words.say("interests-published" if brief.body.public else "interests-open"))),
         *_mine(brief, words),
         *(block for one in brief.outstanding for block in _silent(one, words)),
         divider(),
@@ -153,6 +154,8 @@ def _mine(brief: InterestsBrief, words: Words) -> list[Block]:
     blocks += [rich(bullets(matters))] if matters else []
     unsaid = mine is None or not (mine.interests or mine.nothing)
     blocks.append(declare_buttons(brief.body.id, words, nothing=unsaid))
+    if brief.body.public and mine is not None and (mine.interests or mine.on_matters):
+        blocks.append(actions("publication", render_review_button(brief.body.id, words)))
     if brief.owed:
         blocks.append(actions("confirm", button("confirm.open", words.say("button-confirm"), brief.body.id)))
     return blocks

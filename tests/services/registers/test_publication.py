@@ -1,0 +1,177 @@
+"""An interest is published only after its member has had notice, and never while they withhold its details."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.jobs import sweep
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.bodies.publishing import SetPublic, set_public
+from bot.services.common.visibility import Readers
+from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
+from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.interests.declarations import (
+    ChangeInterest,
+    DeclareInterest,
+    EndInterest,
+    change_interest,
+    declare_interest,
+    end_interest,
+)
+from bot.services.interests.publication import is_publishable
+from bot.services.interests.publication_notices import (
+    BodyRequest,
+    WithholdInterest,
+    load_own_interests,
+    withhold_interest,
+)
+from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.registers.published import preview_site
+from bot.text import words
+from bot.views.papers.documents import drawn
+from tests.services.meeting_world import LEAD, gathered, matters
+from tests.services.world import PEOPLE, SECRETARY, Query, refused
+
+GP, NATURE, WEEK = PEOPLE["gp"], "My daughter is a service user", timedelta(days=7)
+WITHHELD, PENDING = "Declared, details withheld", "Declared, not yet published"
+
+
+async def declare(world, **changes):
+    facts = {"body": world.body, "kind": "personal", "nature": NATURE, "organisation": "Mind", **changes}
+    return (await world.do(declare_interest, DeclareInterest, GP, **facts)).interest
+
+
+async def deliver(world):
+    while messages := await world.store.claim(100, world.now, 60):
+        for message in messages:
+            await world.store.mark_sent(message, "D1", "1.1")
+
+
+async def start(world):
+    await world.do(set_public, SetPublic, SECRETARY, body=world.body, public=True)
+    await deliver(world)
+
+
+async def published(world):
+    facts = {"document": Document.INTERESTS, "body": world.body, "readers": Readers.PUBLIC, "owed": True}
+    return str(drawn(await world.ask(document, DocumentQuery, **facts), words()).sheets[0].rows)
+
+
+async def recipients(world, kind):
+    return sorted(message["to"] for message in await world.parcels(kind))
+
+
+async def test_starting_tells_the_channel_and_every_member_once(world):
+    await declare(world)
+    await start(world)
+    await start(world)
+    await sweep(world.store)
+    assert len(await world.parcels("publishing-started")) == 1
+    notices = {message["to"]: message["data"]["count"] for message in await world.parcels("publication-notice")}
+    assert notices == {person: int(person == GP) for person in PEOPLE.values()}
+    assert await recipients(world, "publication-notice") == sorted(PEOPLE.values())
+
+
+@pytest.mark.parametrize(("wait", "is_shown"), [(WEEK - timedelta(seconds=1), False), (WEEK, True), (2 * WEEK, True)])
+async def test_an_interest_appears_a_week_after_the_notice(either, wait, is_shown):
+    await declare(either)
+    either.now += 4 * WEEK
+    await start(either)
+    either.now += wait
+    rows = await published(either)
+    assert (NATURE in rows, "Mind" in rows, PENDING not in rows) == (is_shown,) * 3
+
+
+async def test_an_interest_stays_off_the_site_if_its_notice_never_arrives(world):
+    await declare(world)
+    await world.do(set_public, SetPublic, SECRETARY, body=world.body, public=True)
+    for message in await world.store.claim(100, world.now, 60):
+        await world.store.dead_letter(message, "account_inactive")
+    world.now += 2 * WEEK
+    assert NATURE not in await published(world)
+
+
+async def test_a_committee_that_published_before_the_upgrade_tells_its_members_first(world):
+    await declare(world)
+    await world.do(lambda tx, _: tx.update_body(world.body, public=True), Query, SECRETARY)
+    world.now += 2 * WEEK
+    assert NATURE not in await published(world)
+    await sweep(world.store)
+    await deliver(world)
+    assert await recipients(world, "publication-notice") == [GP]
+    assert NATURE not in await published(world)
+    world.now += WEEK
+    assert NATURE in await published(world)
+
+
+async def test_no_one_gets_a_notice_while_publishing_is_off(world):
+    await declare(world)
+    await sweep(world.store)
+    assert await world.parcels("publication-notice") == []
+
+
+async def test_withheld_details_stay_off_the_site_even_after_the_interest_is_changed(either):
+    interest = await declare(either)
+    await start(either)
+    await either.do(withhold_interest, WithholdInterest, GP, interest=interest)
+    changed = await either.do(change_interest, ChangeInterest, GP, interest=interest, kind="personal", nature=NATURE)
+    for withheld, expected in ((True, WITHHELD), (False, NATURE)):
+        await either.do(withhold_interest, WithholdInterest, GP, interest=interest, withheld=withheld)
+        if not withheld:
+            await either.do(withhold_interest, WithholdInterest, GP, interest=changed.interest, withheld=False)
+        await sweep(either.store)
+        await deliver(either)
+        either.now += WEEK
+        rows = await published(either)
+        assert [text for text in (WITHHELD, NATURE) if text in rows] == [expected]
+    assert await either.parcels("details-withheld") == []
+
+
+async def test_withholding_published_details_asks_the_secretary_to_publish_again(world):
+    interest = await declare(world)
+    await start(world)
+    world.now += WEEK
+    for person in (LEAD, SECRETARY):
+        refused(await world.do(withhold_interest, WithholdInterest, person, interest=interest), "not-your-interest")
+    assert NATURE in await published(world)
+    await world.do(withhold_interest, WithholdInterest, GP, interest=interest)
+    assert NATURE not in await published(world)
+    assert await recipients(world, "details-withheld") == [SECRETARY]
+
+
+@pytest.mark.parametrize(("days", "is_shown"), [(1, True), (183, True), (184, False)])
+async def test_an_interest_is_listed_for_half_a_year_after_it_ends(world, days, is_shown):
+    interest = await declare(world)
+    await start(world)
+    world.now += WEEK
+    await world.do(end_interest, EndInterest, GP, interest=interest)
+    world.now += timedelta(days=days)
+    assert (NATURE in await published(world)) == is_shown
+
+
+async def test_interests_in_matters_follow_the_same_rule_and_confidential_ones_are_never_offered(world):
+    vote = await world.opened()
+    await world.do(declare_conflict, DeclareConflict, GP, decision=vote, kind="financial", nature="In the vote")
+    open_item, private_item = await matters(world, await gathered(world))
+    await world.do(keep_confidential, KeepConfidential, LEAD, item=private_item.id, reason="Staffing")
+    for item, nature in ((open_item, "In Part I"), (private_item, "In Part II")):
+        await world.do(declare_on_item, DeclareOnItem, GP, item=item.id, kind="financial", nature=nature)
+    await start(world)
+    own = await world.ask(load_own_interests, BodyRequest, GP, body=world.body)
+    ids = {entry.declaration.nature: entry.declaration.id for entry in own.interests}
+    assert ids.keys() == {"In the vote", "In Part I"}
+    assert await world.ask(load_own_interests, BodyRequest, LEAD, body=world.body) is None
+    await world.do(withhold_interest, WithholdInterest, GP, interest=ids["In the vote"])
+    world.now += WEEK
+    assert await world.look(lambda tx: [nature for nature in ids if is_publishable(tx, ids[nature])]) == ["In Part I"]
+
+
+async def test_the_preview_lists_what_is_to_follow_and_is_for_officers_only(world):
+    await declare(world)
+    hidden = await declare(world, nature="A private matter")
+    await world.do(withhold_interest, WithholdInterest, GP, interest=hidden)
+    preview = await world.ask(preview_site, BodyRequest, SECRETARY, body=world.body)
+    assert [entry.declaration.nature for entry in preview.pending] == [NATURE]
+    refused(await world.ask(preview_site, BodyRequest, GP, body=world.body), "not-in-charge")
