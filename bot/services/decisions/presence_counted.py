@@ -11,6 +11,7 @@ from bot.rules.facts.findings import Waiting
 from bot.services.common.messages import notify
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.disputes import matters
+from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import asked_at
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
@@ -122,32 +123,43 @@ def _deciding(tx: Transaction, facts: DecisionFacts) -> Iterator[Counted]:
     if meeting is None:
         return
     one = partial(Counted, meeting=meeting.id, held_at=meeting.held_at.isoformat())
+    no_hand = _find_without_hand(tx, facts)
     for seat, person in room.there.items():
         if room.agreed:
             yield one(seat=seat, person=person, by=decision.opened_by, how=Counts.AGREED)
-        elif seat in room.vouched and person not in voted:
+        elif (by := no_hand.get(seat) or room.vouched.get(seat)) and person not in voted:
             how = Counts.PROXIED if seat in facts.presence_unsure else Counts.SILENT
-            yield one(seat=seat, person=person, by=room.vouched[seat], how=how)
+            yield one(seat=seat, person=person, by=by, how=how)
     yield from (gone for gone in _gone(tx, meeting, decision.closed_at) if gone.person not in voted)
+
+
+def _find_without_hand(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
+    """Map each seat that a show of hands left without a vote to the person who recorded it."""
+    votes = [vote for vote in tx.recorded_votes(facts.decision.id) if vote.by_show_of_hands]
+    if not votes:
+        return {}
+    seats = set(list_outstanding_votes(tx.terms_on(facts.decision), facts)).difference(vote.seat for vote in votes)
+    return dict.fromkeys(seats, votes[-1].recorded_by)
 
 
 def tell_counted(tx: Transaction, ident: str) -> None:
     """After a decision at a meeting: tell those who are counted, or left out, on the word of somebody else.
 
     Where money was agreed, all; else those who did not say themselves that they came. After a vote, only where their
-    word could change how it ended.
+    word could change how it ended, or a show of hands recorded that they did not vote.
     """
     decision = tx.decision(ident)
     if decision is None:
         return
     facts = load_facts(tx, decision)
     found = [one for one in _deciding(tx, facts) if one.person not in {one.by, tx.act.person}]
+    no_hand = _find_without_hand(tx, facts)
     for how in Counts:
         some = [one for one in found if one.how is how]
         if how is Counts.AGREED:
             some = _unheard(tx, facts, some)
         elif not some or not (_asked(decision, how) or _matter(tx, facts, some)):
-            continue
+            some = [one for one in some if one.seat in no_hand]
         for one in some:
             _tell(tx, decision, one)
 

@@ -26,13 +26,15 @@ hands-object-which = Pa bleidlais sy’n anghywir?
 hands-object-own = Eich pleidlais eich hun
 hands-object-proxy = Eich pleidlais ar ran { $member }
 hands-my-vote = Cofnodwyd drwy godi dwylo.
-hands-all = Pleidleisiwyd drwy godi dwylo. Cofnodwyd gan { $who }.
-hands-some = Pleidleisiwyd yn rhannol drwy godi dwylo. Cofnodwyd gan { $who }.
+hands-all = Pleidleisiwyd drwy godi dwylo.
+hands-some = Pleidleisiwyd yn rhannol drwy godi dwylo.
+hands-recorded-by = { $method } Cofnodwyd gan { $who }.
 
 ## Refusals and errors
 
 refused-hands = Ni chofnodwyd y pleidleisiau.
 finding-hands-recorder = Dim ond cadeirydd y cyfarfod neu’r ysgrifennydd all gofnodi pleidlais drwy godi dwylo
+    .next = Gofynnwch iddynt ei chofnodi, neu pleidleisiwch yn Slack.
 finding-hands-ruled-out = Rydych wedi’ch eithrio o’r eitem hon, felly ni allwch gofnodi’r bleidlais arni
     .next = Gofynnwch i’r ysgrifennydd neu gadeirydd yr eitem.
 finding-hands-secret = Mae hon yn bleidlais gudd, felly ni ellir pleidleisio drwy godi dwylo
@@ -42,6 +44,7 @@ finding-hands-reasons = Mae angen rheswm dros bob pleidlais yn erbyn, felly ni e
 finding-hands-too-many = Mae gormod o bleidleiswyr i’w rhestru ar gyfer codi dwylo
     .next = Gofynnwch i’r aelodau bleidleisio yn Slack.
 finding-hands-none = Nid oes gan neb sy’n bresennol bleidlais ar ôl i’w chofnodi
+    .next = Gofynnwch i gadeirydd y cyfarfod gau’r bleidlais.
 finding-hands-changed = Mae rhywun wedi cyrraedd, gadael, pleidleisio neu gael ei eithrio ers dangos y rhestr
     .next = Gwiriwch yr enwau a chofnodwch y pleidleisiau eto.
 finding-hands-most = Dewiswch sut pleidleisiodd y rhan fwyaf

@@ -11,6 +11,7 @@ from bot.views.components.blocks import Block, actions, asking_first, menu, row_
 from bot.views.decisions import buttons
 from bot.views.decisions.hindrances import in_dispute
 from bot.views.decisions.money import by_money, keyed, money_label, money_said
+from bot.views.decisions.tallies import describe_show_of_hands
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import clause_of, named, seat_title
 from storage.facts import Said
@@ -103,6 +104,7 @@ def rows(brief: DecisionBrief, words: Words) -> list[Row]:
         if vote.ballot in brief.taken_down and not vote.by_show_of_hands
     )
     labelled += [(words.say("card-views-label"), views), (words.say("card-recorded-label"), recorded)]
+    labelled.append((words.say("hands-heading"), describe_show_of_hands(brief, words)))
     return [(label.rstrip(":"), text) for label, text in labelled if text]
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_proxy_votes
-from bot.text import holder_of
+from bot.text import holder_of, own
 from bot.views.decisions.status import find_status
 from bot.views.decisions.ties import TIES
 
@@ -19,6 +19,8 @@ if TYPE_CHECKING:
     from bot.services.record.disputes import Dispute
     from bot.text import Words
     from storage.facts import Ratification
+
+MAX_NAME = 100
 
 
 def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, needed: bool = True) -> str:
@@ -42,6 +44,21 @@ def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, ne
     if needed and _explains_result(outcome) and find_status(brief, outcome) != "tie-falls":
         return words.say("figures-needed", figures=figures, needed=outcome.needed)
     return figures
+
+
+def describe_show_of_hands(brief: DecisionBrief, words: Words, *, named: bool = True) -> str:
+    """Say that all or some of the votes were by show of hands and, if `named`, who recorded it. Empty if none were."""
+    votes = [vote for vote in brief.recorded if vote.by_show_of_hands and vote.ballot in brief.taken_down]
+    if not votes:
+        return ""
+    by_hand = {vote.seat for vote in votes}
+    method = words.say(
+        "hands-some" if any(seat.answered and seat.seat not in by_hand for seat in brief.seats) else "hands-all"
+    )
+    recorders = dict.fromkeys(own(brief.names.get(vote.recorded_by, ""), MAX_NAME) for vote in votes)
+    if not named or "" in recorders:
+        return method
+    return words.say("hands-recorded-by", method=method, who=words.listing([*recorders]))
 
 
 def _explains_result(outcome: Outcome) -> bool:

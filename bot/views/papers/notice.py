@@ -16,7 +16,7 @@ from bot.views.decisions.funding import left_after
 from bot.views.decisions.hindrances import in_dispute, short_ending, way_out
 from bot.views.decisions.presence import silent
 from bot.views.decisions.result import reasons
-from bot.views.decisions.tallies import tally
+from bot.views.decisions.tallies import describe_show_of_hands, tally
 from bot.views.decisions.wording import following, when_closed, withdrawn
 from bot.views.papers.head import also_here
 from bot.views.papers.runs import NAME, labelled, runs, typed
@@ -91,7 +91,8 @@ def _ended(found: NoticeBrief, outcome: Outcome, words: Words) -> list[Part]:
     brief, within = found.decision, found.asked.within
     since = [*history(brief, words), *(following(brief, outcome, words) if within or not brief.dispute else ())]
     parts = _section("next", [_listed(since, brief, words)], words)
-    why = [tally(brief, outcome, words), *reasons(brief, _told(found, outcome), words)]
+    by_hands = describe_show_of_hands(brief, words, named=within)
+    why = [tally(brief, outcome, words), by_hands, *reasons(brief, _told(found, outcome), words)]
     why.append(who_was(brief.consulted, words) if within else "")
     parts += _section("why", [_listed(why, brief, words)], words)
     if outcome.present is not None and not (brief.room is not None and brief.room.agreed):

@@ -21,7 +21,7 @@ from bot.views.decisions.presence import did_not_answer, not_there, on_word
 from bot.views.decisions.result import CHOICES, describe_reason, list_reasons, readings, uncounted
 from bot.views.decisions.same_matter import describe_denied_links
 from bot.views.decisions.status import get_headline
-from bot.views.decisions.tallies import describe_figures, ratified_how, tally
+from bot.views.decisions.tallies import describe_figures, describe_show_of_hands, ratified_how, tally
 from bot.views.decisions.ties import TIES, VOTE_RULES
 from bot.views.decisions.timeline import list_events
 from bot.views.decisions.titles import by_names, listed
@@ -65,6 +65,7 @@ def render_modal(brief: DecisionBrief, words: Words) -> Block:
 def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[Block]:
     """Render the status, and then everything that led to it."""
     status = join_facts(strong(get_headline(brief, outcome, words).text), get_cost(brief, words))
+    by_hands = describe_show_of_hands(brief, words)
     labelled = {
         "result-declared": [_describe_interest(brief, conflict, words) for conflict in brief.conflicts],
         "result-uncounted": uncounted(brief, outcome, words),
@@ -80,6 +81,7 @@ def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> lis
         section(status, *NextSteps(brief, outcome, words).list_lines(), *describe_denied_links(brief, words)),
         *_render_tests(brief, outcome, words),
         *_render_votes(brief, outcome, words),
+        *([section(by_hands)] if by_hands else []),
         *(block for key, lines in labelled.items() for block in _label(words.say(key), lines, words)),
     ]
 

@@ -1,0 +1,280 @@
+"""A show of hands in the three shipped committees. Expected results are worked out from their terms of reference."""
+
+from dataclasses import replace
+
+import pytest
+
+from bot.rules.facts.findings import Refusal
+from bot.services.common.fields import FieldErrors
+from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
+from bot.services.decisions.presence_denied import Deny, deny
+from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.meetings.show_of_hands import record_show_of_hands
+from bot.services.record.disputes import dispute_on
+from bot.services.votes.recorded_votes import RecordVote, record_vote
+from bot.services.votes.show_of_hands import HandsRecorded, RecordHands
+from storage.facts import ReceivedBy
+from storage.facts.around_meetings import Denies
+from tests.model.comparing import compare
+from tests.model.counting import CLUSTER_SEATS, PMG_VOTERS
+from tests.model.life import Life
+from tests.model.product import SECRETARY, enter_hands, find_hands, read_outcome
+from tests.model.reference import NO_PART
+
+MATTER = "Falls pilot"
+CHAIRS = {"cluster": "lead", "pcpg": "director-of-public-health", "pmg": "chief-operating-officer"}
+OTHER_LEADS = ("director-of-social-services", "cluster-lead", "cvc-chief-officer", "chc-representative")
+CCG, COUNCIL = PMG_VOTERS
+
+
+class Motion:
+    """An open motion at a meeting that the secretary marked everyone into, except those listed."""
+
+    def __init__(self, committee="cluster", *, amount=None, absent=(), deputies=(), without_authority=(), proxy=None):
+        self.life = life = Life(committee)
+        self.database, self.chair = life.database, CHAIRS[committee]
+        assert life.add_item(MATTER)
+        assert proxy is None or life.give_proxy("meeting", *proxy)
+        assert life.open_meeting([*absent], [*deputies], [*without_authority])
+        assert life.put_motion("motion", MATTER, amount, False)
+        self.id = life.ids[life.decisions["motion"]]
+
+    def list_seats(self):
+        return [tuple(voter.seat for voter in hand.voters) for hand in find_hands(self.database, self.id).hands]
+
+    def enter(self, most="for", **exceptions):
+        answers = {seat: answer for answer, seats in exceptions.items() for seat in seats}
+        return enter_hands(self.database, self.id, most, answers)
+
+    def record(self, entered, by=None):
+        return self.database.run(record_show_of_hands, RecordHands, by or self.chair, decision=self.id, entered=entered)
+
+    def rule_out(self, person):
+        assert self.life.declare(MATTER, person)
+        assert self.life.rule(MATTER, person, NO_PART)
+
+    def mark(self, seat, state):
+        self.life.run(note_others, NoteOthers, SECRETARY, meeting=self.life.meeting_id, seats={seat: state})
+
+    def dispute(self, person, seat=None):
+        ballot = next((vote.ballot for vote in self.database.read().recorded_votes(self.id) if vote.seat == seat), "")
+        return self.database.run(object_to_vote, ObjectToVote, person, decision=self.id, ballot=ballot)
+
+    @property
+    def tally(self):
+        outcome = read_outcome(self.database.read(), self.id)
+        return outcome.result.value, outcome.votes_for, outcome.votes_against, outcome.abstentions
+
+    @property
+    def is_disputed(self):
+        tx = self.database.read()
+        dispute = dispute_on(tx, tx.decision(self.id))
+        return dispute is not None and not dispute.stands
+
+    @property
+    def ballots(self):
+        return {ballot.seat: ballot.choice.value for ballot in self.database.read().ballots(self.id)}
+
+
+def get_code(response):
+    if isinstance(response, FieldErrors):
+        return next(iter(response.errors.values())).code
+    assert isinstance(response, Refusal), response
+    return response.finding.code
+
+
+@pytest.mark.parametrize(
+    ("amount", "in_favour", "result"),
+    [(None, 6, "lost"), (None, 7, "carried"), (None, 8, "carried"), (4000, 8, "lost"), (4000, 9, "carried"), (4000, 10, "carried")],
+)  # fmt: skip
+@pytest.mark.parametrize("others", ["against", "abstain", "none"])
+def test_the_cluster_needs_7_of_its_12_or_9_for_spending(amount, in_favour, result, others):
+    motion = Motion(amount=amount)
+    assert motion.record(motion.enter(**{others: CLUSTER_SEATS[in_favour:]})).result == result
+    rest = 12 - in_favour
+    assert motion.tally == (result, in_favour, rest * (others == "against"), rest * (others == "abstain"))
+
+
+@pytest.mark.parametrize(("against", "result"), [(4, "lost"), (3, "tied"), (2, "carried")])
+def test_the_planning_group_counts_one_vote_for_each_organisation(against, result):
+    motion = Motion("pcpg")
+    assert len(motion.list_seats()) == 7
+    motion.record(motion.enter(against=OTHER_LEADS[:against], abstain=["head-of-partnerships"]))
+    assert motion.tally == (result, 6 - against, against, 1)
+
+
+@pytest.mark.parametrize(("choice", "result"), [("for", "carried"), ("against", "lost")])
+def test_a_tied_show_of_hands_goes_to_the_casting_vote(choice, result):
+    life = Motion("pcpg").life
+    assert life.show_hands(life.chair, "for", dict.fromkeys(OTHER_LEADS[:3], "against") | {OTHER_LEADS[3]: "none"})
+    assert life.give_casting_vote("motion", life.chair, choice)
+    compare(life)
+    assert life.model.get_result(life.decisions["motion"]) == result
+
+
+@pytest.mark.parametrize(
+    ("most", "exceptions", "result"),
+    [
+        ("for", {}, "carried"),
+        ("for", {"against": [CCG]}, "referred"),
+        ("for", {"abstain": [CCG]}, "referred"),
+        ("for", {"none": [COUNCIL]}, "referred"),
+        ("against", {}, "lost"),
+    ],
+)
+def test_the_partners_must_be_unanimous(most, exceptions, result):
+    motion = Motion("pmg")
+    assert sorted(motion.list_seats()) == [(CCG,), (COUNCIL,)]
+    assert motion.record(motion.enter(most, **exceptions)).result == result
+
+
+def test_a_partners_deputy_without_authority_is_not_listed_and_the_item_is_deferred():
+    motion = Motion("pmg", deputies=[CCG], without_authority=[CCG])
+    assert motion.list_seats() == [(COUNCIL,)]
+    assert motion.record(motion.enter()).result == "deferred"
+
+
+def test_an_organisation_without_its_lead_votes_once_through_its_other_members():
+    motion = Motion("pcpg", absent=["county-director"])
+    assert ("director-of-planning", "director-of-primary-care") in motion.list_seats()
+    motion.record(motion.enter(against=["director-of-planning"]))
+    assert motion.tally == ("carried", 6, 1, 0)
+
+
+@pytest.mark.parametrize(("absent", "tally"), [([], ("carried", 7, 0, 0)), (["county-director"], ("carried", 6, 1, 0))])
+def test_only_its_lead_is_asked_once_a_member_of_an_organisation_has_voted_in_slack(absent, tally):
+    motion = Motion("pcpg", absent=absent)
+    motion.life.vote("against", ["director-of-planning"])
+    assert len(motion.list_seats()) == 7 - len(absent)
+    motion.record(motion.enter())
+    assert motion.tally == tally
+
+
+def test_the_absent_the_ruled_out_and_those_who_voted_in_slack_are_not_listed():
+    motion = Motion(absent=["gp", "dental"], deputies=["nursing"], proxy=("dental", "ahp", "against"))
+    motion.rule_out("pharmacy")
+    motion.life.vote("against", ["optometry"])
+    assert motion.list_seats() == [(seat,) for seat in ("lead", *CLUSTER_SEATS[5:])]
+    motion.record(motion.enter())
+    assert motion.tally == ("carried", 8, 2, 0)
+    ballot = motion.database.read().live_ballot(motion.id, "nursing")
+    assert (ballot.cast_by, ballot.capacity) == ("nursing-deputy", "alternate")
+
+
+@pytest.mark.parametrize(("in_favour", "result"), [(5, "lost"), (6, "carried")])
+def test_a_ruling_leaves_6_of_11_needed(in_favour, result):
+    motion = Motion()
+    motion.rule_out(CLUSTER_SEATS[-1])
+    assert motion.record(motion.enter(against=CLUSTER_SEATS[in_favour:])).result == result
+
+
+@pytest.mark.parametrize(("answer", "result"), [("for", "carried"), ("against", "lost"), ("none", "lost")])
+def test_a_free_proxy_needs_its_own_answer_and_can_decide(answer, result):
+    motion = Motion(absent=["gp"], proxy=("gp", "dental", None))
+    entered = motion.enter(against=CLUSTER_SEATS[7:])
+    assert get_code(motion.record(replace(entered, proxies={}))) == "hands-proxy"
+    assert motion.ballots == {}
+    assert motion.record(replace(entered, proxies={"gp": answer})).result == result
+
+
+@pytest.mark.parametrize("why", ["absent", "ruled out"])
+def test_a_free_proxy_is_not_listed_if_its_holder_cannot_raise_a_hand(why):
+    motion = Motion(absent=["gp", "dental"] if why == "absent" else ["gp"], proxy=("gp", "dental", None))
+    if why == "ruled out":
+        motion.rule_out("dental")
+    assert {("gp",), ("dental",)}.isdisjoint(motion.list_seats())
+
+
+CHANGES = {
+    "arrival": lambda motion: motion.mark("gp", "present"),
+    "departure": lambda motion: motion.mark("dental", "left"),
+    "swap": lambda motion: (motion.mark("gp", "present"), motion.mark("dental", "left")),
+    "ruling": lambda motion: motion.rule_out("dental"),
+    "vote": lambda motion: motion.life.vote("against", ["dental"]),
+}
+
+
+@pytest.mark.parametrize("change", CHANGES)
+def test_nothing_is_recorded_if_the_list_has_changed_since_it_was_shown(change):
+    motion = Motion(absent=["gp"])
+    entered = motion.enter()
+    CHANGES[change](motion)
+    before = motion.ballots
+    assert get_code(motion.record(entered)) == "hands-changed"
+    assert motion.ballots == before
+    assert motion.record(motion.enter()).result == "carried"
+
+
+@pytest.mark.parametrize(
+    ("mistake", "code"),
+    [
+        ({"most": ""}, "hands-most"),
+        ({"most": "abstain"}, "hands-most"),
+        ({"names_shown": False}, "hands-unseen"),
+        ({"exceptions": {"against": ("ahp",), "none": ("ahp",)}}, "hands-twice"),
+    ],
+)
+def test_an_incomplete_form_records_no_one(mistake, code):
+    motion = Motion()
+    assert get_code(motion.record(replace(motion.enter(), **mistake))) == code
+    assert motion.ballots == {}
+
+
+def test_a_member_or_a_chair_who_is_ruled_out_cannot_record_it():
+    motion = Motion()
+    assert get_code(motion.record(motion.enter(), "gp")) == "hands-recorder"
+    motion.rule_out("lead")
+    assert get_code(motion.record(motion.enter())) == "hands-ruled-out"
+    assert motion.life.hand_over(MATTER, "gp")
+    assert get_code(motion.record(motion.enter())) == "hands-recorder"
+    assert motion.record(motion.enter(), "gp").result == "carried"
+
+
+def test_the_secretary_leaves_the_vote_open_and_a_member_can_still_change_theirs():
+    motion = Motion()
+    recorded = motion.record(motion.enter(), SECRETARY)
+    assert isinstance(recorded, HandsRecorded)
+    assert (recorded.votes, recorded.result) == (12, "")
+    assert get_code(find_hands(motion.database, motion.id)) == "hands-none"
+    by_phone = {"seat": "gp", "choice": "against", "received": ReceivedBy.PHONE, "evidence": "A call"}
+    assert (
+        get_code(motion.database.run(record_vote, RecordVote, SECRETARY, decision=motion.id, **by_phone))
+        == "already-voted"
+    )
+    motion.life.vote("against", ["gp"])
+    assert motion.ballots["gp"] == "against"
+
+
+def test_a_vote_disputed_before_the_close_is_void_and_is_never_recorded_again():
+    motion = Motion()
+    motion.record(motion.enter(none=["ahp"]), SECRETARY)
+    assert motion.dispute("gp").voided
+    assert "gp" not in motion.ballots
+    assert motion.list_seats() == [("ahp",)]
+    assert motion.record(motion.enter()).result == "", "The Chair must ask the member before closing."
+
+
+@pytest.mark.parametrize(("in_favour", "is_disputed"), [(7, True), (8, False)])
+@pytest.mark.parametrize("seat", ["dental", "gp"])
+def test_a_vote_or_proxy_disputed_after_the_close_stops_a_decision_that_needs_it(in_favour, is_disputed, seat):
+    motion = Motion(absent=["gp"], proxy=("gp", "dental", None))
+    motion.record(motion.enter(against=CLUSTER_SEATS[in_favour:]))
+    objected = motion.dispute("dental", seat)
+    assert (motion.is_disputed, motion.tally[0]) == (is_disputed, "carried")
+    assert [vote.seat for vote in motion.database.read().recorded_votes(motion.id) if vote.disowned] == [seat]
+    motion.life.run(withdraw_objection, WithdrawObjection, "dental", decision=motion.id, ballot=objected.ballot)
+    assert not motion.is_disputed
+
+
+def test_the_recorder_cannot_dispute_their_own_vote():
+    motion = Motion()
+    motion.record(motion.enter(against=CLUSTER_SEATS[7:]))
+    assert get_code(motion.dispute("lead")) == "no-recorded-vote"
+
+
+def test_a_member_recorded_as_not_voting_can_say_that_they_were_against():
+    motion = Motion("pcpg")
+    motion.record(motion.enter(against=OTHER_LEADS[:2], abstain=OTHER_LEADS[2:3], none=OTHER_LEADS[3:]))
+    assert motion.tally == ("carried", 3, 2, 1)
+    motion.life.run(deny, Deny, OTHER_LEADS[3], decision=motion.id, said=Denies.AGREEING)
+    assert motion.is_disputed
