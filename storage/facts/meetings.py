@@ -162,6 +162,11 @@ class AgendaItem:
     renamed_at: datetime | None = None
     """When a new title was last typed."""
 
+    @property
+    def titles(self) -> tuple[str, ...]:
+        """Its title, followed by any that it had before it was renamed."""
+        return (self.title, *(self.former_titles or "").splitlines())
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Agreement:

@@ -169,7 +169,7 @@ async def test_show_all_lists_homes_tasks_first_and_the_later_ones_apart(workspa
 
 async def test_papers_say_what_they_wait_for(workspace):
     await workspace.slack.home(SECRETARY)
-    await workspace.slack.press_view(SECRETARY, "agenda.show", home=True)
+    await workspace.slack.press_view(SECRETARY, "agenda.edit", home=True)
     assert "Papers can be sent once the agenda is agreed." in window(workspace, SECRETARY)
 
 

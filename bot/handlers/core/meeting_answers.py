@@ -23,6 +23,8 @@ from bot.text import Words, own
 from bot.views.components import pages
 from bot.views.components.blocks import note
 from bot.views.meetings import pages as meeting_pages
+from bot.views.meetings.edit_agenda import PAGE as EDITOR
+from bot.views.meetings.edit_agenda import edit_agenda
 from bot.views.meetings.meeting import when
 from bot.views.minutes import drafted
 from bot.views.votes import decision_forms, refused
@@ -30,7 +32,7 @@ from bot.views.votes.refused import knowing
 from storage.facts import SittingState
 
 _PAGE_BY_STATE = {SittingState.CALLED: meeting_pages.agenda, SittingState.CLOSED: drafted.minutes}
-_PAGE_BY_CALLBACK = {"page.agenda": meeting_pages.agenda, "page.minutes": drafted.minutes}
+_PAGE_BY_CALLBACK = {"page.agenda": meeting_pages.agenda, "page.minutes": drafted.minutes, EDITOR: edit_agenda}
 Draw = Callable[[MeetingBrief, Words], Mapping[str, Any]]
 
 RUN = "meeting.run"

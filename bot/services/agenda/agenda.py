@@ -8,11 +8,21 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
-from bot.services.agenda.agreement import anything_on, ask_setters, asked_about, proposed, redraw_questions, setters
+from bot.services.agenda.agreement import (
+    anything_on,
+    ask_setters,
+    asked_about,
+    get_change_time,
+    has_unagreed_changes,
+    note_edit,
+    proposed,
+    redraw_questions,
+    setters,
+)
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.declarations import ask_to_declare
 from bot.services.agenda.invitations import retell_invited
-from bot.services.agenda.items import is_late
+from bot.services.agenda.items import is_late, set_title
 from bot.services.agenda.order import place_item
 from bot.services.agenda.typed_items import add_linked_item, find_item_links
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
@@ -27,6 +37,7 @@ from bot.services.people.at_meeting import (
     load_meeting,
     out_of_phase,
     post_agenda,
+    redraw_agenda,
     refresh_panel,
     refuse_at,
     tell_at,
@@ -41,6 +52,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
 
+    from storage.facts import AgendaItem
     from storage.transaction import Transaction
 
 WORDS_LIMIT = 1500
@@ -148,7 +160,8 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
 
 def agreed_seats(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
     """Seats that have agreed to the agenda as it stands now, and those that nobody holds, which are not waited for."""
-    added = max((item.proposed_at for item in tx.items(house.meeting.id) if item.kind is ItemKind.MATTER), default=None)
+    typed = (item for item in tx.items(house.meeting.id) if item.kind is ItemKind.MATTER or item.renamed_at)
+    added = max(map(get_change_time, typed), default=None)
     given = {
         seat
         for one in tx.agreements(house.meeting.id)
@@ -171,7 +184,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
     if house is None:
         return refuse_unknown("no-such-meeting-here")
     person = command.act.person
-    finding = _may_agree(tx, house, person) or out_of_phase(house, Phase.OPEN)
+    finding = check_may_agree(tx, house, person) or out_of_phase(house, Phase.OPEN)
     if finding is not None:
         return refuse_at(tx, "agenda-agreement", finding, house)
     now = tx.now()
@@ -179,7 +192,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
     missing_before = agenda_waits_for(tx, house)
     if not anything_on(tx, house):
         return refuse_at(tx, "agenda-agreement", not_met(house.terms, "agenda-still-empty", "meeting"), house)
-    if house.sitting.agenda_agreed_at is not None and not missing_before and not proposed(tx, house):
+    if house.sitting.agenda_agreed_at is not None and not missing_before and not has_unagreed_changes(tx, house):
         return refuse_at(tx, "agenda-agreement", not_met(house.terms, "agenda-already-set", "meeting"), house)
 
     seat = next(iter(house.seats_of(person)), "")
@@ -211,11 +224,15 @@ def _set(tx: Transaction, house: MeetingFacts, now: datetime) -> None:
     for item in proposed(tx, house):
         tx.update_item(item.id, state=ItemState.ACCEPTED)
         place_item(tx, item)
+    for item in tx.items(house.meeting.id):
+        if item.proposed_title and item.state is ItemState.ACCEPTED:
+            set_title(tx, item, item.proposed_title)
     update_agendas(tx, house.body.id, revived=house.meeting.id)
     for item in tx.items(house.meeting.id):
         if item.notified_at is None and item.state is ItemState.ACCEPTED:
             tx.update_item(item.id, notified_at=now)
     redraw_questions(tx, house)
+    redraw_agenda(tx, house)
     house = change(tx, house, agenda_agreed_at=now)
     if not post_agenda(tx, house, now):
         ask_to_declare(tx, house)
@@ -223,7 +240,7 @@ def _set(tx: Transaction, house: MeetingFacts, now: datetime) -> None:
         refresh_panel(tx, house)
 
 
-def _may_agree(tx: Transaction, house: MeetingFacts, person: str) -> Finding | None:
+def check_may_agree(tx: Transaction, house: MeetingFacts, person: str) -> Finding | None:
     """Why somebody has no part in setting the agenda; those whom the terms name, each have one."""
     if not set(sets_agenda(house.terms)).isdisjoint(house.seats_of(person)):
         return None
@@ -240,17 +257,23 @@ def leave_out(tx: Transaction, command: LeaveOut) -> LeftOut | Refusal:
     item = tx.item(command.item)
     if item is None or house is None:
         return refuse_unknown("no-such-meeting-here")
-    finding = _may_agree(tx, house, command.act.person) or out_of_phase(house, Phase.OPEN)
+    finding = check_may_agree(tx, house, command.act.person) or out_of_phase(house, Phase.OPEN)
     if finding is None and item.state not in (ItemState.PROPOSED, ItemState.ACCEPTED):
         finding = not_met(house.terms, "item-settled", "meeting", title=item.title)
     if finding is not None:
         return refuse_at(tx, "agenda-agreement", finding, house)
+    return leave_off(tx, house, item)
 
-    tx.update_item(item.id, state=ItemState.NOT_TAKEN, settled_at=tx.now(), left_off_by=command.act.person)
+
+def leave_off(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> LeftOut:
+    """Record that the acting user left an item off, and tell the people concerned."""
+    tx.update_item(item.id, state=ItemState.NOT_TAKEN, settled_at=tx.now(), left_off_by=tx.act.person)
     place_item(tx, item)
     tx.log(house.body.id, "slack:agenda:item-left-out", {"item": item.id})
 
-    if item.proposed_by and item.kind is ItemKind.MATTER:
+    if item.state is ItemState.ACCEPTED:
+        note_edit(tx, house)
+    if item.proposed_by not in ("", tx.act.person) and item.kind is ItemKind.MATTER:
         tell_at(tx, "item-left-out", house, item.proposed_by, item.id, item=item.id)
     if item.late:
         redraw_questions(tx, house)

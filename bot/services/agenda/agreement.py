@@ -5,11 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import sets_agenda
-from bot.services.people.at_meeting import retell_at, tell_at
+from bot.services.people.at_meeting import change, redraw_agenda, retell_at, tell_at
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Consent, ItemKind, ItemState
 
 if TYPE_CHECKING:
+    from datetime import datetime
+
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
 
@@ -40,7 +42,8 @@ def asked_about(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
     """About what those who set the agenda may have been asked: late items, and each agreement before theirs."""
     items = [f"{item.id}{since}" for item in tx.items(house.meeting.id) for since in ("", SINCE)]
     moments = [one.at.isoformat() for one in tx.agreements(house.meeting.id) if one.about is Consent.AGENDA]
-    return tuple(f"{house.meeting.id}:{about}" for about in (*items, *moments))
+    moments += [get_change_time(item).isoformat() for item in tx.items(house.meeting.id)]
+    return tuple(f"{house.meeting.id}:{about}" for about in dict.fromkeys((*items, *moments)))
 
 
 def redraw_questions(tx: Transaction, house: MeetingFacts) -> None:
@@ -60,3 +63,21 @@ def anything_on(tx: Transaction, house: MeetingFacts) -> bool:
         item.kind not in (ItemKind.DECLARATIONS, ItemKind.STANDING) and item.state is not ItemState.NOT_TAKEN
         for item in tx.items(house.meeting.id)
     )
+
+
+def get_change_time(item: AgendaItem) -> datetime:
+    """Return when an item was added or last renamed. An agreement from before then does not cover it."""
+    return item.renamed_at or item.proposed_at
+
+
+def has_unagreed_changes(tx: Transaction, meeting: MeetingFacts) -> bool:
+    """Return whether a late item or a new title awaits agreement."""
+    listed = (item for item in tx.items(meeting.meeting.id) if item.state is ItemState.ACCEPTED)
+    return bool(proposed(tx, meeting)) or any(item.proposed_title for item in listed)
+
+
+def note_edit(tx: Transaction, meeting: MeetingFacts) -> None:
+    """If the agenda has been sent, correct the messages that show it and remember that an update is due."""
+    if meeting.sitting.agenda_agreed_at is not None:
+        change(tx, meeting, agenda_edited_at=tx.now())
+        redraw_agenda(tx, meeting)

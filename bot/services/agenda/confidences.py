@@ -5,11 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.services.agenda.agreement import note_edit
 from bot.services.agenda.items import is_automatic, lies_ahead
 from bot.services.agenda.order import is_listed, place_item
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import refresh_card, refresh_result, send_confidential_copies
-from bot.services.common.permissions import check_role
+from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase, Role
 from bot.services.people.at_meeting import (
@@ -19,6 +20,7 @@ from bot.services.people.at_meeting import (
     refuse_at,
     roles_at,
 )
+from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_notices import show_as_over
 from storage.facts import Act, DecisionState, SittingState
 from storage.queries.inbox import service_result
@@ -60,6 +62,8 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
     if item.proposed_by == command.act.person:
         roles |= {Role.OPENER}
     finding = check_role("confidence", roles, house.terms) or out_of_phase(house, Phase.WHENEVER)
+    if finding is None and is_item_hidden(tx, item.id, command.act.person):
+        finding = not_met(house.terms, "item-hidden", "meeting")
     if finding is not None:
         return refuse_at(tx, "confidence", finding, house)
     reason = clean_text(command.reason, lines=True)
@@ -72,6 +76,8 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
     _decisions(tx, item, reason or None)
     _mark_later_items(tx, item, reason or None)
 
+    if house.sitting.state is SittingState.CALLED:
+        note_edit(tx, house)
     _redraw(tx, house)
     return Kept(item=item.id, meeting=house.meeting.id, title=item.title, confidential=bool(reason))
 

@@ -41,7 +41,8 @@ def take_from_below(tx: Transaction, house: MeetingFacts, now: datetime) -> None
     """Put on the agenda what came from bodies below and no meeting has dealt with."""
     answer_below(tx, house.body)
     ask_for_reviews(tx, house, now)
-    there = {(item.title, item.words): item for item in tx.items(house.meeting.id) if not is_withdrawn(item)}
+    listed = (item for item in tx.items(house.meeting.id) if not is_withdrawn(item))
+    there = {(title, item.words): item for item in listed for title in item.titles}
     for sent in tx.sent_here(house.body.id):
         earlier = tx.item(sent.item) if sent.item and sent.became is None else None
         if sent.became is not None or sent.asks is Asks.NOTHING or (earlier and not _was_dropped(tx, earlier, house)):

@@ -67,9 +67,11 @@ def matters_of(notice: str) -> list[str]:
     return lines_typed(notice)
 
 
-def list_titles(item: AgendaItem) -> list[str]:
-    """Return an item's title, followed by any that it had before it was renamed."""
-    return [item.title, *(item.former_titles or "").splitlines()]
+def set_title(tx: Transaction, item: AgendaItem, title: str) -> None:
+    """Rename an item. It remembers its earlier titles, and members have had no notice of it under the new one."""
+    former = "\n".join(dict.fromkeys(earlier for earlier in item.titles if earlier and earlier != title))
+    tx.update_item(item.id, title=title, former_titles=former or None, proposed_title=None, notified_at=None)
+    tx.log(item.body, "slack:agenda:item-renamed", {"item": item.id, "title": tx.text(title)})
 
 
 def is_automatic(item: AgendaItem) -> bool:

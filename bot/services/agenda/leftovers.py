@@ -61,9 +61,9 @@ def bring(
     def is_same(item: AgendaItem) -> bool:
         if matter:
             return item.matter == matter
-        return item.title.casefold() == title.casefold() and item.matter not in different
+        return has_title(item, title) and item.matter not in different
 
-    namesake = _find_namesake(tx, house, is_same)
+    namesake = find_namesake(tx, house, is_same)
     return enter_item(
         tx,
         house,
@@ -78,7 +78,12 @@ def bring(
     )
 
 
-def _find_namesake(tx: Transaction, house: MeetingFacts, is_same: Callable[[AgendaItem], bool]) -> AgendaItem | None:
+def has_title(item: AgendaItem, title: str) -> bool:
+    """Return whether an item has this title, or had it before it was renamed."""
+    return any(known.casefold() == title.casefold() for known in item.titles)
+
+
+def find_namesake(tx: Transaction, house: MeetingFacts, is_same: Callable[[AgendaItem], bool]) -> AgendaItem | None:
     """Return the same item, if it is in dispute, on this agenda, or waiting for a meeting."""
     schedule = Schedule(tx, house.body)
     in_dispute = filter(None, (_put_under(tx, decision) for decision in disputed(tx, house.body.id)))

@@ -173,7 +173,7 @@ def _combine(tx: Transaction, items: Sequence[AgendaItem]) -> AgendaItem:
 
 def _is_copy_of(item: AgendaItem, source: AgendaItem) -> bool:
     """Earlier releases named whoever closed the meeting as the proposer of a copy, so compare the text."""
-    is_same = (item.title, item.words) == (source.title, source.words)
+    is_same = source.title in item.titles and item.words == source.words
     return is_same and item.meeting != source.meeting and item.proposed_at >= source.proposed_at
 
 

@@ -150,6 +150,7 @@ PERMISSIONS: Mapping[str, Authority] = {
         When.ALWAYS, "not-your-duty", "membership", Role.OWING, Role.CHAIR, Role.SECRETARIAT, matter=Matter.DUTY
     ),
     "agenda-item": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS),
+    "agenda-edit": _permit_at_meeting(Phase.AHEAD, "not-editing-agenda", *_MEETING_RUNNERS, Role.AGENDA_SETTER),
     "presence": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS, Role.INVITED),
     "invitation": _permit_at_meeting(Phase.OPEN, "not-inviting", Role.PRESIDING, *_AGENDA_SETTERS, rule="invitation"),
     "invitation-end": _permit_at_meeting(

@@ -181,27 +181,37 @@ def refresh_notice(tx: Transaction, house: MeetingFacts) -> None:
     _post(tx, "meeting-notice", house, house.body.channel, house.meeting.id, share=True)
 
 
-def post_agenda(tx: Transaction, house: MeetingFacts, at: datetime) -> bool:
+def post_agenda(tx: Transaction, house: MeetingFacts, at: datetime, *, is_update: bool = False) -> bool:
     """Post the agenda in the channel, and send it to each deputy, who may not be in the channel.
 
     If an item is confidential, each member gets the full agenda too, with the question about interests. Returns
     whether they did.
     """
     about = f"{house.meeting.id}:{at.isoformat()}"
-    announce_at(tx, "agenda", house, about)
+    posts = " ".join(dict.fromkeys((*_list_agenda_posts(house), at.isoformat())))
+    change(tx, house, agenda_posts=posts, agenda_edited_at=None)
+    data = {"update": True} if is_update else {}
+    announce_at(tx, "agenda", house, about, **data)
     kept = any(item.confidential is not None for item in tx.items(house.meeting.id))
     for person in (*(members(house) if kept else ()), *list_meeting_deputies(tx, house)):
-        tell_at(tx, "agenda", house, person, about)
+        tell_at(tx, "agenda", house, person, about, **data)
     return kept
 
 
 def redraw_agenda(tx: Transaction, house: MeetingFacts) -> None:
-    """Whatever was posted of it: when it was set, and when its papers were out."""
-    for at in filter(None, (house.sitting.agenda_agreed_at, house.sitting.papers_sent_at)):
-        key = f"agenda:{house.meeting.id}:{at.isoformat()}"
+    """Render every posting of the agenda again, so that none still shows an item that is now confidential."""
+    for posted_at in _list_agenda_posts(house):
+        key = f"agenda:{house.meeting.id}:{posted_at}"
         tx.redraw(key=key)
         for person in (*members(house), *list_meeting_deputies(tx, house)):
             tx.redraw(key=f"{key}:{person}")
+
+
+def _list_agenda_posts(meeting: MeetingFacts) -> list[str]:
+    """Return when the agenda was posted. Before revision 0070, only its agreement and its papers were recorded."""
+    sitting = meeting.sitting
+    recorded = (at.isoformat() for at in (sitting.agenda_agreed_at, sitting.papers_sent_at) if at)
+    return list(dict.fromkeys((*(sitting.agenda_posts or "").split(), *recorded)))
 
 
 def announce_at(tx: Transaction, kind: str, house: MeetingFacts, about: str = "", **data: object) -> None:

@@ -302,6 +302,7 @@ def named_there(
     yield from [*(one.person for one in presences), *(one.person for one in beside.sendings)]
     yield from [*(one.person for one in beside.marks if one.person), *(one.person for one in beside.views)]
     yield from (who for one in items for who in (*one.invited, one.item.proposed_by, one.item.left_off_by) if who)
+    yield from (entry.item.presenter for entry in items if entry.item.presenter)
     yield from (one.declared_by for item in items for one in item.declared)
     yield from (mandate.person for absent in beside.absent.values() for mandate in absent.mandates)
 

@@ -84,6 +84,7 @@ class MeetingReader:
     presides: bool = False
     adds: bool = True
     """The reader may bring an item."""
+    edits_agenda: bool = False
 
 
 def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, presiding: str | None) -> ReaderBrief:
@@ -135,5 +136,6 @@ def reader_of(
         seats=seats,
         presides=house.presider == person,
         invites=unfit_at(tx, "invitation", house, person) is None,
+        edits_agenda=ahead and not roles.isdisjoint(PERMISSIONS["agenda-edit"].roles),
         adds=not roles.isdisjoint(PERMISSIONS["agenda-item"].roles),
     )

@@ -37,10 +37,11 @@ def items_shown(
     The financial log and corrections to the minutes are free text that may mention those items, so they go too.
     """
     visible = tuple(_redact_item(tx, brief, person) for brief in items)
-    hidden = {old.item.id: old.item.title for old, new in zip(items, visible, strict=True) if old is not new}
+    hidden = {old.item.id: old.item.titles for old, new in zip(items, visible, strict=True) if old is not new}
     if not hidden:
         return {}
-    matters = [line for line in sitting.matters.split("\n") if clean_text(line) not in hidden.values()]
+    titles = {title for known in hidden.values() for title in known}
+    matters = [line for line in sitting.matters.split("\n") if clean_text(line) not in titles]
     financial_log = None if sitting.financial_log is None else ""
     return {
         "items": visible,

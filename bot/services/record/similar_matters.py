@@ -64,7 +64,7 @@ def find_earlier_matters(
     """
     matters = []
     for matter_id, occasions in _list_recent_occasions(tx, body).items():
-        similar = [occasion for occasion in occasions if wording.resembles(get_wording(occasion))]
+        similar = [occasion for occasion in occasions if any(map(wording.resembles, _list_wordings(occasion)))]
         if not (similar or decider or matter_id in named):
             continue
         interests = list_interests(tx, matter_id)
@@ -74,7 +74,7 @@ def find_earlier_matters(
             id=matter_id,
             occasion=(similar or occasions)[-1],
             resembles=bool(similar),
-            identical=any(wording.is_identical(get_wording(occasion)) for occasion in similar),
+            identical=any(wording.is_identical(known) for occasion in similar for known in _list_wordings(occasion)),
             interests=interests,
             decisions=tx.matter_decisions(matter_id),
         )
@@ -136,6 +136,13 @@ def find_occasion(tx: Transaction, occasion_id: str) -> Occasion | None:
 
 def get_wording(occasion: Occasion) -> Wording:
     return Wording(occasion.title, occasion.text if isinstance(occasion, Decision) else occasion.words)
+
+
+def _list_wordings(occasion: Occasion) -> list[Wording]:
+    """Include an agenda item's earlier titles, so that renaming it does not hide its history."""
+    if isinstance(occasion, Decision):
+        return [get_wording(occasion)]
+    return [Wording(title, occasion.words) for title in occasion.titles]
 
 
 def get_start(occasion: Occasion) -> datetime:

@@ -49,7 +49,7 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "confirm-membership": (("confirm.member", "button-go-on"), ("confirm.open", "button-confirm-membership")),
     "confirm-declarations": (("confirm.open", "button-task-declare"),),
     "agenda-item": (("agenda.add", "submit-item"),),
-    "meeting-agenda": (("agenda.show", "button-task-review"),),
+    "meeting-agenda": (("agenda.edit", "button-task-review"),),
     "meeting-stand-down": (("meeting.agree-stand-down", "button-agree-stand-down"),),
     "meeting-declare": (
         ("meeting.nothing-to-declare", "button-nothing"),

@@ -136,7 +136,8 @@ def _render_meeting(entry: HomeMeeting, names: Mapping[str, str], words: Words) 
         detail, key = join_facts(committee, apologies, to_ratify), "button-home-edit-agenda"
     away = words.say("absent-sent") if entry.is_away else ""
     cover = [describe_cover(mandate, entry.role.terms, names, words) for mandate in entry.cover]
-    return render_row([when, detail, away, *cover], row_button("agenda.show", key, entry.meeting.id, when, words))
+    action = "agenda.edit" if entry.role.is_secretary else "agenda.show"
+    return render_row([when, detail, away, *cover], row_button(action, key, entry.meeting.id, when, words))
 
 
 def _render_meeting_now(entry: HomeMeeting, words: Words) -> Block:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.text import Words, linked, own, own_lines, person, strong
 from bot.views.components.blocks import (
@@ -21,7 +22,9 @@ from bot.views.components.blocks import (
     section,
 )
 from bot.views.components.message_data import text_of
-from bot.views.meetings.items import item_now, item_stands, item_title, with_guests
+from bot.views.decisions.layout import join_facts
+from bot.views.meetings.agenda_rows import describe_new_title, list_arrangements, list_reason, needs_agreement
+from bot.views.meetings.items import describe_outcome, item_now, item_stands, item_title, with_guests
 from bot.views.meetings.meeting import heading, list_preparations, render_buttons, render_message
 from bot.views.meetings.papers import papers_lines
 from bot.views.meetings.recalled import recalled
@@ -41,6 +44,7 @@ _DECLARING = ("item.conflict", "meeting.nothing-to-declare")
 def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Render the agreed agenda with its papers. A member who has not yet replied is asked about interests."""
     headline = words.say("agenda-complete" if brief.sitting.agenda_agreed_at else "title-agenda")
+    headline = words.say("agenda-updated") if _data.get("update") else headline
     lead = render_message(brief, words, headline, papers_lines(brief, words))
     items = [
         agenda_line(item, brief, words) for item in brief.items if item.item.state not in ("proposed", "not-taken")
@@ -61,12 +65,25 @@ def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
 def agenda_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """An item with who brought it, what it is about, its papers, and whether it came late."""
     said = item_stands(one, brief, words)
+    said = join_facts(said, *list_arrangements(one, brief, words))
     if one.item.words:
         said = words.say("dash", first=said, second=own(one.item.words, WORDS).removesuffix("."))
     said = with_guests(said, one, brief, words)
     if one.item.late:
         said = words.say("item-and", first=said, second=words.say("item-late", who=who(brief, one.item.proposed_by)))
     return f"{said}\n{_papers(one, words)}" if one.item.papers else said
+
+
+def describe_item(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    """Return the lines below an item's title on the Agenda page."""
+    facts = [*list_reason(entry), *list_arrangements(entry, brief, words)]
+    facts += [words.money(entry.about.amount_pence)] if entry.about and entry.about.amount_pence else []
+    facts += [words.say(f"item-asks-{entry.asks}")] if entry.asks else []
+    if brief.sitting.state == "sitting" and brief.sitting.item == entry.item.id:
+        facts.append(words.say("item-state-now"))
+    elif entry.item.state not in ("accepted", "proposed"):
+        facts.append(describe_outcome(entry, brief, words))
+    return [join_facts(*facts), *details(entry, brief, words)]
 
 
 def _papers(one: ItemBrief, words: Words) -> str:
@@ -92,8 +109,11 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     if late is not None and late.item.state != "proposed":
         facts.append(item_now(late.item, brief, words))
         return render_message(brief, words, words.say("headline-late-settled"), facts, title=title)
-    if brief.reader is not None and not brief.reader.sets_agenda:
+    is_awaited = brief.reader is None or brief.reader.sets_agenda
+    if not (is_awaited if sets_agenda(brief.terms) else needs_agreement(brief)):
         return render_message(brief, words, words.say("agenda-agreed-by-you"), facts, title=title)
+    renamed = [item for item in brief.items if item.item.proposed_title and item.item.state == "accepted"]
+    facts += [line for item in renamed for line in (strong(item_title(item, words)), describe_new_title(item, words))]
     buttons = [*_agenda_buttons(brief, words), *([_leave_out_button(late, words)] if late else [])]
     headline = words.say("headline-late-items", count=1) if late else words.say("headline-agree-agenda")
     return render_message(brief, words, headline, facts, buttons, title=title)

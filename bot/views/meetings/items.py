@@ -83,11 +83,11 @@ def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     now = brief.sitting.item == one.item.id and brief.sitting.state == "sitting"
     if not now and one.item.state == "accepted":
         return title
-    said = words.say("item-state-now") if now else _ended(one, brief, words)
+    said = words.say("item-state-now") if now else describe_outcome(one, brief, words)
     return words.say("item-line", title=stress(title) if now else title, state=said)
 
 
-def _ended(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+def describe_outcome(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """What became of it; of a decision that was to be ratified, what the meeting answered."""
     if one.answer is None or one.item.state != "done":
         return state_of_item(one.item, brief, words)

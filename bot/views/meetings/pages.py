@@ -28,7 +28,8 @@ from bot.views.components.blocks import (
 from bot.views.components.files import file_button
 from bot.views.components.form import modal
 from bot.views.decisions.buttons import each_about
-from bot.views.meetings.agenda import agenda_line, details
+from bot.views.meetings.agenda import describe_item, details
+from bot.views.meetings.agenda_rows import needs_agreement, render_rows
 from bot.views.meetings.apologies import views_on
 from bot.views.meetings.attendance import invite, room
 from bot.views.meetings.awaited_rulings import render_awaited_rulings
@@ -173,7 +174,7 @@ def _how_far(brief: MeetingBrief, words: Words) -> str:
 def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     """The agenda of one meeting, with what the reader can do about it; `said`: what was recorded just now."""
     words = words.naming(brief.held)
-    shown = [agenda_line(one, brief, words) for one in brief.items if one.item.state != "not-taken"]
+    rows = render_rows(brief, words, lambda entry: describe_item(entry, brief, words))
     blocks = [context(said)] if said else []
     runs = brief.reader is not None and brief.reader.may_run and brief.sitting.state == "called"
     lines = [kind_of(brief, words), *where(brief, words), _how_far(brief, words), *papers_lines(brief, words)]
@@ -181,14 +182,16 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     lines += [words.say("papers-wait")] if runs and is_held_up else []
     lines += presence(brief, words, seats=False) if runs else []
     blocks += [header(heading(brief, words)), rich(*(paragraph(line) for line in spaced(lines)))]
-    blocks.append(rich(bullets(shown, numbered=True)) if shown else rich(paragraph(words.say("agenda-empty"))))
+    blocks += rows or [rich(paragraph(words.say("agenda-empty")))]
     blocks += recalled(brief, words)
     reader = brief.reader
     adds = reader is None or reader.adds
     row = [button("agenda.add", words.say("submit-item"), brief.meeting.id)] if adds else []
+    if reader is not None and reader.edits_agenda:
+        row.insert(0, button("agenda.edit", words.say("button-home-edit-agenda"), brief.meeting.id))
     row += [*invite(brief, words), *mark(brief, words)]
     row += papers_buttons(brief, words)
-    unset = not brief.agenda_waits and brief.sitting.agenda_agreed_at is None
+    unset = not brief.agenda_waits and needs_agreement(brief)
     if reader is not None and _anything_on(brief) and (reader.sets_agenda or (unset and reader.may_run)):
         row.insert(0, button("agenda.agree", words.say("button-agree-agenda"), brief.meeting.id))
     if brief.around.mine:

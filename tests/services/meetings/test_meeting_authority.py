@@ -10,6 +10,7 @@ from bot.rules.facts.record import Ruling
 from bot.services.agenda.agenda import AddItem, add_item
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
+from bot.services.agenda.editing import MoveItem, move_item
 from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
 from bot.services.alternates.standing_in import NameStandIn, name_stand_in
 from bot.services.bodies.known_people import RememberPerson, remember_person
@@ -48,6 +49,7 @@ WHO = {
     **dict.fromkeys(("nothing-declared", "view-shared"), frozenset(PEOPLE.values())),
     **dict.fromkeys(("minutes-copying", "minutes-release"), RUNNING),
     "show-of-hands": RUNNING,
+    "agenda-edit": RUNNING | {PEOPLE["development-manager"]},
     "tabling": frozenset({LEAD, SECRETARY}),
     **dict.fromkeys(("vote-closing", "item-ruling"), frozenset({LEAD})),
     "item-conflict": frozenset(PEOPLE.values()),
@@ -114,6 +116,7 @@ async def acts(world, meeting):
     seats = {"gp": "present"}
     return {
         "agenda-item": (add_item, AddItem, {"meeting": meeting, "title": "T"}),
+        "agenda-edit": (move_item, MoveItem, {"item": item, "by": 1}),
         "invitation": (invite, Invite, {"item": item, "person": COLLEAGUE}),
         "invitation-end": (take_back, TakeBack, {"invitation": invited.id}),
         "nothing-declared": (declare_nothing, DeclareNothing, {"meeting": meeting}),

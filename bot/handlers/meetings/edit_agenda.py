@@ -1,0 +1,187 @@
+"""The Edit agenda screen. Each change is saved at once, and the screen is then rendered again."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import TYPE_CHECKING
+
+from slack_sdk.errors import SlackApiError
+
+from bot.handlers.core.answers import ask_about_matters, read_matter_answers
+from bot.handlers.core.meeting_answers import (
+    make_meeting_handler,
+    notify_if_unseen,
+    read_meeting_brief,
+    refuse_if_forbidden,
+    respond_to_meeting_form,
+)
+from bot.handlers.core.slack_people import fetch_person_if_unknown
+from bot.rules.facts.findings import Refusal
+from bot.services.agenda import editing
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.sending import SendAgenda, send_agenda
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.people.meeting_facts import ItemQuery
+from bot.services.read_models.meeting import meeting_of_item
+from bot.views.components import pages
+from bot.views.meetings import edit_agenda as views
+from bot.views.meetings import pages as meeting_pages
+from bot.views.votes.refused import knowing
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from bot.handlers.core.context import Answer, Handler, HandlerContext
+    from bot.handlers.core.interactions import Interaction
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+    from bot.views.components.blocks import Block
+
+_STEPS = {"agenda.move-up": -1, "agenda.move-down": 1}
+
+
+def _render(brief: MeetingBrief | None, words: Words, outcome: str = "") -> Block:
+    """Render Edit agenda, or the Agenda page if the reader can't edit it or the meeting has begun."""
+    if brief is None:
+        return pages.not_found(words)
+    can_edit = brief.reader is not None and brief.reader.edits_agenda
+    return (views.edit_agenda if can_edit else meeting_pages.agenda)(brief, words, outcome)
+
+
+async def open_editor(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the screen. It replaces the Agenda page, so that there is room for a form on top."""
+    brief = await read_meeting_brief(desk, tap)
+    if brief is not None and brief.reader is not None and brief.reader.edits_agenda and not brief.items:
+        await desk.run(editing.prepare_agenda, editing.PrepareAgenda(act=tap.act, meeting=tap.value))
+        brief = await read_meeting_brief(desk, tap)
+    show = desk.update_modal if tap.view.get("callback_id") == "page.agenda" else desk.open_modal
+    await show(tap, _render(brief, await desk.words(tap)))
+    return None
+
+
+async def _refresh(desk: HandlerContext, tap: Interaction, result: object, key: str = "") -> None:
+    """Show the result of a button or menu choice on the screen where it was made."""
+    brief = await read_meeting_brief(desk, tap, str(tap.view.get("private_metadata", "")))
+    if brief is None or tap.view.get("type") != "modal":
+        return
+    words = await desk.words(tap)
+    outcome = words.say(key) if key else ""
+    if isinstance(result, Refusal):
+        outcome = knowing(words, brief).reason(result.finding, brief.terms)
+    await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, _render(brief, words, outcome)))
+
+
+async def move(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = editing.MoveItem(act=tap.act_on_page, item=tap.value, by=_STEPS[tap.name])
+    await _refresh(desk, tap, await desk.run(editing.move_item, command))
+    return None
+
+
+async def send(desk: HandlerContext, tap: Interaction) -> Answer:
+    result = await desk.run(send_agenda, SendAgenda(act=tap.act_on_page, meeting=tap.value))
+    await _refresh(desk, tap, result, "" if isinstance(result, Refusal) else f"agenda-sent-{result.sent}")
+    return None
+
+
+def _make_form_opener(render: Callable[[MeetingBrief, ItemBrief, Words], Block]) -> Handler:
+    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
+        found = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+        words = await desk.words(tap)
+        if found is None:
+            await desk.open_modal(tap, pages.not_found(words))
+        elif not await refuse_if_forbidden(desk, tap, found[0], editing.EDIT):
+            await desk.open_modal(tap, render(*found, words))
+        return None
+
+    return handle
+
+
+async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = "") -> Answer:
+    """Answer a form. If it was saved, it closes and the screen beneath shows the change."""
+    if not meeting and (found := await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))):
+        meeting = found[0].meeting.id
+    parent = tap.view.get("previous_view_id")
+    if parent and not isinstance(result, Refusal | FieldErrors):
+        words = await desk.words(tap)
+        view = _render(await read_meeting_brief(desk, tap, meeting), words, words.say(key))
+        with suppress(SlackApiError, TimeoutError):
+            await desk.call_with_deadline(desk.client.views_update(view_id=str(parent), view=view))
+            return None
+    return await respond_to_meeting_form(desk, tap, result, key, meeting)
+
+
+async def add_items(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = editing.AddItems(act=tap.act, meeting=tap.value, titles=tap.entered("titles"))
+    result = await desk.run(editing.add_items, command)
+    key = "agenda-items-late" if getattr(result, "needs_agreement", False) else "agenda-items-added"
+    return await _respond(desk, tap, result, key, tap.value)
+
+
+async def edit_item(desk: HandlerContext, tap: Interaction) -> Answer:
+    changes = _read_changes(tap)
+    if presenter := changes.get("presenter"):
+        await fetch_person_if_unknown(desk, tap, presenter)
+    command = editing.EditItem(
+        act=tap.act,
+        item=tap.value,
+        title=changes.get("title"),
+        position=changes.get("position"),
+        presenter=changes.get("presenter"),
+        minutes=changes.get("minutes"),
+        papers=changes.get("papers"),
+        same_matter=read_matter_answers(tap),
+    )
+    result = await desk.run(editing.edit_item, command)
+    key = "agenda-title-waits" if getattr(result, "needs_agreement", False) else "agenda-item-saved"
+    return await ask_about_matters(desk, tap, result) or await _respond(desk, tap, result, key)
+
+
+def _read_changes(tap: Interaction) -> dict[str, str]:
+    """Return the fields that this user changed, so that saving does not undo what someone else did meanwhile.
+
+    A form that has gained a question was refilled with what was typed, so all of its fields count as changed.
+    """
+    entered = tap.all_entered
+    if read_matter_answers(tap):
+        return entered
+    initial = {}
+    for block in tap.view["blocks"]:
+        element = block.get("element", {})
+        chosen = element.get("initial_option", {}).get("value", "")
+        initial[block.get("block_id")] = element.get("initial_value") or element.get("initial_user") or chosen
+    return {name: value for name, value in entered.items() if value != initial.get(name)}
+
+
+async def change_part(desk: HandlerContext, tap: Interaction) -> Answer:
+    reason, to_part_two = tap.entered("reason"), tap.name == "agenda.part-two"
+    # Without a reason the service would move the item to Part I.
+    error = check_words(clean_text(reason), name="reason", limit=REASON_LIMIT, required=to_part_two)
+    if error is not None:
+        return await _respond(desk, tap, FieldErrors(errors={"reason": error}), "agenda-item-saved")
+    result = await desk.run(keep_confidential, KeepConfidential(act=tap.act, item=tap.value, reason=reason))
+    return await _respond(desk, tap, result, "confidential-done" if to_part_two else "confidential-ended")
+
+
+async def remove(desk: HandlerContext, tap: Interaction) -> Answer:
+    result = await desk.run(editing.remove_item, editing.RemoveItem(act=tap.act, item=tap.value))
+    return await _respond(desk, tap, result, "agenda-item-removed", getattr(result, "meeting", ""))
+
+
+ACTIONS = {
+    "agenda.edit": open_editor,
+    "agenda.add-items": make_meeting_handler(views.add_items, editing.EDIT),
+    "agenda.edit-item": _make_form_opener(views.edit_item),
+    "agenda.part-two": _make_form_opener(views.move_to_part_two),
+    "agenda.part-one": _make_form_opener(views.move_to_part_one),
+    "agenda.remove": _make_form_opener(views.remove_item),
+    **dict.fromkeys(_STEPS, move),
+    "agenda.send": send,
+}
+VIEWS = {
+    "agenda.add-items": add_items,
+    "agenda.edit-item": edit_item,
+    "agenda.part-two": change_part,
+    "agenda.part-one": change_part,
+    "agenda.remove": remove,
+}

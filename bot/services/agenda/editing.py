@@ -1,0 +1,272 @@
+"""Edit an agenda before its meeting: add, change, move and remove items. Every change is saved and logged at once."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
+from bot.rules.parsing.lists import lines_typed
+from bot.services.agenda.agenda import LeftOut, check_may_agree, leave_off
+from bot.services.agenda.agreement import ask_setters, note_edit
+from bot.services.agenda.coming import prepared, update_agendas
+from bot.services.agenda.items import is_automatic, is_late, lies_ahead, matters_of, names_matters
+from bot.services.agenda.leftovers import CARRIED
+from bot.services.agenda.order import is_listed, list_part, move_within_part
+from bot.services.agenda.renaming import find_title_links, rename
+from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
+from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse_unknown
+from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.confidence import is_item_hidden
+from storage.facts import Act, Consent, ItemKind
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+EDIT = "agenda-edit"
+MAX_NEW_ITEMS = 30
+MAX_MINUTES_ALLOWED = 480
+OWN_KINDS = (ItemKind.MATTER, ItemKind.STANDING)
+"""The kinds of item that can be renamed, removed or moved to the other part. The rest have to be on the agenda."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PrepareAgenda:
+    act: Act
+    meeting: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddItems:
+    act: Act
+    meeting: str
+    titles: str
+    """One per line."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EditItem:
+    """The fields are as typed. One that is None stays as it is."""
+
+    act: Act
+    item: str
+    title: str | None = None
+    position: str | None = None
+    """The item's new number."""
+    presenter: str | None = None
+    minutes: str | None = None
+    papers: str | None = None
+    same_matter: Mapping[str, str] = field(default_factory=dict)
+    """As in `OpenDecision`."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MoveItem:
+    act: Act
+    item: str
+    by: int
+    """How many places down. A negative number moves it up. It stays in its part."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RemoveItem:
+    act: Act
+    item: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AgendaEdited:
+    meeting: str
+    needs_agreement: bool = False
+    """Whether the change waits for those who set the agenda."""
+
+
+def prepare_agenda(tx: Transaction, command: PrepareAgenda) -> AgendaEdited | Refusal:
+    """Give a scheduled meeting its standing items and outstanding business, if no one has touched its agenda yet."""
+    meeting = load_editable(tx, command.meeting)
+    if isinstance(meeting, Refusal):
+        return meeting
+    prepared(tx, meeting, tx.now())
+    return AgendaEdited(meeting=command.meeting)
+
+
+def add_items(tx: Transaction, command: AddItems) -> AgendaEdited | Refusal | FieldErrors:
+    """Add an item for each line. Each is linked to earlier matters, and is late, just as if it were added alone."""
+    meeting = load_editable(tx, command.meeting)
+    if isinstance(meeting, Refusal):
+        return meeting
+    titles = list(dict.fromkeys(lines_typed(clean_text(command.titles, lines=True))))
+    if len(titles) > MAX_NEW_ITEMS:
+        return FieldErrors(errors={"titles": _mistake("too-many-items", most=MAX_NEW_ITEMS)})
+    for title in titles or [""]:
+        if (error := check_words(title, name="title", limit=TITLE_LIMIT)) is not None:
+            return FieldErrors(errors={"titles": error})
+
+    now = tx.now()
+    meeting = prepared(tx, meeting, now)
+    late = is_late(meeting, now)
+    for title in titles:
+        item = add_linked_item(tx, meeting, now, find_links_unasked(tx, meeting, title), title=title, late=late)
+        tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(title)})
+        if late:
+            ask_setters(tx, meeting, item.id)
+    update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
+    return AgendaEdited(meeting=command.meeting, needs_agreement=late)
+
+
+def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | FieldErrors:
+    """Change an item's title, position, presenter, time or papers."""
+    loaded = _load_item(tx, command.item)
+    if isinstance(loaded, Refusal):
+        return loaded
+    meeting, item = loaded
+    title = None if command.title is None else clean_text(command.title)
+    title = None if title == (item.proposed_title or item.title) else title
+    details, errors = _read_details(item, command)
+    numbers = _list_numbers(tx, item)
+    if command.position is not None and command.position not in numbers:
+        errors["position"] = _mistake("position-unknown")
+    if title is not None:
+        errors["title"] = _check_title(meeting, item, title)
+    if (wrong := wrong_fields(errors)) is not None:
+        return wrong
+    links = find_title_links(tx, item, title, command.same_matter)
+    if links.questions is not None:
+        return links.questions
+
+    is_changed = command.position is not None and _move(tx, item, numbers.index(command.position))
+    if details:
+        tx.update_item(item.id, **details)
+        logged = {**details, **({"papers": tx.text(str(details["papers"]))} if details.get("papers") else {})}
+        tx.log(item.body, "slack:agenda:item-edited", {"item": item.id, **logged})
+    waits = title is not None and rename(tx, meeting, item, title, links)
+    if is_changed or details or title is not None:
+        note_edit(tx, meeting)
+    return AgendaEdited(meeting=item.meeting, needs_agreement=waits)
+
+
+def move_item(tx: Transaction, command: MoveItem) -> AgendaEdited | Refusal:
+    loaded = _load_item(tx, command.item)
+    if isinstance(loaded, Refusal):
+        return loaded
+    meeting, item = loaded
+    if is_listed(item) and _move(tx, item, list_part(tx.items(item.meeting), item).index(item) + command.by):
+        note_edit(tx, meeting)
+    return AgendaEdited(meeting=item.meeting)
+
+
+def remove_item(tx: Transaction, command: RemoveItem) -> LeftOut | Refusal:
+    """Leave an item off. Once anyone has agreed the agenda, only those who set it can do so."""
+    loaded = _load_item(tx, command.item)
+    if isinstance(loaded, Refusal):
+        return loaded
+    meeting, item = loaded
+    if (finding := _check_removable(tx, meeting, item)) is not None:
+        return refuse_at(tx, EDIT, finding, meeting)
+    return leave_off(tx, meeting, item)
+
+
+def load_editable(tx: Transaction, meeting_id: str) -> MeetingFacts | Refusal:
+    """Return a meeting if the acting user can edit its agenda now."""
+    meeting = load_meeting(tx, meeting_id)
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    finding = unfit_at(tx, EDIT, meeting, tx.act.person)
+    return meeting if finding is None else refuse_at(tx, EDIT, finding, meeting)
+
+
+def _load_item(tx: Transaction, item_id: str) -> tuple[MeetingFacts, AgendaItem] | Refusal:
+    unlocked = tx.item(item_id)
+    meeting = load_editable(tx, unlocked.meeting if unlocked else "")
+    if isinstance(meeting, Refusal):
+        return meeting
+    item = next(item for item in tx.items(meeting.meeting.id) if item.id == item_id)
+    if is_item_hidden(tx, item.id, tx.act.person):
+        return refuse_at(tx, EDIT, not_met(meeting.terms, "item-hidden", "meeting"), meeting)
+    if not lies_ahead(item):
+        return refuse_at(tx, EDIT, not_met(meeting.terms, "item-gone", "meeting"), meeting)
+    return meeting, item
+
+
+def _read_details(item: AgendaItem, command: EditItem) -> tuple[dict[str, str | int | None], dict[str, Finding | None]]:
+    """Return the columns that the command changes, and any errors in them."""
+    values: dict[str, str | int | None] = {}
+    errors: dict[str, Finding | None] = {}
+    if command.presenter is not None:
+        values["presenter"] = command.presenter
+    if command.papers is not None:
+        values["papers"] = papers = clean_text(links_typed(command.papers), lines=True)
+        errors["papers"] = check_words(papers, name="note", limit=PAPERS_LIMIT, required=False)
+    if command.minutes is not None:
+        allowed = {str(number): number for number in range(1, MAX_MINUTES_ALLOWED + 1)}
+        typed = clean_text(command.minutes)
+        values["minutes_allowed"] = allowed.get(typed)
+        if typed and typed not in allowed:
+            errors["minutes"] = _mistake("minutes-allowed-unreadable", most=MAX_MINUTES_ALLOWED)
+    return {name: value for name, value in values.items() if value != getattr(item, name)}, errors
+
+
+def _list_numbers(tx: Transaction, item: AgendaItem) -> list[str]:
+    """Return the numbers that an item can have without leaving its part."""
+    listed = [other for other in tx.items(item.meeting) if is_listed(other)]
+    return [str(listed.index(other) + 1) for other in list_part(listed, item)]
+
+
+def _move(tx: Transaction, item: AgendaItem, index: int) -> bool:
+    is_moved = move_within_part(tx, item, index)
+    if is_moved:
+        order = [other.id for other in tx.items(item.meeting)]
+        tx.log(item.body, "slack:agenda:item-moved", {"item": item.id, "meeting": item.meeting, "order": order})
+    return is_moved
+
+
+def _check_title(meeting: MeetingFacts, item: AgendaItem, title: str) -> Finding | None:
+    if item.kind not in OWN_KINDS:
+        return not_met(meeting.terms, "item-required", "meeting")
+    # Notice is judged by the title, so an item must not gain it by being given a title that was in the notice.
+    is_borrowed = title != item.title and title in matters_of(meeting.sitting.matters) and title not in item.titles
+    if is_borrowed:
+        return _mistake("title-in-notice")
+    return _check_not_in_notice(meeting, item) or check_words(title, name="title", limit=TITLE_LIMIT)
+
+
+def _check_not_in_notice(meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
+    if not names_matters(meeting) or item.title not in matters_of(meeting.sitting.matters):
+        return None
+    kind = meeting.terms.meetings.kinds[meeting.meeting.kind]
+    return Finding(code="item-in-notice", clause=kind.clause, met=False, reading=kind.reading)
+
+
+def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
+    if item.kind not in OWN_KINDS:
+        return not_met(meeting.terms, "item-required", "meeting")
+    if _is_carried_over(tx, item):
+        return not_met(meeting.terms, "item-carried-over", "meeting")
+    is_agreed = any(agreement.about is Consent.AGENDA for agreement in tx.agreements(item.meeting))
+    if (is_agreed or not is_listed(item)) and check_may_agree(tx, meeting, tx.act.person) is not None:
+        return not_met(meeting.terms, "removal-needs-setter", "meeting")
+    return _check_not_in_notice(meeting, item)
+
+
+def _is_carried_over(tx: Transaction, item: AgendaItem) -> bool:
+    """Return whether this is the only item here for a matter that an earlier meeting or vote left unfinished."""
+    if item.kind is not ItemKind.MATTER:
+        return False
+    others = [other for other in tx.matter_items(item.matter) if other.id != item.id and other.kind is item.kind]
+    if any(other.meeting == item.meeting and is_listed(other) for other in others):
+        return False
+    earlier = [other for other in others if other.meeting != item.meeting and other.proposed_at <= item.proposed_at]
+    return is_automatic(item) or bool(item.decision) or any(other.state in CARRIED for other in earlier[-1:])
+
+
+def _mistake(code: str, **facts: int) -> Finding:
+    return Finding(code=code, met=False, facts=facts, reading="entry")

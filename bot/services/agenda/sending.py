@@ -1,0 +1,80 @@
+"""Send an agenda or an update to it. Whatever needs agreement goes to those who set the agenda first."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import StrEnum
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Refusal
+from bot.services.agenda.agenda import AgreeAgenda, agenda_waits_for, agree_agenda, check_may_agree
+from bot.services.agenda.agreement import anything_on, get_change_time, has_unagreed_changes, setters
+from bot.services.agenda.coming import prepared
+from bot.services.agenda.editing import EDIT, load_editable
+from bot.services.common.permissions import not_met
+from bot.services.people.at_meeting import post_agenda, refuse_at, tell_at
+from storage.facts import Act
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.transaction import Transaction
+
+
+class Sent(StrEnum):
+    AGENDA = "agenda"
+    UPDATE = "update"
+    FOR_AGREEMENT = "for-agreement"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SendAgenda:
+    act: Act
+    meeting: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AgendaSent:
+    meeting: str
+    sent: Sent
+
+
+def send_agenda(tx: Transaction, command: SendAgenda) -> AgendaSent | Refusal:
+    """Send the agenda as it stands. If the sender is one of those who set it, this is their agreement."""
+    meeting = load_editable(tx, command.meeting)
+    if isinstance(meeting, Refusal):
+        return meeting
+    meeting = prepared(tx, meeting, tx.now())
+    if not anything_on(tx, meeting):
+        return refuse_at(tx, EDIT, not_met(meeting.terms, "agenda-still-empty", "meeting"), meeting)
+    missing, is_update = agenda_waits_for(tx, meeting), meeting.sitting.agenda_agreed_at is not None
+    if is_update and not missing and not has_unagreed_changes(tx, meeting):
+        return _send_update(tx, meeting)
+
+    is_awaited = not missing or not set(missing).isdisjoint(meeting.seats_of(command.act.person))
+    if not is_awaited or check_may_agree(tx, meeting, command.act.person) is not None:
+        _ask_for_agreement(tx, meeting, missing)
+        return AgendaSent(meeting=command.meeting, sent=Sent.FOR_AGREEMENT)
+    agreed = agree_agenda(tx, AgreeAgenda(act=command.act, meeting=command.meeting))
+    if isinstance(agreed, Refusal):
+        return agreed
+    sent = Sent.UPDATE if is_update else Sent.AGENDA
+    return AgendaSent(meeting=command.meeting, sent=Sent.FOR_AGREEMENT if agreed.missing else sent)
+
+
+def _send_update(tx: Transaction, meeting: MeetingFacts) -> AgendaSent | Refusal:
+    if meeting.sitting.agenda_edited_at is None:
+        return refuse_at(tx, EDIT, not_met(meeting.terms, "agenda-unchanged", "meeting"), meeting)
+    post_agenda(tx, meeting, tx.now(), is_update=True)
+    tx.log(meeting.body.id, "slack:agenda:update-sent", {"meeting": meeting.meeting.id})
+    return AgendaSent(meeting=meeting.meeting.id, sent=Sent.UPDATE)
+
+
+def _ask_for_agreement(tx: Transaction, meeting: MeetingFacts, missing: tuple[str, ...]) -> None:
+    """Ask each person whose agreement is needed. They are asked again only if an item has been added or renamed."""
+    changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
+    for person in setters(meeting):
+        if not missing or not set(missing).isdisjoint(meeting.seats_of(person)):
+            tell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{changed_at.isoformat()}")
+    tx.log(meeting.body.id, "slack:agenda:agreement-asked", {"meeting": meeting.meeting.id})

@@ -1,0 +1,75 @@
+"""An agenda as numbered rows under Part I and Part II, as Edit agenda and the Agenda page both show it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.agenda.order import is_listed
+from bot.services.common.visibility import Shown
+from bot.text import own, strong
+from bot.views.components.blocks import BLOCKS_IN_MODAL, Block, bounded, header, section
+from bot.views.decisions.wording import reason_kept
+from bot.views.meetings.items import TITLE, item_title
+from bot.views.meetings.who_is_there import who
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+MAX_ROWS = BLOCKS_IN_MODAL - 10
+"""The rest of a modal's blocks are kept for its heading and buttons."""
+
+
+def number_items(brief: MeetingBrief) -> dict[str, int]:
+    """Return the number of each item that is on the agenda, by ID."""
+    listed = (entry.item for entry in brief.items if is_listed(entry.item))
+    return {item.id: number for number, item in enumerate(listed, 1)}
+
+
+def render_rows(
+    brief: MeetingBrief,
+    words: Words,
+    describe: Callable[[ItemBrief], list[str]],
+    menu: Callable[[ItemBrief], Block | None] = lambda _: None,
+) -> list[Block]:
+    """Render a row for each item. `describe` gives the lines below its title, and `menu` the control beside it."""
+    # A guest sees only their own items, so their positions are not the items' numbers.
+    numbers = number_items(brief) if Shown.AGENDA in brief.shown else {}
+    groups: dict[str, list[Block]] = {"part-one": [], "part-two": [], "awaiting": []}
+    for entry in brief.items:
+        if entry.item.state == "not-taken":
+            continue
+        title = item_title(entry, words)
+        if entry.item.id in numbers:
+            title = words.say("item-numbered", number=numbers[entry.item.id], title=title)
+        part = "part-one" if entry.item.confidential is None else "part-two"
+        lines = [strong(title), *describe(entry), describe_new_title(entry, words)]
+        groups[part if is_listed(entry.item) else "awaiting"].append(section(*lines, accessory=menu(entry)))
+    blocks = [block for name, rows in groups.items() if rows for block in (header(words.say(f"agenda-{name}")), *rows)]
+    return bounded(blocks, MAX_ROWS, words.say("agenda-rows-cut"))
+
+
+def list_arrangements(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    """Return an item's presenter and time, as far as they are set."""
+    item = entry.item
+    facts = [who(brief, item.presenter)] if item.presenter else []
+    return [*facts, words.say("agenda-minutes", count=item.minutes_allowed)] if item.minutes_allowed else facts
+
+
+def list_reason(entry: ItemBrief) -> list[str]:
+    return [] if entry.item.confidential is None else [reason_kept(entry.item.confidential)]
+
+
+def describe_new_title(entry: ItemBrief, words: Words) -> str:
+    title = entry.item.proposed_title
+    return words.say("agenda-new-title", title=own(title, TITLE)) if title else ""
+
+
+def needs_agreement(brief: MeetingBrief) -> bool:
+    """Return whether the agenda, or a change to it, has still to be agreed."""
+    items = (entry.item for entry in brief.items if entry.item.state != "not-taken")
+    is_changed = any(item.state == "proposed" or item.proposed_title for item in items)
+    return is_changed or bool(brief.agenda_waits) or brief.sitting.agenda_agreed_at is None

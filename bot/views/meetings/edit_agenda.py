@@ -1,0 +1,148 @@
+"""The Edit agenda screen, and the forms that open from it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.parsing.links import PAPERS_LIMIT
+from bot.services.agenda.editing import OWN_KINDS
+from bot.services.agenda.order import is_listed, list_part
+from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT
+from bot.services.common.visibility import WITHHELD
+from bot.text import holder_of, own, plainly, strong
+from bot.views.components import form
+from bot.views.components.blocks import OPTIONS, Block, actions, button, context, menu, primary, section
+from bot.views.components.form import question
+from bot.views.decisions.layout import join_facts
+from bot.views.meetings.agenda_rows import list_arrangements, list_reason, needs_agreement, number_items, render_rows
+from bot.views.meetings.items import item_title
+from bot.views.meetings.papers import papers_buttons
+
+if TYPE_CHECKING:
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+PAGE = "page.edit-agenda"
+NAME = 100
+
+
+def edit_agenda(brief: MeetingBrief, words: Words, outcome: str = "") -> Block:
+    """Render the agenda with a menu beside each item. `outcome` says what the last action did."""
+    words = words.naming(brief.held)
+    when = words.deadline(brief.meeting.held_at, brief.meeting.zone)
+    blocks = [context(join_facts(own(brief.body.name, NAME), when, _describe_status(brief, words)))]
+    blocks += [section(outcome)] if outcome else []
+    blocks += render_rows(
+        brief, words, lambda entry: _describe(entry, brief, words), lambda entry: _render_menu(entry, brief, words)
+    )
+    add = button("agenda.add-items", words.say("title-add-items"), brief.meeting.id)
+    blocks.append(actions("agenda", add, _render_send(brief, words)))
+    blocks += [context(note)] if (note := _describe_next(brief, words)) else []
+    title, close = words.say("button-home-edit-agenda"), words.say("agenda-done")
+    return form.modal(PAGE, title, blocks, close=close, about=brief.meeting.id)
+
+
+def _describe_status(brief: MeetingBrief, words: Words) -> str:
+    if brief.sitting.agenda_agreed_at is None:
+        return words.say("agenda-status-unsent")
+    return words.say("agenda-status-changed" if _has_news(brief) else "agenda-status-sent")
+
+
+def _has_news(brief: MeetingBrief) -> bool:
+    return needs_agreement(brief) or brief.sitting.agenda_edited_at is not None
+
+
+def _describe_next(brief: MeetingBrief, words: Words) -> str:
+    """Say who must agree the agenda before it goes out, and when the papers are due."""
+    others = [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits if seat not in brief.mine]
+    notes = [words.say("agenda-goes-to", people=words.listing(others))] if others else []
+    papers = brief.around.papers
+    if papers.due is not None and papers.sent_at is None:
+        notes.append(words.say("agenda-papers-due", day=words.plain_day(papers.due)))
+        notes += [words.say("papers-wait")] if brief.sitting.agenda_agreed_at is None else []
+    return " ".join(notes)
+
+
+def _render_send(brief: MeetingBrief, words: Words) -> Block:
+    """Render the next thing to send: the agenda, then the papers if the terms set a deadline, then updates."""
+    papers = [choice for choice in papers_buttons(brief, words) if choice["action_id"] == "agenda.papers-out"]
+    if papers and not needs_agreement(brief):
+        return primary(papers[0])
+    key = "button-send-agenda" if brief.sitting.agenda_agreed_at is None else "button-send-update"
+    send = button("agenda.send", words.say(key), brief.meeting.id)
+    return primary(send) if _has_news(brief) else send
+
+
+def _describe(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    item, facts = entry.item, list_arrangements(entry, brief, words)
+    count = len([line for line in item.papers.splitlines() if line.strip()])
+    if count:
+        facts.append(words.say("agenda-papers", count=count))
+    elif item.kind == "matter" and item.confidential is None and not entry.asks:
+        facts.append(words.say("agenda-no-paper"))
+    return [join_facts(*list_reason(entry), *facts)]
+
+
+def _render_menu(entry: ItemBrief, brief: MeetingBrief, words: Words) -> Block | None:
+    item = entry.item
+    if item.title == WITHHELD or item.state not in ("accepted", "proposed"):
+        return None
+    part = list_part([other.item for other in brief.items], item) if is_listed(item) else [item]
+    is_own, reader = item.kind in OWN_KINDS, brief.reader
+    may_mark = is_own and reader is not None and (reader.may_run or reader.person == item.proposed_by)
+    choices = {
+        "edit-item": True,
+        "move-up": item != part[0],
+        "move-down": item != part[-1],
+        "part-two" if item.confidential is None else "part-one": may_mark,
+        "remove": is_own,
+    }
+    shown = (name for name, applies in choices.items() if applies)
+    return menu(*(button(f"agenda.{name}", words.say(f"button-agenda-{name}"), item.id) for name in shown))
+
+
+def add_items(brief: MeetingBrief, words: Words) -> Block:
+    titles = form.typed(question("titles", "agenda-titles", words), lines=True)
+    return form.sheet("agenda.add-items", "add-items", [titles], words, about=brief.meeting.id)
+
+
+def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
+    """Render an item's form. The title of one that has to be on the agenda is shown but can't be changed."""
+    item, numbers, title = entry.item, number_items(brief), plainly(item_title(entry, words))
+    blocks = [section(strong(item_title(entry, words)))]
+    if item.kind in OWN_KINDS:
+        key = "item-title" if brief.sitting.agenda_agreed_at is None else "agenda-agreed-title"
+        entered = item.proposed_title or item.title or title
+        blocks = [form.typed(question("title", key, words), entered=entered, most=TITLE_LIMIT)]
+    if item.id in numbers:
+        part = [str(numbers[other.id]) for other in list_part([other.item for other in brief.items], item)]
+        current = str(numbers[item.id])
+        nearest = part[max(part.index(current) - OPTIONS + 1, 0) :]
+        position = question("position", "agenda-position", words)
+        blocks.append(form.chosen(position, [(number, number) for number in nearest], entered=current))
+    minutes = question("minutes", "agenda-minutes-allowed", words, optional=True)
+    papers = question("papers", "agenda-item-papers", words, optional=True)
+    blocks += [
+        form.somebody(question("presenter", "agenda-presenter", words, optional=True), entered=item.presenter),
+        form.typed(minutes, entered=str(item.minutes_allowed or ""), most=10),
+        form.typed(papers, entered=item.papers, lines=True, most=PAPERS_LIMIT),
+    ]
+    return form.sheet("agenda.edit-item", "edit-item", blocks, words, about=item.id)
+
+
+def move_to_part_two(_brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
+    reason = form.typed(question("reason", "agenda-reason", words), most=REASON_LIMIT)
+    blocks = [section(strong(item_title(entry, words))), reason]
+    return form.sheet("agenda.part-two", "part-two", blocks, words, about=entry.item.id)
+
+
+def move_to_part_one(_brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
+    """Ask first, because what people have read can't be made confidential again."""
+    blocks = [section(strong(item_title(entry, words)), words.say("agenda-part-one-warning"))]
+    return form.sheet("agenda.part-one", "part-one", blocks, words, about=entry.item.id)
+
+
+def remove_item(_brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
+    blocks = [section(strong(item_title(entry, words)), words.say("agenda-remove-warning"))]
+    return form.sheet("agenda.remove", "remove-item", blocks, words, about=entry.item.id)
