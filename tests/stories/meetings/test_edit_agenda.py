@@ -1,0 +1,91 @@
+"""The secretary builds and sends an agenda from the Edit agenda screen."""
+
+from __future__ import annotations
+
+import json
+
+from tests.stories.meetings.running import CHANNEL, GP, LEAD, MANAGER, SECRETARY, called, words, workspace
+
+__all__ = ["workspace"]
+
+
+def list_rows(workspace):
+    return [block for block in workspace.slack.view(SECRETARY)["blocks"] if "accessory" in block]
+
+
+def find_row(workspace, title):
+    return next(row for row in list_rows(workspace) if title in row["text"]["text"])
+
+
+def list_choices(workspace, title):
+    return {option["text"]["text"]: option["value"] for option in find_row(workspace, title)["accessory"]["options"]}
+
+
+async def choose(workspace, title, label, values=None):
+    value = list_choices(workspace, title)[label]
+    await workspace.slack.press_view(SECRETARY, "menu", value, block_id=find_row(workspace, title)["block_id"])
+    if values is not None:
+        assert (await workspace.slack.submit(SECRETARY, values)).errors == {}
+
+
+async def open_editor(workspace):
+    await workspace.slack.command(SECRETARY, CHANNEL, "/quorate agenda")
+    await workspace.slack.press_view(SECRETARY, "agenda.edit")
+
+
+async def send_and_agree(workspace):
+    await workspace.slack.press_view(SECRETARY, "agenda.send")
+    assert "Sent for agreement" in words(workspace.slack.view(SECRETARY))
+    for person in (LEAD, MANAGER):
+        await workspace.answer(person, "Agree the agenda", "agenda.agree")
+    await workspace.said("Agenda agreed")
+
+
+async def test_an_agenda_is_built_and_sent_from_one_screen(workspace):
+    await called(workspace)
+    await open_editor(workspace)
+    assert "Not sent yet" in words(workspace.slack.view(SECRETARY))
+    assert list(list_choices(workspace, "Flu")) == ["Edit", "Move up", "Move down", "Move to Part II", "Remove"]
+    assert list(list_choices(workspace, "Declarations")) == ["Edit", "Move up", "Move down"]
+    await workspace.slack.press_view(SECRETARY, "agenda.add-items")
+    await workspace.slack.submit(SECRETARY, {"titles": "Contract dispute\nParking"})
+    await choose(workspace, "Contract dispute", "Move to Part II", {"reason": "Commercially sensitive"})
+    await choose(workspace, "Parking", "Remove", {})
+    await choose(workspace, "Flu clinics", "Move up")
+    paper = "Rota: https://files.example/rota"
+    await choose(workspace, "Flu clinics", "Edit", {"title": "Flu jabs", "minutes": "20", "papers": paper})
+    await choose(workspace, "Any other business", "Edit", {"presenter": LEAD})
+    rows = [row["text"]["text"] for row in list_rows(workspace)]
+    assert rows[0] == "*1. Welcome and apologies*"
+    assert find_row(workspace, "Flu")["text"]["text"].endswith(". Flu jabs*\n20 min · 1 paper")
+    assert [row.split(". ", 1)[1].split("*")[0] for row in rows[-4:]] == [
+        "Flu jabs",
+        "Winter pressures",
+        "Any other business",
+        "Contract dispute",
+    ]
+    assert rows[-1] == f"*{len(rows)}. Contract dispute*\nCommercially sensitive"
+    await send_and_agree(workspace)
+    await workspace.slack.command(GP, CHANNEL, "/quorate agenda")
+    page = json.dumps(workspace.slack.view(GP))
+    assert all(text in page for text in ("Part II (confidential)", "20 min", "agenda.add"))
+    assert not any(text in page for text in ("overflow", "agenda.edit"))
+
+
+async def test_an_item_that_moves_to_part_two_leaves_every_agenda_that_was_posted(workspace):
+    await called(workspace)
+    await open_editor(workspace)
+    await workspace.slack.press_view(SECRETARY, "agenda.add-items")
+    await workspace.slack.submit(SECRETARY, {"titles": "Contract dispute"})
+    await send_and_agree(workspace)
+    await choose(workspace, "Flu clinics", "Move up")
+    await workspace.slack.press_view(SECRETARY, "agenda.papers-out")
+    for title in ("Agenda updated", "Agenda updated"):
+        await choose(workspace, "Winter pressures", "Move up")
+        await workspace.slack.press_view(SECRETARY, "agenda.send")
+        assert "Update sent." in words(workspace.slack.view(SECRETARY))
+        await workspace.said(title)
+    await choose(workspace, "Contract dispute", "Move to Part II", {"reason": "Commercially sensitive"})
+    await workspace.until(
+        lambda: "Contract dispute" not in json.dumps(workspace.slack.messages(CHANNEL, GP)), "the title to go"
+    )
