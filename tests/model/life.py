@@ -454,6 +454,8 @@ class Life:
     def withdraw(self) -> None:
         decision = self.open_vote
         require(decision and not self.meeting)
+        # No document says whether the Lead may withdraw a vote while their own interest awaits a ruling.
+        require(self.model.get_rulings(decision.matter).get(self.chair, MAY_VOTE) is not None)
         self.model.withdraw(decision)
         officer = SECRETARY if self.model.is_ruled_out(decision.matter, self.chair) else self.chair
         self.run(withdraw_decision, WithdrawDecision, officer, decision=self.ids[decision], reason="A mistake")

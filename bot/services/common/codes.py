@@ -16,6 +16,7 @@ WHILE_OPEN: Mapping[str, str] = {
     "reminded-already": "Everybody was reminded a short while ago. Facts: ref, reminded_at, again_at (ISO instants).",
     "nobody-to-remind": "Nobody but whoever asks still owes an answer. Facts: ref.",
     "answers-are-in": "Somebody has voted, answered or declared something on it, so its words stay. Facts: ref.",
+    "ruling-before-withdrawing": "Someone whose interest awaits a ruling cannot discard others' votes. Facts: none.",
     "ruled-out-of-withdrawing": "Someone who is ruled out cannot end a vote in which others have voted. Facts: none.",
     "mistake-at-meeting": "It was put to a meeting, where its words are put right by putting it again. Facts: ref.",
     "sum-not-in-both": "The other language names a sum that the first does not. Facts: named.",

@@ -146,7 +146,9 @@ def ready_to_open(tx: Transaction, command: OpenDecision, *, corrects: str = "")
         earlier = find_reopened(tx, body.id, draft.text, command.after)
         barred = check_free_to_restart(tx, earlier, command.act.person)
         barred = barred or check_no_waiting_tie(tx, sorted(matters), draft.text, command.after)
-        barred = barred or check_no_open_vote(tx, sorted(matters), earlier.id if earlier else "", corrects=corrects)
+        barred = barred or check_no_open_vote(
+            tx, sorted(matters), earlier.id if earlier else "", corrects=corrects, text=draft.text
+        )
     if barred is not None:
         return refuse_in(tx, "decision", barred, body=body.id)
     before = sorted((decision for matter in own for decision in tx.matter_decisions(matter)), key=get_start)

@@ -11,12 +11,13 @@ from bot.services.common.looking import find_visible_decision
 from bot.services.common.messages import list_deputies, notify, refresh_card, refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.matters.interests import list_ruled_out
+from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.lost_before import LOOKED_THROUGH, bare
 from bot.services.record.outcomes import ended, list_versions, opened_again
 from bot.services.record.rules_input import load_facts
+from bot.services.record.similar_matters import has_conflict
 from storage.facts import Act, DecisionState, Step, StepKind
 
 if TYPE_CHECKING:
@@ -75,13 +76,15 @@ def _repeated(tx: Transaction, body: str, text: str, under: str) -> Decision | N
 
 
 def check_free_to_restart(tx: Transaction, earlier: Decision | None, person: str) -> Finding | None:
-    """Return a finding if someone who is ruled out would discard a vote whose result is still to come."""
-    if earlier is None or person not in list_ruled_out(tx, earlier.matter):
+    """Return a finding if someone who is or may be ruled out would discard a vote whose result is still to come."""
+    if earlier is None or not has_conflict(list_interests(tx, earlier.matter), person):
         return None
+    is_ruled_out = person in list_ruled_out(tx, earlier.matter)
+    code = "ruled-out-of-withdrawing" if is_ruled_out else "ruling-before-withdrawing"
     for version in list_versions(tx, earlier):
         outcome = ended(tx, version)
         if outcome is not None and not outcome.waiting_for.isdisjoint(_UNDECIDED) and not opened_again(tx, version):
-            return not_met(tx.terms_on(version), "ruled-out-of-withdrawing", "conflicts")
+            return not_met(tx.terms_on(version), code, "conflicts")
     return None
 
 

@@ -149,7 +149,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
     finding = finding or inquorate(tx, house, item, draft.decision_class)
     earlier = find_reopened(tx, item.body, draft.text, after)
-    finding = finding or check_no_open_vote(tx, [item.matter], earlier.id if earlier else "")
+    finding = finding or check_no_open_vote(tx, [item.matter], earlier.id if earlier else "", text=draft.text)
     if finding is not None:
         return _refuse_motion(tx, house, finding)
     note_asked(tx, house, command.declared)

@@ -28,8 +28,12 @@ def check_withdrawal(
 
 
 def check_free_to_end(facts: DecisionFacts, terms: Terms, person: str) -> Finding | None:
-    """Return a finding if the person is ruled out, and ending the vote would discard the votes of others."""
-    if person not in facts.ruled.people:
+    """Return a finding if the person is ruled out, or may yet be, and ending the vote would discard others' votes."""
+    is_ruled_out = person in facts.ruled.people
+    if not is_ruled_out and person not in facts.unruled.people:
         return None
-    has_votes = facts.ballots or facts.consensus or any(proxy.instruction for proxy in facts.proxies_in_force)
-    return not_met(terms, "ruled-out-of-withdrawing", "conflicts") if has_votes else None
+    voters = {ballot.cast_by for ballot in facts.ballots} | {answer.person for answer in facts.consensus.values()}
+    voters |= {proxy.lodged_by for proxy in facts.proxies_in_force if proxy.instruction}
+    if not voters - {person}:
+        return None
+    return not_met(terms, "ruled-out-of-withdrawing" if is_ruled_out else "ruling-before-withdrawing", "conflicts")

@@ -386,6 +386,33 @@ async def test_a_lead_who_is_ruled_out_cannot_withdraw_once_others_have_voted_bu
     assert isinstance(await withdraw_as(world, decision, SECRETARY), Withdrawn)
 
 
+async def test_a_lead_cannot_discard_others_votes_while_their_own_interest_awaits_a_ruling(world):
+    decision = await world.opened(**VAN)
+    await world.votes(decision, ["gp"])
+    conflict = await declare(world, decision, LEAD)
+    refused(await withdraw_as(world, decision, LEAD), "ruling-before-withdrawing")
+    await rule(world, conflict, Ruling.TAKE_PART, by=SECRETARY)
+    assert isinstance(await withdraw_as(world, decision, LEAD), Withdrawn)
+
+
+async def test_a_lead_cannot_restart_a_vote_whose_result_waits_for_their_own_ruling(world):
+    first = await world.opened(**VAN)
+    await declare(world, first, LEAD)
+    await world.votes(first, SEATS[:9])
+    assert (await world.close(first)).result is Result.UNDETERMINED
+    refused(await world.open(**VAN, after=first, date=f"{SECOND_DEADLINE:%Y-%m-%d}"), "ruling-before-withdrawing")
+
+
+async def test_the_same_words_are_not_put_to_two_votes_at_once_even_if_they_name_no_cost(world):
+    """Otherwise a member could say of each that it involves spending, and the sum would count twice."""
+    form = {"title": "Dental van", "text": "That we run a dental van.", "decision_class": "ordinary", "amount": ""}
+    first = await world.opened(**form)
+    await rule(world, await declare(world, first))
+    linked = {**form, "same_matter": {first: "same"}, "can_ask": True}
+    refused(await world.open(**linked), "matter-being-voted-on")
+    assert await world.opened(**{**linked, "text": "That the van also visits schools."})
+
+
 async def test_a_lead_who_is_ruled_out_can_withdraw_before_anyone_else_has_voted(world):
     decision = await world.opened(**VAN)
     await world.votes(decision, ["lead"])
