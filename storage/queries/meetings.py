@@ -179,9 +179,11 @@ class MeetingQueries(OutcomeQueries):
 
     def attendance(self, meeting: str) -> tuple[tuple[str, str, PresenceState], ...]:
         """Return `(seat, person, state)` for each of `presences`. It is much quicker for meetings in bulk."""
-        return tuple(
-            {row[0] or row[1]: row for row in self._link.rows(_ATTENDANCE, team=self.team, meeting=meeting)}.values()
-        )
+        return tuple({row[0] or row[1]: row for row in self.attendance_history(meeting)}.values())
+
+    def attendance_history(self, meeting: str) -> tuple[tuple[str, str, PresenceState], ...]:
+        """Return `(seat, person, state)` for each of `comings`."""
+        return tuple(self._link.rows(_ATTENDANCE, team=self.team, meeting=meeting))
 
     def comings(self, meeting: str) -> tuple[Presence, ...]:
         """All that was noted of who came and left, in its order."""

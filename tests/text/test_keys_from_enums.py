@@ -43,7 +43,7 @@ NEVER_RENDERED = {
 }
 NOT_FROM_AN_ENUM = {
     *("decided-{}", "next-if-{}", "outcome-is-{}"),
-    *("go-{}", "interest-{}-done", "title-page-{}"),
+    *("go-{}", "minute-list-{}", "interest-{}-done", "title-page-{}"),
     *("asked-words-{}", "asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
     *("card-{}", "column-{}", "consensus-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
     *("duty-became-{}", "earlier-ruling-{}", "replay-{}", "setup-{}", "site-{}", "submit-{}", "title-{}"),

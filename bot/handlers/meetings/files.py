@@ -15,7 +15,7 @@ from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.outside import NoticeBrief
 from bot.views.components import pages
 from bot.views.papers.documents import DOCUMENTS
-from bot.views.papers.file_form import asking
+from bot.views.papers.file_form import BOTH_PARTS, PARTS, asking
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -71,7 +71,7 @@ async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     body = about[1:] if about.startswith("=") else ""
     query = DocumentQuery(
         act=tap.act, document=Document(named), body=body, about="" if body else about, since=_day(tap, "since"),
-        until=_day(tap, "until"),
+        until=_day(tap, "until"), part_two=tap.all_entered.get(PARTS) == BOTH_PARTS,
     )  # fmt: skip
     forms, chosen = DOCUMENTS[query.document].forms, {"form": "", "tongue": Tongue.MINE.value, **tap.all_entered}
     if chosen["form"] not in forms:  # also where it was sent off before it was drawn for this document

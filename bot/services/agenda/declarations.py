@@ -13,11 +13,11 @@ from bot.services.common.crowds import told_alone
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.people.absent_partners import CAME
 from bot.services.people.at_meeting import load_meeting, members, refresh_panel, refuse_at, tell_at, unfit_at
 from bot.services.people.in_body import acting_in
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import redraw_invited
+from bot.services.people.stays import load_attendance
 from storage.facts import Act, ItemKind, ItemState, PresenceState, SittingState
 from storage.facts.around_meetings import NothingDeclared
 from storage.queries.inbox import service_result
@@ -108,7 +108,7 @@ def unanswered(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
     """Seats whose members came to a meeting and never answered, where the terms ask for declarations there."""
     if not asks_at_meetings(house.terms):
         return ()
-    came = {one.seat for one in tx.presences(house.meeting.id) if one.state in CAME}
+    came = {stay.seat for stay in load_attendance(tx, house.meeting.id).stays}
     said = answered_seats(tx, house)
     return tuple(seat.id for seat in house.terms.seats if seat.id in came and seat.id not in said)
 

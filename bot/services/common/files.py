@@ -39,6 +39,7 @@ class Wanted:
     days: Mapping[str, str] | None = None
     tongue: Tongue = Tongue.MINE
     changed: Mapping[str, str] | None = None
+    part_two: bool = False
 
 
 def send_file(tx: Transaction, body: str, person: str, wanted: Wanted, once: str = "") -> str:
@@ -46,6 +47,7 @@ def send_file(tx: Transaction, body: str, person: str, wanted: Wanted, once: str
     key = f"{FILE}:{once or tx.new_id()}:{person}"
     said = {"document": wanted.document, "about": wanted.about, **(wanted.days or {}), **(wanted.changed or {})}
     said |= {"forms": " ".join(wanted.forms), "tongue": wanted.tongue.value}
+    said |= {"part_two": "yes"} if wanted.part_two else {}
     tx.post(FILE, body=body, to=person, key=key, data=said, not_before=tx.now() + AFTERWARDS if once else None)
     return key
 

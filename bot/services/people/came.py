@@ -13,6 +13,7 @@ from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.quorum import evaluate_quorum
 from bot.rules.facts.record import Alternate, Channel, Record
 from bot.rules.terms.by_class import as_for
+from bot.services.people.stays import has_departures, load_attendance
 from storage.facts import AppointmentState, PlaceKind, PresenceState, SittingState
 
 if TYPE_CHECKING:
@@ -44,12 +45,20 @@ _AS = {
 
 
 def came(tx: Transaction, meeting: str) -> dict[str, Came]:
-    """By seat, how it was filled in the end; whoever left had come. A seat of which nothing was noted is not there."""
-    found = {}
-    for seat, _, state in tx.attendance(meeting):
-        if seat and state is not PresenceState.LEFT:
-            found[seat] = _AS.get(state, Came.NEITHER)
-    return found
+    """Return how each seat was filled. Someone who left early still came. A seat with no entry is left out."""
+    history = tx.attendance_history(meeting)
+    seats = {seat: _AS.get(state, Came.NEITHER) for seat, _, state in history if seat}
+    if not has_departures(history):
+        return seats  # This is the usual case, and registers read hundreds of meetings.
+    attendance = load_attendance(tx, meeting)
+    places = {seat for seat, _, state in history if state is PresenceState.ATTENDING}
+    stays = [stay for stay in attendance.stays if stay.seat and stay.seat not in places]
+    return {
+        **dict.fromkeys(seats, Came.NEITHER),
+        **{seat: Came.APOLOGIES for seat in attendance.apologies.values() if seat},
+        **{stay.seat: Came.ALTERNATE for stay in stays if stay.is_deputy},
+        **{stay.seat: Came.MEMBER for stay in stays if not stay.is_deputy},
+    }
 
 
 def sent_enough(tx: Transaction, terms: Terms, meeting: Meeting, seat: str) -> Finding | None:

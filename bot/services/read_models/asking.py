@@ -75,6 +75,8 @@ class Offer:
     ref: str = ""
     held_at: datetime | None = None
     zone: str = ""
+    has_part_two: bool = False
+    """The meeting has confidential items that the person asking may read."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -130,7 +132,14 @@ def _of_meeting(tx: Transaction, meeting: str, query: OfferQuery) -> list[Offer]
         return []
     held = brief.meeting
     return [
-        Offer(document=one, body=brief.body, about=meeting, held_at=held.held_at, zone=held.zone)
+        Offer(
+            document=one,
+            body=brief.body,
+            about=meeting,
+            held_at=held.held_at,
+            zone=held.zone,
+            has_part_two=brief.has_part_two,
+        )
         for one in (Document.MINUTES, Document.NOTE, Document.AGENDA, Document.PACK)
         if unready(one, brief) is None
     ]
@@ -166,7 +175,12 @@ def owe_file(tx: Transaction, command: AskFile, about: str = "") -> str:
     query = command.query
     days = {name: str(getattr(query, name) or "") for name in ("on", "since", "until")}
     wanted = Wanted(
-        document=query.document.value, about=query.about, days=days, forms=command.forms, tongue=command.tongue
+        document=query.document.value,
+        about=query.about,
+        days=days,
+        forms=command.forms,
+        tongue=command.tongue,
+        part_two=query.part_two,
     )
     return send_file(tx, query.body, command.act.person, wanted, once=about)
 
@@ -179,7 +193,14 @@ def owed_file(body: str, data: Mapping[str, object], act: Act) -> DocumentQuery:
 
     named, about = Document(str(data["document"])), str(data["about"])
     return DocumentQuery(
-        act=act, document=named, body=body, about=about, on=day("on"), since=day("since"), until=day("until")
+        act=act,
+        document=named,
+        body=body,
+        about=about,
+        on=day("on"),
+        since=day("since"),
+        until=day("until"),
+        part_two=bool(data.get("part_two")),
     )
 
 

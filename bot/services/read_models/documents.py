@@ -16,7 +16,7 @@ from bot.services.common.visibility import Readers, Shown
 from bot.services.people.in_body import bodies_for, body_asked, roles_in
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.parents import above
-from bot.services.read_models.meeting import MeetingBrief, meeting_brief, with_stored_minutes
+from bot.services.read_models.meeting import MeetingBrief, meeting_brief, told_to, with_stored_minutes
 from bot.services.read_models.outside import NoticeBrief, last_closed, notice, told_outside
 from bot.services.read_models.report import ReportBrief, may_read, report
 from bot.services.record.checkpoints import latest_checkpoint
@@ -204,6 +204,8 @@ def _of_meeting(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusa
         if query.readers is Readers.PUBLIC and brief.sitting.minutes is not MinutesState.APPROVED:
             return Refusal(finding=_no(code="file-not-for-you"))
         brief = told_outside(tx, _asked(tx, query, brief.body), brief)
+    elif not query.part_two:
+        brief = told_to(tx, brief, "")
     day = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
     part_two = query.part_two and brief.has_part_two
     if query.document is Document.MINUTES:

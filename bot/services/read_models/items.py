@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from bot.services.agenda.items import is_withdrawn, not_in_notice
+from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import DECIDED
-from bot.services.matters.interests import list_interests
+from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.meetings.quorum import out_of_reach_now, quorum_on, quorum_on_item
 from bot.services.record.awaited_rulings import answered
 from bot.services.record.budgets import funding_of
@@ -36,6 +38,8 @@ if TYPE_CHECKING:
     from storage.facts import AgendaItem, Conflict, Decision, ItemConflict, Meeting, MoneyWord, Nomination, Ratification
     from storage.transaction import Transaction
 
+_Entry = TypeVar("_Entry", "Conflict", "ItemConflict")
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PutBrief:
@@ -63,6 +67,8 @@ class PutBrief:
     """Why those who are there cannot carry the open vote."""
     funding: FundingBrief | None = None
     spending: SpendingStatus | None = None
+    proxies: Mapping[str, str] = field(default_factory=dict)
+    """Who held each proxy that was counted, by the seat of the member who gave it."""
 
     @property
     def is_open(self) -> bool:
@@ -126,6 +132,35 @@ class ItemBrief:
         return given if given is not None and given.meeting == self.item.meeting else None
 
     @property
+    def confidential(self) -> str | None:
+        """Why the item, or a decision under it, is confidential. None if nothing is."""
+        return next((record.confidential for record in self._list_confidential()), None)
+
+    @property
+    def is_withheld(self) -> bool:
+        """Whether it is confidential, and the reader may read none of what is."""
+        records = self._list_confidential()
+        return bool(records) and all(record.title == WITHHELD for record in records)
+
+    def _list_confidential(self) -> list[AgendaItem | Decision]:
+        records = (self.item, self.about, *(put.decision for put in self.put))
+        return [record for record in records if record is not None and record.confidential is not None]
+
+    @property
+    def interests(self) -> list[Conflict | ItemConflict]:
+        """The entries for the interests declared on the item, and on each motion that was put under it."""
+        return [*self.declared, *(conflict for put in self.put for conflict in put.conflicts)]
+
+    def withhold_natures(self, may_show: Callable[[str], bool]) -> ItemBrief:
+        """Return a copy without the nature of each interest, unless `may_show` accepts the interest's ID."""
+
+        def withhold(entries: tuple[_Entry, ...]) -> tuple[_Entry, ...]:
+            return tuple(entry if may_show(get_interest_id(entry)) else replace(entry, nature="") for entry in entries)
+
+        motions = tuple(replace(put, conflicts=withhold(put.conflicts)) for put in self.put)
+        return replace(self, declared=withhold(self.declared), put=motions)
+
+    @property
     def decided(self) -> bool:
         """Whether a decision that was put under it has dealt with it."""
         return settled_by(one.outcome for one in self.put)
@@ -138,6 +173,15 @@ def _count_votes(tx: Transaction, decision: Decision) -> int:
     return len({*proxied, *(ballot.seat for ballot in tx.ballots(decision.id))})
 
 
+def _find_counted_proxies(tx: Transaction, decision: Decision, outcome: Outcome | None) -> dict[str, str]:
+    findings = outcome.findings if outcome is not None else ()
+    seats = next((finding.facts["seats"] for finding in findings if finding.code == "proxies-counted"), ())
+    if not seats or not isinstance(seats, tuple | list):
+        return {}
+    holders = {proxy.grantor: proxy.holder_person for proxy in reversed(load_facts(tx, decision).proxies_in_force)}
+    return {seat: holders[seat] for seat in map(str, seats) if seat in holders}
+
+
 def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
     """The agenda in its order, with what was put to the meeting under each item."""
     put: dict[str, list[PutBrief]] = {}
@@ -145,7 +189,7 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
         decision = tx.decision(tabled.decision)
         if decision is None:
             continue
-        running = decision.state is DecisionState.OPEN
+        running, outcome = decision.state is DecisionState.OPEN, ended(tx, decision)
         brief = PutBrief(
             decision=with_cost(tx, decision),
             spending=_find_status(tx, decision, house.meeting.id),
@@ -155,7 +199,8 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
             supported_by=tuple(tabled.supported_by.split(",")) if tabled.supported_by else (),
             voted=_count_votes(tx, decision),
             quorum=quorum_on(tx, house, decision) if running else None,
-            outcome=ended(tx, decision),
+            outcome=outcome,
+            proxies=_find_counted_proxies(tx, decision, outcome),
             conflicts=tx.conflicts(decision.id),
             nominations=tx.nominations(decision=decision.id),
             money=tx.money_words(decision.id),

@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.notice import check_notice
 from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
-from bot.services.common.visibility import WITHHELD, Readers, Shown, can_see
+from bot.services.common.visibility import Readers, Shown, can_see
 from bot.services.meetings.quorum import out_of_reach, quorum_at
 from bot.services.meetings.replacing import list_replaceable
 from bot.services.meetings.standing_down import agreed_to_stand_down
@@ -20,11 +20,12 @@ from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.people.meeting_hours import EARLY
 from bot.services.people.room import THERE
 from bot.services.people.seats import held_on, judged_as_of, terms_on
+from bot.services.people.stays import Attendance, Business, build_attendance
 from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.read_models.around_meeting import Around, around
 from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
-from bot.services.read_models.minuted import Minuted, minuted
+from bot.services.read_models.minuted import Minuted, minuted, record_attendance
 from bot.services.read_models.readers import MeetingReader, reader_of
 from bot.services.read_models.stored_minutes import Reader, ReadersCopy, find_readers_copy
 from bot.services.read_models.withheld import actions_shown, items_shown, redact_around
@@ -83,6 +84,8 @@ class MeetingBrief:
     """Of a closed meeting, what only its minutes tell."""
     named_until: datetime | None = None
     """By when members name who comes in their place; None: the terms set no deadline."""
+    readers: Readers = Readers.MEMBERS
+    """For anyone but members, `names` has only the names that they may know."""
     stored: ReadersCopy | None = None
     """The minutes as they were sent or approved, in the reader's edition. None if they are not stored."""
 
@@ -121,10 +124,29 @@ class MeetingBrief:
         return next((one for one in self.items if one.item.id == self.sitting.item), None)
 
     @property
+    def agenda(self) -> list[tuple[int, ItemBrief]]:
+        """The items that are on the agenda, each with its number."""
+        listed = (entry for entry in self.items if entry.item.state not in (ItemState.PROPOSED, ItemState.NOT_TAKEN))
+        return list(enumerate(listed, 1))
+
+    @property
+    def part_one(self) -> list[tuple[int, ItemBrief]]:
+        return [(number, entry) for number, entry in self.agenda if entry.confidential is None]
+
+    @property
+    def part_two(self) -> list[tuple[int, ItemBrief]]:
+        """The confidential items, including any that are withheld from the reader."""
+        return [(number, entry) for number, entry in self.agenda if entry.confidential is not None]
+
+    @property
     def has_part_two(self) -> bool:
         """Whether the agenda has a confidential item that the reader may read."""
-        items = (entry.item for entry in self.items if entry.item.state is not ItemState.PROPOSED)
-        return any(item.confidential is not None and item.title != WITHHELD for item in items)
+        return any(not entry.is_withheld for _, entry in self.part_two)
+
+    @property
+    def attendance(self) -> Attendance:
+        """Who attended. If the full account was not loaded, it goes by the latest entry for each seat."""
+        return self.minuted.attendance or build_attendance(self.presences, Business())
 
     @property
     def open_votes(self) -> tuple[PutBrief, ...]:
@@ -193,8 +215,9 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
     beside = around(tx, house, reader, then)
     presences, items = presences_held(tx, house), items_of(tx, then)
     actions = tuple(one for one in tx.actions(house.body.id) if one.meeting == house.meeting.id)
-    corrections, told = tx.corrections(house.meeting.id), minuted(tx, house)
+    corrections, told = tx.corrections(house.meeting.id), _load_minuted(tx, then, reader)
     named = {*named_there(then, presences, items, beside), *named_after(corrections, (*actions, *told.earlier))}
+    named |= {*told.people, *_list_named_in_items(items)}
     return MeetingBrief(
         meeting=house.meeting,
         body=house.body,
@@ -219,6 +242,22 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
         minuted=told,
         named_until=house.named_until,
     )
+
+
+def _load_minuted(tx: Transaction, meeting: MeetingFacts, reader: str | None) -> Minuted:
+    """The channel's panel is rendered again after each vote, and does not need the account of attendance."""
+    is_running = meeting.sitting.state is SittingState.SITTING
+    return record_attendance(tx, meeting) if is_running and reader else minuted(tx, meeting)
+
+
+def _list_named_in_items(items: Iterable[ItemBrief]) -> Iterator[str]:
+    for item in items:
+        for entry in item.interests:
+            yield from filter(None, (entry.declared_by, entry.ruled_by, entry.raised_by))
+        for put in item.put:
+            yield from (*put.supported_by, *put.proxies.values())
+        if item.about is not None:
+            yield item.about.opened_by
 
 
 def _budgets(tx: Transaction, house: MeetingFacts, reader: str | None) -> tuple[BudgetBrief, ...]:

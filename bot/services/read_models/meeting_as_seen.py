@@ -34,13 +34,17 @@ def as_seen(parts: Parts, person: str, shown: frozenset[Shown]) -> Mapping[str, 
     parts = replace(parts, around=_around(parts.around, person, shown | ({Shown.VIEWS} if minuted else set())))
     if Shown.AGENDA not in shown:
         parts = _own_items(parts, person if Shown.ITEM in shown else "")
+    # The note of decisions is for everyone on the committee from the close, even before the draft minutes are sent.
+    has_record = parts.sitting.state is SittingState.CLOSED and Shown.MINUTES in shown
     if Shown.INTERESTS not in shown:
-        parts = replace(parts, items=tuple(replace(one, declared=()) for one in parts.items))
+        items = (item.withhold_natures(lambda _interest: False) for item in parts.items)
+        parts = replace(parts, items=tuple(item if has_record else replace(item, declared=()) for item in items))
     if readable not in shown:
         bare = tuple(replace(one, item=replace(one.item, note="")) for one in parts.items)
         parts = replace(parts, items=bare, sitting=replace(parts.sitting, financial_log=None))
     changed = {"items": parts.items, "sitting": parts.sitting, "presences": parts.presences, "around": parts.around}
-    return {**changed, "shown": shown, **({} if readable in shown else _UNREAD)}
+    unread = {} if readable in shown else {"corrections": ()} if has_record else _UNREAD
+    return {**changed, "shown": shown, **unread}
 
 
 _UNREAD: Mapping[str, Any] = {"actions": (), "corrections": (), "minuted": Minuted()}

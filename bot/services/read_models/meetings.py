@@ -15,9 +15,10 @@ from bot.services.read_models.meeting import (
     brief_of_house,
     meeting_brief,
     meeting_known_to,
-    told_to,
     with_stored_minutes,
 )
+from bot.services.read_models.outside import told_outside
+from bot.services.registers.asked import Asked
 from storage.facts import Act, SittingState
 
 if TYPE_CHECKING:
@@ -132,10 +133,9 @@ def named_meeting(tx: Transaction, query: MeetingQuery) -> NamedMeeting | None:
     if brief is None:
         return None
     known = tx.people(_people(brief))
-    names, outside = (
-        {person: one.name for person, one in known.items()},
-        with_stored_minutes(tx, told_to(tx, brief, ""), "", Readers.OUTSIDE),
-    )
+    names = {person: one.name for person, one in known.items()}
+    asked = Asked(body=brief.body, terms=brief.terms, now=brief.now, readers=Readers.OUTSIDE)
+    outside = with_stored_minutes(tx, told_outside(tx, asked, brief), "", Readers.OUTSIDE)
     return NamedMeeting(brief=brief, names=names, outside=outside)
 
 

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.services.people.room import THERE
-from storage.facts import ItemState, PresenceState
+from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
+from bot.services.record.roll import list_mandates
+from storage.facts import ItemState, PlaceKind, PresenceState
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -16,8 +18,6 @@ if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import ActionPoint, Meeting
     from storage.transaction import Transaction
-
-ARRIVED = frozenset({*THERE, PresenceState.ATTENDING})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -31,6 +31,23 @@ class Minuted:
     earlier: tuple[ActionPoint, ...] = ()
     """Actions of earlier meetings that were still open at the close."""
     next: Meeting | None = None
+    attendance: Attendance | None = None
+    secretaries: frozenset[str] = frozenset()
+    """The committee's secretaries at the time."""
+    taken_by: str = ""
+    """Who took the minutes: a secretary who was there, or else the person who kept the attendance list."""
+    proxies: Mapping[str, str] = field(default_factory=dict)
+    """Who held a proxy, by the seat of each member who was away for any of the meeting."""
+    action_numbers: Mapping[str, str] = field(default_factory=dict)
+    """Like `numbers`, which the first layout uses, but confidential actions have a series of their own: 27/C1."""
+    confidential_actions: frozenset[str] = frozenset()
+    redrafted_at: tuple[datetime, ...] = ()
+    """When each correction was accepted. Everyone may know this, even if they may not read the corrections."""
+
+    @property
+    def people(self) -> set[str]:
+        stays, apologies = (self.attendance.stays, self.attendance.apologies) if self.attendance else ((), ())
+        return {*(stay.person for stay in stays), *apologies, self.taken_by, *self.proxies.values()} - {""}
 
 
 def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
@@ -45,13 +62,71 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         for one in known
         if one.meeting != house.meeting.id and one.entered_at < closed and (one.done_at is None or one.done_at > closed)
     ]
-    return Minuted(
+    confidential = _find_confidential(tx, known)
+    return replace(
+        record_attendance(tx, house),
+        action_numbers=_number_in_two_series(known, confidential, house.terms.time_zone),
+        confidential_actions=confidential,
+        redrafted_at=tuple(entry.at for entry in tx.corrections(house.meeting.id) if entry.answers and entry.taken),
         came=came,
         left=left,
         numbers=numbered(known, house.terms.time_zone),
         earlier=tuple(sorted(earlier, key=lambda one: (one.due or "9999", one.entered_at))),
         next=next(iter(tx.meetings(house.body.id, after=house.meeting.held_at)), None),
     )
+
+
+def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
+    """Return the fields about attendance, which a meeting has before it closes too."""
+    attendance, secretaries = load_attendance(tx, meeting.meeting.id), _find_secretaries(tx, meeting)
+    began, closed = meeting.sitting.began_at, meeting.sitting.closed_at
+    recorders = [
+        entry.recorded_by
+        for entry in tx.comings(meeting.meeting.id)
+        if began and began <= entry.at <= (closed or entry.at) and entry.recorded_by not in ("", entry.person)
+    ]
+    came = [stay.person for stay in attendance.stays]
+    # A secretary who ran the meeting was there, although the attendance list has no line for them.
+    unlisted = [who for who in dict.fromkeys(recorders) if who in secretaries and who not in came]
+    stays = (*attendance.stays, *(Stay(seat="", person=who) for who in unlisted))
+    apologies = {who: seat for who, seat in attendance.apologies.items() if who not in unlisted}
+    present = [*came, *unlisted]
+    candidates = [*(who for who in (*recorders, *came) if who in secretaries), *recorders]
+    stayed = {stay.seat for stay in stays if stay.until is None}
+    return Minuted(
+        attendance=Attendance(stays=stays, apologies=apologies),
+        secretaries=secretaries,
+        taken_by=next((who for who in candidates if who in present), ""),
+        proxies={
+            mandate.seat: mandate.person
+            for mandate in list_mandates(tx, meeting)
+            if mandate.holder and mandate.seat not in stayed and mandate.person in present
+        },
+    )
+
+
+def _find_secretaries(tx: Transaction, meeting: MeetingFacts) -> frozenset[str]:
+    moment = meeting.sitting.closed_at or tx.now()
+    return frozenset(
+        post.person
+        for post in tx.appointments(meeting.body.id)
+        if (post.kind, post.place) == (PlaceKind.OFFICE, SECRETARIAT)
+        and post.entered_at <= moment <= (post.ended_at or moment)
+    )
+
+
+def _find_confidential(tx: Transaction, actions: tuple[ActionPoint, ...]) -> frozenset[str]:
+    item_ids = {action.item for action in actions if action.item}
+    tx.together("agendaitems", item_ids)
+    private = {item.id for item in filter(None, map(tx.item, item_ids)) if item.confidential is not None}
+    return frozenset(action.id for action in actions if action.item in private)
+
+
+def _number_in_two_series(actions: tuple[ActionPoint, ...], confidential: frozenset[str], zone: str) -> dict[str, str]:
+    """A single series would show, by its gaps, how many confidential actions there were."""
+    public = numbered(tuple(action for action in actions if action.id not in confidential), zone)
+    private = numbered(tuple(action for action in actions if action.id in confidential), zone)
+    return public | {action: number.replace("/", "/C") for action, number in private.items()}
 
 
 def numbered(actions: tuple[ActionPoint, ...], zone: str) -> dict[str, str]:

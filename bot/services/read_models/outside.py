@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from functools import partial
 from operator import itemgetter
 from typing import TYPE_CHECKING
 
 from bot.services.common.redaction import redact
 from bot.services.common.visibility import Readers, Shown
+from bot.services.interests.publication import is_publishable
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.meeting import told_to
 from bot.services.read_models.withheld import decision_shown
@@ -77,4 +79,13 @@ def told_outside(tx: Transaction, asked: Asked, brief: MeetingBrief) -> MeetingB
     brief = told_to(tx, brief, "")
     around = replace(brief.around, views=(), sendings=(), marks=())
     names = names_told(tx, asked, brief.names)
-    return replace(brief, names=names, corrections=(), around=around, reader=None)
+    return replace(
+        brief,
+        items=tuple(item.withhold_natures(partial(is_publishable, tx)) for item in brief.items),
+        minuted=replace(brief.minuted, redrafted_at=()),
+        names=names,
+        corrections=(),
+        around=around,
+        reader=None,
+        readers=asked.readers,
+    )

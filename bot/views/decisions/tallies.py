@@ -41,7 +41,7 @@ def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, ne
         return words.say("figures-agreed", agree=outcome.votes_for, concerns=concerns)
     counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
     figures = words.say("figures-votes", **counts)
-    if needed and _explains_result(outcome) and find_status(brief, outcome) != "tie-falls":
+    if needed and explains_result(outcome) and find_status(brief, outcome) != "tie-falls":
         return words.say("figures-needed", figures=figures, needed=outcome.needed)
     return figures
 
@@ -61,7 +61,7 @@ def describe_show_of_hands(brief: DecisionBrief, words: Words, *, named: bool = 
     return words.say("hands-recorded-by", method=method, who=words.listing([*recorders]))
 
 
-def _explains_result(outcome: Outcome) -> bool:
+def explains_result(outcome: Outcome) -> bool:
     """Return whether the number needed accounts for the result. It does not if a tie or another rule settled it."""
     if outcome.needed is None or not _has_plain_threshold(outcome) or any(f.code in TIES for f in outcome.findings):
         return False

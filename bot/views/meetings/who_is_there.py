@@ -72,14 +72,19 @@ def _in_seat(brief: MeetingBrief, seat: str, ident: str, words: Words) -> str:
     return words.say("seat-of", person=who(brief, ident), seat=title_of(brief.terms, seat))
 
 
-def quorum_line(brief: MeetingBrief, quorum: Quorum, words: Words, *, over: bool = False) -> str:
+def quorum_line(
+    brief: MeetingBrief, quorum: Quorum, words: Words, *, over: bool = False, throughout: bool = False
+) -> str:
     """How many are there, how many are needed, and what else is missing, with its clause.
 
     `over`: of a meeting that has ended, nobody need learn how it may go on.
+    `throughout`: no one came late or left early.
     """
     met = {True: "yes", False: "no", None: "unknown"}[quorum.met]
     met = f"was-{met}" if over and quorum.met is not None else met
     said = words.say("meeting-quorum", met=met, **_heads(quorum, words))
+    if throughout and quorum.met is not None:
+        said = words.say("minute-quorum", met="yes" if quorum.met else "no", **_heads(quorum, words))
     lacking = [f for f in quorum.findings if f.met is False and f.code not in ("inquorate", "quorum-heads")]
     without = next((f for f in quorum.findings if f.code == "inquorate"), None)
     for finding in lacking:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from bot.services.minutes.copies import SEND
@@ -11,9 +10,11 @@ from bot.text import Words, clean, own
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, bullets, button, context, paragraph, rich
 from bot.views.components.form import question
+from bot.views.components.from_paper import blocks_of
 from bot.views.meetings.meeting import render_message, which
 from bot.views.minutes.copies import copying_lines
 from bot.views.minutes.drafted import minutes_blocks
+from bot.views.papers.minutes import note
 from storage.facts import MinutesState
 
 if TYPE_CHECKING:
@@ -51,12 +52,11 @@ def copying(about: NamedMeeting, words: Words, *, mails: bool = False) -> Block:
 
 
 def plain_minutes(about: NamedMeeting, words: Words) -> str:
-    """The minutes as plain text with everybody's name, ready to be sent by whatever means."""
+    """Return the text for people outside the committee: the note of decisions until the minutes are approved."""
     brief = about.outside or about.brief
-    sitting = brief.sitting
-    if sitting.minutes is MinutesState.NONE:
-        sitting = replace(sitting, minutes=MinutesState.DRAFT)  # to whom it may go, it is a draft like any other
-    parts = ("\n".join(_lines(block, about.names)) for block in minutes_blocks(replace(brief, sitting=sitting), words))
+    is_approved = brief.sitting.minutes is MinutesState.APPROVED
+    blocks = minutes_blocks(brief, words) if is_approved else blocks_of(note(brief, words))
+    parts = ("\n".join(_lines(block, {**about.names, **brief.names})) for block in blocks)
     return clean("\n\n".join(parts))
 
 

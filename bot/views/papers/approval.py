@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from itertools import groupby
 from typing import TYPE_CHECKING
 
 from bot.papers import Para
@@ -29,8 +30,11 @@ def mark_approved(paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | No
     if isinstance(lead := parts[0], Para) and lead.look == "lead":
         # Drop the invitation to request corrections, and keep the line in the other language.
         parts[0] = replace(lead, runs=tuple(run for run in lead.runs if run.lang))
-    signatures = [index for index, part in enumerate(parts) if isinstance(part, Para) and part.look == "signature"]
-    if signatures:
-        parts[signatures[0] : signatures[-1] + 1] = [Para(runs=runs(words.say("paper-approved-on", day=day), words))]
-    approved = replace(paper, status=words.say("paper-status-approved", day=day), at=approved_at, parts=tuple(parts))
+    approval = Para(runs=runs(words.say("paper-approved-on", day=day), words))
+    # Each part of the minutes has its own lines to sign on.
+    groups = groupby(parts, key=lambda part: isinstance(part, Para) and part.look == "signature")
+    parts = [part for is_signature, group in groups for part in ([approval] if is_signature else group)]
+    _, separator, which_parts = paper.status.partition(" · ")
+    status = f"{words.say('paper-status-approved', day=day)}{separator}{which_parts}"
+    approved = replace(paper, status=status, at=approved_at, parts=tuple(parts))
     return add_verification_code(approved, checkpoint, words)

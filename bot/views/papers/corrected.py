@@ -9,6 +9,7 @@ from bot.views.meetings.items import item_title
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
+    from datetime import datetime
 
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
@@ -38,6 +39,11 @@ def answer_to(brief: MeetingBrief, correction: str) -> Correction | None:
 def put_right(brief: MeetingBrief) -> tuple[Correction, ...]:
     """The answers by which the draft became another one: each correction that was accepted makes the next."""
     return tuple(one for one in brief.corrections if one.answers and one.taken)
+
+
+def list_redrafts(brief: MeetingBrief) -> tuple[datetime, ...]:
+    """Return when each later draft was made, even if the corrections themselves are withheld from the reader."""
+    return brief.minuted.redrafted_at or tuple(answer.at for answer in put_right(brief))
 
 
 def redraft(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> tuple[int, str] | None:

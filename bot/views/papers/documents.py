@@ -11,7 +11,7 @@ from bot.papers import Paper
 from bot.services.read_models.documents import OF_REGISTERS, Document
 from bot.services.read_models.meeting import MeetingBrief
 from bot.views.papers import agenda, minutes
-from bot.views.papers.corrected import put_right
+from bot.views.papers.corrected import list_redrafts
 from bot.views.papers.earlier import earlier_workbook
 from bot.views.papers.evidence import evidence
 from bot.views.papers.financial_log import financial_log
@@ -69,6 +69,10 @@ def file_name(brief: DocumentBrief, words: Words, ending: str) -> str:
     what = words.say(f"file-{brief.document}")
     if brief.document is Document.MINUTES and isinstance(brief.about, MeetingBrief):
         draft = brief.about.sitting.minutes is MinutesState.DRAFT
-        what += f"-{words.say('file-draft', number=len(put_right(brief.about)) + 1)}" if draft else ""
+        what += f"-{words.say('file-draft', number=len(list_redrafts(brief.about)) + 1)}" if draft else ""
+    if brief.part_two:
+        what += f"-{words.say('download-name-both-parts')}"
+    elif isinstance(brief.about, MeetingBrief) and brief.about.part_two:
+        what += f"-{words.say('download-name-part-one')}"
     plain = unicodedata.normalize("NFKD", f"{brief.body.key}-{brief.day}-{what}").encode("ascii", "ignore").decode()
     return f"{re.sub(r'[^a-z0-9]+', '-', plain.lower()).strip('-')}.{ending}"

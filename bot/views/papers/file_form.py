@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 NAME, MAX_OPTIONS = 30, 100
+PARTS, PART_ONE, BOTH_PARTS = "parts", "one", "both"
 OF_DAYS = frozenset({*OF_REGISTERS, Document.LOG})
 """What tells of a time that can be chosen."""
 
@@ -53,6 +54,8 @@ def asking(
         for name in ("since", "until"):
             asked = question(name, f"file-{name}", words, optional=True)
             blocks.append(form.day(asked, entered=typed.get(name, "")))
+    if chosen.has_part_two:
+        blocks.append(_ask_for_parts(words))
     forms = DOCUMENTS[chosen.document].forms
     if chosen.document is Document.EVIDENCE:
         blocks.append(rich(paragraph(f"{words.say('evidence-for-whom')}.")))
@@ -64,6 +67,14 @@ def asking(
     tongue = typed.get("tongue") or Tongue.MINE.value
     blocks.append(form.chosen(question("tongue", "file-tongue", words), tongues, entered=tongue))
     return form.sheet("file", "file", blocks, words, about=about)
+
+
+def _ask_for_parts(words: Words) -> Block:
+    choices = [
+        (PART_ONE, words.say("download-part-one"), ""),
+        (BOTH_PARTS, words.say("download-both-parts"), words.say("download-both-parts.gloss")),
+    ]
+    return form.picked(form.Field(name=PARTS, label=words.say("download-parts")), choices, entered=PART_ONE)
 
 
 def _name(offer: Offer, words: Words, *, several: bool) -> str:

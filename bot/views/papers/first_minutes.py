@@ -23,7 +23,7 @@ from bot.views.meetings.papers import papers_lines
 from bot.views.meetings.who_is_there import doubts, quorum_line
 from bot.views.papers.corrected import corrections, put_right
 from bot.views.papers.head import also_here, as_of, by_name, held, paper_of
-from bot.views.papers.in_short import in_short
+from bot.views.papers.in_short import list_outcomes
 from bot.views.papers.present import taken, who_was_there
 from bot.views.papers.runs import labelled, runs, typed
 
@@ -54,7 +54,7 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     words = by_name(brief, words)
     if brief.sitting.state == "stood-down":
         return paper_of(brief, "minutes", words.say("paper-status-stood-down"), _stood_down(brief, words), words)
-    parts = [*_begins(brief, words), *_section("short", in_short(brief, words), words)]
+    parts = [*_begins(brief, words), *_section("short", _summarise(brief, words), words)]
     parts += _section("there", [*who_was_there(brief, words), *_more_of_those_there(brief, words)], words)
     parts += [*_section("discussed", views_shared(brief, words), words), *_items(brief, words)]
     parts += _section("actions", actions(brief, words), words)
@@ -89,6 +89,11 @@ def _begins(brief: MeetingBrief, words: Words) -> list[Part]:
     parts.append(Para(runs=labelled(words.say("paper-chair"), who, words)))
     quorum = quorum_line(brief, brief.quorum, words, over=True)
     return [*parts, Para(runs=labelled(words.say("paper-quorum"), quorum, words))]
+
+
+def _summarise(brief: MeetingBrief, words: Words) -> list[Part]:
+    lines = list_outcomes(enumerate(taken(brief), 1), len(brief.actions), words)
+    return [Bullets(items=lines) if lines else Para(runs=runs(words.say("paper-short-none"), words))]
 
 
 def _section(name: str, parts: list[Part], words: Words) -> list[Part]:

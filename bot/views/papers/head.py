@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Paper, Para
 from bot.rules.parsing.links import PLACE_LIMIT
 from bot.text import body_words, kind_of_meeting, linked, own, title_of, words
-from bot.views.papers.corrected import put_right
+from bot.views.papers.corrected import list_redrafts
 from bot.views.papers.runs import NAME, labelled, runs
 
 if TYPE_CHECKING:
@@ -52,8 +52,7 @@ def by_name(brief: MeetingBrief, words: Words) -> Words:
 
 def as_of(brief: MeetingBrief) -> datetime:
     """The time of what the paper tells: of what is final, when it became so."""
-    sitting, right = brief.sitting, put_right(brief)
-    corrected = right[-1].at if right else None
+    sitting, corrected = brief.sitting, max(list_redrafts(brief), default=None)
     return sitting.minutes_approved_at or corrected or sitting.minutes_sent_at or sitting.closed_at or brief.now
 
 

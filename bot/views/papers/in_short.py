@@ -8,13 +8,14 @@ from bot.papers import Bullets, Para
 from bot.rules.facts.findings import Result
 from bot.text import own
 from bot.views.meetings.items import item_title
-from bot.views.papers.present import taken
+from bot.views.papers.minute_actions import select_actions
+from bot.views.papers.minute_results import is_unanswered
 from bot.views.papers.runs import labelled, runs
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Container, Iterable, Iterator
 
-    from bot.papers.paper import Part
+    from bot.papers.paper import Part, Runs
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.spending import SpendingStatus
@@ -28,22 +29,37 @@ UNDECIDED = frozenset({Result.INQUORATE, Result.UNDETERMINED, Result.DISPUTED})
 
 
 def in_short(brief: MeetingBrief, words: Words) -> list[Part]:
-    """Agreed, ratified, refused, put off, and how much there is to do; or that nothing was decided."""
-    found: dict[str, list[str]] = {}
-    for number, one in enumerate(taken(brief), 1):
-        for how, title in _of_item(one, words):
-            found.setdefault(how, []).append(words.say("paper-short-item", title=title, number=number))
+    """Summarise Part I's decisions and actions, and say how many confidential items that leaves out."""
+    unanswered = {item.item.id for item in brief.items if is_unanswered(item, brief)}
+    actions = select_actions(brief.actions, brief, part_two=False)
+    lines = list_outcomes(brief.part_one, len(actions), words, unanswered)
+    if not brief.part_two:
+        return [Bullets(items=lines) if lines else Para(runs=runs(words.say("paper-short-none"), words))]
+    left_out = words.say("minute-summary-part-two-items", count=len(brief.part_two))
+    lines = lines or (runs(words.say("minute-summary-none"), words),)
+    return [Bullets(items=(*lines, labelled(words.say("minute-summary-part-two"), left_out, words)))]
+
+
+def list_outcomes(
+    items: Iterable[tuple[int, ItemBrief]], actions: int, words: Words, unanswered: Container[str] = ()
+) -> tuple[Runs, ...]:
+    """Return a line for each outcome that occurred, and then the number of actions. There are none if none occurred."""
+    titles: dict[str, list[str]] = {}
+    for number, item in items:
+        outcomes = list(_of_item(item, words))
+        if not outcomes and item.about is not None and item.item.id in unanswered:
+            outcomes.append(("undecided", _titled(item.about, item.spending, words)))
+        for outcome, title in outcomes:
+            titles.setdefault(outcome, []).append(words.say("paper-short-item", title=title, number=number))
     lines = [
-        labelled(words.say(f"paper-short-{how}"), f"{_some(found[how], words)}.", words)
-        for how in ORDER
-        if how in found
+        labelled(words.say(f"paper-short-{outcome}"), f"{_some(titles[outcome], words)}.", words)
+        for outcome in ORDER
+        if outcome in titles
     ]
-    if not lines:
-        return [Para(runs=runs(words.say("paper-short-none"), words))]
-    if brief.actions:
-        count = words.say("paper-short-actions-count", count=len(brief.actions))
+    if lines and actions:
+        count = words.say("paper-short-actions-count", count=actions)
         lines.append(labelled(words.say("paper-short-actions"), f"{count}.", words))
-    return [Bullets(items=tuple(lines))]
+    return tuple(lines)
 
 
 def _some(titles: list[str], words: Words) -> str:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Paper, Para, Run, Table
 from bot.rules.decision.naming import hide_blockers
+from bot.rules.facts.record import Channel
 from bot.services.common.visibility import Readers
 from bot.text import body_words, holder_of, own, plainly, title_of
 from bot.views.decisions.card import history
@@ -29,7 +30,7 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 TITLE, REASON = 150, 500
-SAYS_CHOICES = frozenset({"consensus", "position-noted", "casting-vote", "lacks-authority"})
+SAYS_CHOICES = frozenset({"consensus", "position-noted", "lacks-authority"})
 """Findings that say how somebody voted, or what they answered: outside the body only numbers are told."""
 SAYS_CONFLICTS = frozenset({"recusals", "many-recused"})
 
@@ -78,13 +79,23 @@ def _facts(brief: DecisionBrief, words: Words) -> list[Part]:
     told = [
         ("reference", brief.ref),
         ("kind", words.called(own(brief.class_title, NAME))),
-        ("taken", f"{channel[:1].upper()}{channel[1:]}. {when_closed(brief, words)}".strip()),
+        ("taken", f"{channel[:1].upper()}{channel[1:]}. {_describe_closing(brief, words)}".strip()),
     ]
+    if brief.channel is Channel.URGENT and brief.reason:
+        told.append(("urgency", own(brief.reason, REASON)))
     if brief.confidential is not None:
         told.append(("confidential", own(brief.confidential, REASON)))
     if brief.amount_pence:
         told.append(("amount", f"{words.money(brief.amount_pence)}. {left_after(brief, words)}".strip()))
     return [Para(runs=labelled(words.say(f"decision-notice-{name}"), said, words)) for name, said in told]
+
+
+def _describe_closing(brief: DecisionBrief, words: Words) -> str:
+    """Speak of voting only if there was a vote."""
+    was_voted = brief.outcome is None or (brief.outcome.present is not None and not (brief.room and brief.room.agreed))
+    if was_voted or brief.closed_at is None:
+        return when_closed(brief, words)
+    return words.say("decision-notice-decided-at", moment=words.moment(brief.closed_at, brief.zone))
 
 
 def _ended(found: NoticeBrief, outcome: Outcome, words: Words) -> list[Part]:

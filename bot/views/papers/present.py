@@ -1,10 +1,10 @@
-"""Who was at a meeting: every seat in the order of the terms, then whoever was there without a vote."""
+"""The table of attendance in the first layout of the minutes. Do not change it."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.papers import Bullets, Para, Table
+from bot.papers import Para, Table
 from bot.text import body_words, person, title_of
 from bot.views.papers.runs import labelled, runs
 
@@ -25,20 +25,6 @@ def who_was_there(brief: MeetingBrief, words: Words) -> list[Part]:
     others = _attending(brief, words)
     label = words.say("paper-attending")
     return [table, *([Para(runs=labelled(label, f"{words.listing(others)}.", words))] if others else [])]
-
-
-def there_in_short(brief: MeetingBrief, words: Words) -> list[Part]:
-    """The same in a few lines: those with whom it was alike stand together."""
-    found: dict[str, list[str]] = {}
-    noted = {one.seat: one for one in brief.presences if one.seat}
-    for seat in brief.terms.seats:
-        holder = brief.holders.get(seat.id)
-        name = person(holder) if holder else words.called(title_of(brief.terms, seat.id))
-        found.setdefault(_how(seat.id, noted.get(seat.id), brief, words), []).append(name)
-    lines = [(names[0], how) if len(names) == 1 else (how, words.listing(names)) for how, names in found.items()]
-    if others := _attending(brief, words):
-        lines.append((words.say("paper-attending").rstrip(":"), words.listing(others)))
-    return [Bullets(items=tuple(runs(f"{words.say('colon', label=one, said=then)}.", words) for one, then in lines))]
 
 
 def _row(seat: str, noted: Presence | None, brief: MeetingBrief, words: Words) -> tuple[Runs, ...]:

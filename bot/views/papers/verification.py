@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.papers import Para
+from bot.papers import Heading, Para
 from bot.views.papers.runs import runs
 
 if TYPE_CHECKING:
@@ -20,5 +20,7 @@ def add_verification_code(paper: Paper, checkpoint: Checkpoint | None, words: Wo
         return paper
     facts = {"body": paper.body, "entry": words.number(checkpoint.size), "words": checkpoint.words}
     proof = Para(runs=runs(words.say("paper-proof-words", **facts), words), look="quiet")
-    parts = (part for part in paper.parts if not (isinstance(part, Para) and part.look == "quiet"))
-    return replace(paper, parts=(*parts, proof))
+    parts = [part for part in paper.parts if not (isinstance(part, Para) and part.look == "quiet")]
+    # It closes Part I, so that Part I is complete without the marked pages that follow it.
+    end = next((at for at, part in enumerate(parts) if isinstance(part, Heading) and part.marking), len(parts))
+    return replace(paper, parts=(*parts[:end], proof, *parts[end:]))

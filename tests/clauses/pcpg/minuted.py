@@ -19,9 +19,9 @@ async def minutes_and_actions_are_one_record(room):
     await room.sends(CHAIR)
     minutes = await room.types("SECRETARY", "/quorate minutes")
     for noted in (
-        "In the chair: @U0DIRECTOROFPUBLICHEALTH",
-        "Carried: Night nurses.",
-        "Reference: pcpg-2026-2.",
+        "Present: @U0DIRECTOROFPUBLICHEALTH (Chair)",
+        "Carried: Night nurses (item ",
+        "(pcpg-2026-2)",
         "Find the ten beds – @U0LEAD – 20\u00a0Jan\u00a02027",
     ):
         assert noted in minutes

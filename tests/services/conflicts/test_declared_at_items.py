@@ -44,6 +44,10 @@ async def pages_of(world, meeting, reader=LEAD):
 
 async def test_it_stands_where_the_item_is_taken_decided_and_minuted(world, taken):
     meeting, declared = taken
-    assert all(SAID in page for page in await pages_of(world, meeting))
+    *screens, minuted = await pages_of(world, meeting)
+    assert all(SAID in page for page in screens)
+    assert "No ruling was given." in minuted
     await rule(world, declared, Ruling.SPEAK)
-    assert all(RULED in page for page in await pages_of(world, meeting))
+    *screens, minuted = await pages_of(world, meeting)
+    assert all(RULED in page for page in screens)
+    assert "could speak but not vote." in minuted

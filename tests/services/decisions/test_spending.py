@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import UTC, date, datetime, timedelta
+from functools import partial
 
 import pytest
 
@@ -29,6 +30,7 @@ from bot.views.meetings.closing import money_lines
 from bot.views.papers import minutes
 from bot.views.papers.financial_log import financial_log as render_log
 from bot.views.papers.in_short import in_short
+from bot.views.papers.minute_money import build_spending_table
 from bot.views.votes import committed, statement_forms
 from storage.facts import ItemState
 from tests.services.bodies.test_budgets import enters, left
@@ -336,7 +338,7 @@ async def test_refused_spending_stays_until_the_chair_says_how_much_was_committe
     assert await list_tasks(either) == []
     brief = await look(either, meeting)
     assert money_lines(brief, words())[0].startswith("Not ratified")
-    for shown in (money_lines(brief, words()), minutes.money(brief, words())):
+    for shown in (money_lines(brief, words()), minutes.minutes(brief, words())):
         assert "Already committed: £1,500." in str(shown)
     log = render_log(await ask_register(either, financial_log), words())
     assert "Not ratified. The decision was for £6,000. Already committed: £1,500." in str(log)
@@ -385,7 +387,7 @@ async def test_the_log_and_the_summary_say_that_the_signatory_declined(world):
 
     async def list_screens():
         brief, log = await look(world, meeting), await ask_register(world, financial_log)
-        views = (money_lines, minutes.money, in_short)
+        views = (money_lines, partial(build_spending_table, brief.items), in_short)
         return [*(str(view(brief, words())) for view in views), str(render_log(log, words()))]
 
     assert ["declined" in screen.lower() for screen in await list_screens()] == [True] * 4

@@ -29,7 +29,7 @@ from bot.text import words
 from bot.views.bodies.earlier import taken as shown
 from bot.views.decisions.register import register
 from bot.views.meetings.items import item_title
-from bot.views.papers.minutes import actions
+from bot.views.papers.minute_actions import build_action_table
 from bot.views.papers.registers import registers as drawn_up
 from tests.services.duties.owing import owed
 from tests.services.meeting_world import HELD, gathered, look
@@ -147,7 +147,7 @@ async def test_minutes_and_actions_wait_where_others_do_and_the_meeting_counts_n
     await world.do(close_meeting, CloseMeeting, PEOPLE["lead"], meeting=meeting, confirmed=True)
     brief = await look(world, meeting)
     assert list(brief.minuted.numbers.values()) == ["26/1"], "actions from before have no number of ours"
-    (table,) = actions(brief, words())
+    (table,) = build_action_table(brief, words())
     assert "(Recorded before Quorate)" in str(table.rows[1])
     assert "(Recorded before Quorate)" not in str(table.rows[0])
 

@@ -124,7 +124,7 @@ async def test_a_matter_that_was_put_without_a_quorum_was_taken_and_goes_on_the_
         await here(world, meeting, seat, PresenceState.LEFT)
     assert (await close(world, decision)).result == "inquorate"
     await end(world, meeting)
-    assert "Deferred to the next meeting." in under(await minuted(world, meeting), "Winter pressures")
+    assert "DEFERRED to the next meeting." in under(await minuted(world, meeting), "Winter pressures")
     assert len(await matters(world, await following(world))) == 2
 
 
@@ -148,11 +148,11 @@ async def test_minutes_quote_what_was_decided_with_its_sum_the_votes_and_who_was
     await end(world, meeting)
     said = await minuted(world, meeting)
     item = under(said, "Winter pressures")
-    (result,) = (line for line in item if line.startswith("Not carried: "))
-    assert "For 7, against 1, abstained 0. 9 of 12 were needed." in result
-    assert "Amount: £2,400." in result
-    assert "> Buy a dressings fridge for £2,400." in item
-    absent = " ".join(line for line in said if line.endswith(" – Absent"))
+    assert item[1:3] == [
+        "NOT CARRIED (7 for, 1 against; 9 required): Buy a dressings fridge for £2,400. (cluster-2026-1)",
+        "Amount: £2,400.",
+    ]
+    (absent,) = (line for line in said if line.startswith("Absent: "))
     assert PEOPLE["senior-manager"] in absent
     assert PEOPLE["development-manager"] in absent
     assert PEOPLE["mental-health"] not in absent

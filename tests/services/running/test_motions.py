@@ -18,7 +18,7 @@ from bot.services.petitions.joining import Join, join
 from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeting
 from bot.text import words
 from bot.views.meetings import forms
-from bot.views.papers.minutes import put_parts
+from bot.views.papers.minutes import minutes
 from storage.facts import ItemState
 from tests.docs.test_phrases import committee
 from tests.services import meeting_world as m
@@ -57,7 +57,7 @@ async def test_a_motion_is_put_once_two_who_are_there_support_it_and_the_minutes
     assert await put("gp", "dental") == {}
 
     brief = await m.look(world, meeting, m.LEAD)
-    minuted = str(put_parts(brief.open_votes[0], brief, words()))
+    minuted = str(minutes(brief, words()))
     assert f"Proposed by {brief.held['gp']}, seconded by {brief.held['dental']}." in minuted
 
 

@@ -207,9 +207,9 @@ def test_where_nobody_is_named_for_the_chair_the_chair_and_the_others_read_it():
     assert buttons(over.blocks) == []
 
 
-def test_the_minutes_hold_who_had_nothing_to_declare_and_who_has_a_copy():
+def test_the_minutes_say_that_nothing_was_declared_and_who_has_a_copy():
     said = read(minutes.minutes(with_around(closed()), SAY)["blocks"])
-    assert "Nothing to declare: Community Pharmacy Collaborative Lead." in said
+    assert "No interests were declared." in said
     assert "- Copies due to the authorised officers by Thu 10 Dec 2026" in said
     assert "- @U0AHP: sent 3 Dec 2026, by hand" in said
     assert "- Winter pressures (Winter pressures): not sent yet" in said

@@ -130,15 +130,15 @@ def test_the_invitation_form_offers_the_items_still_to_be_taken_and_starts_with_
 def test_the_minutes_hold_items_decisions_money_actions_and_corrections():
     said = read(minutes.minutes(closed(), SAY)["blocks"])
     assert "First draft: not yet sent to members" in said
-    carried = "Carried: Winter pressures. Consensus: 6 members took part, and no one objected. Amount: £500."
-    assert f"{carried} Reference: cluster-2026-3." in said
+    resolved = said.index("RESOLVED, by consensus: Winter pressures (cluster-2026-3)")
+    assert said[resolved + 1] == "Amount: £500."
     assert "- Winter pressures – @U0DENTAL – 5\u00a0Dec\u00a02026 – Open" in said
     assert "- @U0DENTAL: Winter pressures Not yet answered." in said
     assert "Not reached at this meeting." in said
 
 
 def test_an_item_that_was_left_off_the_agenda_is_shown_as_that_and_by_whom():
-    off = ItemBrief(item=item("I7", own="Parking", state=ItemState.NOT_TAKEN, left_off_by="U0LEAD"), put=())
+    off = ItemBrief(item=item("I7", own="Parking", state=ItemState.NOT_TAKEN, left_off_by="U0LEAD", late=True), put=())
     moved = ItemBrief(item=item("I8", own="Signs", state=ItemState.NOT_TAKEN), put=())
     held, over = (dataclasses.replace(at, items=(*at.items, off, moved)) for at in (brief(), closed()))
     for shown in (AT_MEETINGS["meeting-panel"](held, {}, SAY).blocks, meeting_pages.run(held, SAY)["blocks"]):
@@ -146,7 +146,9 @@ def test_an_item_that_was_left_off_the_agenda_is_shown_as_that_and_by_whom():
         assert "- Parking – left off the agenda by @U0LEAD" in said
         assert "- Signs – left off the agenda" in said
     kept = read(minutes.minutes(over, SAY)["blocks"])
-    assert "This item was left off the agenda by @U0LEAD." in kept[kept.index("6. Parking") : kept.index("7. Signs")]
+    assert [line for line in kept if "Parking" in line or "Signs" in line] == [
+        "Left off the agenda by @U0LEAD: Parking."
+    ]
     asked = AT_MEETINGS["agenda-asked"](held, {**DATA, "item": "I7"}, SAY)
     assert "This item was left off the agenda by @U0LEAD." in " ".join(read(asked.blocks))
 

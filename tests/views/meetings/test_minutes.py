@@ -72,10 +72,10 @@ def ratified(own="Wound clinic"):
 
 def test_what_was_ratified_stands_in_the_minutes_with_its_words_and_sum_and_in_the_financial_log():
     said = read(minutes.minutes_blocks(ratified(), SAY))
-    (answer,) = (line for line in said if line.startswith("Ratified: Wound clinic. 9 of 11 members were present"))
-    assert "Not voting on this item because of an interest: Dental Collaborative Lead." in answer
-    assert "Amount: £12,500." in answer
-    assert said.count("> Wound clinic") == 2  # what was decided, and what was added to the log
+    (answer,) = (line for line in said if line.startswith("RESOLVED"))
+    assert answer.endswith(": to ratify the decision of 3\u00a0December\u00a02026: Wound clinic (cluster-2026-3)")
+    assert said[said.index(answer) + 1].startswith("Amount: £12,500. 9 of 11 members were present.")
+    assert "Not voting on this item because of an interest: @U0DENTAL." in said
     (logged,) = (line for line in said[said.index("Financial log") :] if "£12,500" in line)
     assert "Ratified" in logged
 
@@ -107,18 +107,28 @@ def test_what_was_disputed_after_the_approval_stands_apart_in_approved_minutes()
     (later,) = (
         line for line in disputed(approved_on(approved), approved + timedelta(days=1)) if "have since disputed" in line
     )
-    assert before.startswith("Ratified: ")
+    assert before.startswith("Amount: ")
     assert later.startswith("Since then: ")
     assert later.removeprefix("Since then: ") in before
 
 
 def test_what_another_meeting_ratified_is_not_in_the_minutes_nor_in_the_financial_log():
     brief = ratified()
-    elsewhere = dataclasses.replace(brief.items[0].ratification, meeting="M9")
+    elsewhere = dataclasses.replace(brief.items[0].ratification, meeting="M9", at=at.HELD - timedelta(days=1))
     one = dataclasses.replace(brief.items[0], ratification=elsewhere)
     said = " ".join(read(minutes.minutes_blocks(dataclasses.replace(brief, items=(one,)), SAY)))
     assert "Ratified" not in said
+    assert "RESOLVED" not in said
     assert "£12,500" not in said
+
+
+def test_a_ratification_that_only_a_later_meeting_answered_was_still_waiting_at_this_one():
+    brief = ratified()
+    later = dataclasses.replace(brief.items[0].ratification, meeting="M9", at=at.HELD + timedelta(days=30))
+    one = dataclasses.replace(brief.items[0], ratification=later)
+    said = read(minutes.minutes_blocks(dataclasses.replace(brief, items=(one,)), SAY))
+    assert "RESOLVED" not in " ".join(said)
+    assert "- cluster-2026-3 – Wound clinic – £12,500 – Awaiting ratification" in said
 
 
 def test_what_was_ratified_and_commits_money_without_a_sum_stands_in_the_financial_log():

@@ -10,6 +10,7 @@ import pytest
 from bot.views.meetings import pages as meeting_pages
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import drafted as minutes
+from storage.facts import PresenceState
 from tests.views.meetings.meeting_briefs import SAY, THERE, brief, called, closed, quorum, reader
 from tests.views.reading import buttons, read
 
@@ -50,12 +51,17 @@ def test_those_who_do_not_run_the_meeting_get_no_buttons_for_it():
         lambda: AT_MEETINGS["meeting-panel"](brief(), {}, SAY).blocks,
         lambda: AT_MEETINGS["agenda"](brief(), {}, SAY).blocks,
         lambda: meeting_pages.agenda(brief(), SAY)["blocks"],
-        lambda: minutes.minutes(closed(), SAY)["blocks"],
     ],
-    ids=["panel", "agenda", "agenda page", "minutes"],
+    ids=["panel", "agenda", "agenda page"],
 )
 def test_who_was_invited_for_an_item_stands_under_it(shown):
     assert " ".join(read(shown())).count("Invited for this item: @U0OPTOMETRY and @U0AHP") == 1
+
+
+def test_the_minutes_name_only_the_invited_people_who_came():
+    came = dataclasses.replace(closed().presences[0], seat="", person="U0AHP", state=PresenceState.ATTENDING)
+    said = read(minutes.minutes(dataclasses.replace(closed(), presences=(came,)), SAY)["blocks"])
+    assert {"In attendance: @U0AHP (for item 2)", "@U0AHP attended for this item."} <= set(said)
 
 
 def test_a_screen_reader_hears_which_meeting_each_button_is_about():

@@ -9,6 +9,7 @@ import pytest
 
 from bot.papers import Heading, Table
 from bot.services.common.visibility import Readers
+from bot.services.people.stays import Attendance, Stay
 from bot.services.read_models.documents import Document, DocumentBrief
 from bot.services.read_models.items import ItemBrief
 from bot.services.read_models.minuted import Minuted
@@ -20,13 +21,12 @@ from tests.views.meetings import meeting_briefs as at
 from tests.views.papers.reading import headings, lines, said
 
 EN, CY = words("en"), words("cy")
-NAMED = {"names": {**dict(at.NAMES.items()), "U0AHP": "Tomos Vaughan"}}
 
 
-def test_minutes_begin_with_what_was_decided_and_end_with_where_to_sign():
+def test_minutes_begin_with_attendance_and_a_summary_and_end_with_where_to_sign():
     paper = minutes.minutes(at.closed(), EN)
     assert headings(paper) == [
-        "Summary", "Attendance", "Business", "Actions", "Financial log", "Corrections",
+        "Attendance", "Summary", "Business", "Actions", "Financial log", "Corrections",
         "Date of next meeting", "Approval",
     ]  # fmt: skip
     assert headings(paper, 2)[0] == "1. Declarations of interest"
@@ -45,34 +45,72 @@ def test_each_paper_has_the_same_parts_in_both_languages_and_skips_no_heading(dr
         assert {len(row) for row in table.rows} == {len(table.columns)} == {len(table.widths)}
 
 
-def test_who_came_late_or_left_early_is_told_by_the_item():
-    told = Minuted(came={"gp": 3}, left={"dental": 2})
-    brief = dataclasses.replace(at.closed(), minuted=told, **NAMED)
-    rows = [one for one in lines(minutes.minutes(brief, EN)) if " | " in one]
-    assert any("General Practice Collaborative Lead | Present from item 3" in one for one in rows)
-    assert any("Cluster Lead | Present, in the chair" in one for one in rows)
+def with_comings_and_goings():
+    """Items 1 to 3 end after 10, 20 and 30 minutes. One member comes late, one leaves, and one steps out."""
+
+    def after(minutes_in):
+        return at.HELD + timedelta(minutes=minutes_in)
+
+    def stay(seat, **times):
+        return Stay(seat=seat, person=at.HOLDERS[seat], **times)
+
+    items = tuple(
+        ItemBrief(item=at.item(f"I{number}", state=ItemState.DONE, settled_at=after(10 * number)), put=())
+        for number in (1, 2, 3)
+    )
+    stays = (
+        stay("lead"),
+        stay("gp", since=after(25)),
+        stay("pharmacy", until=after(11), handed_over=True),
+        Stay(
+            seat="pharmacy", person="U0ALTERNATE1", is_deputy=True, since=after(11), until=after(21), handed_over=True
+        ),
+        stay("pharmacy", since=after(21)),
+        stay("dental", until=after(22)),
+    )
+    account = Minuted(attendance=Attendance(stays=stays, apologies={at.HOLDERS["optometry"]: "optometry"}))
+    return dataclasses.replace(at.closed(), items=items, minuted=account, names=at.NAMES)
 
 
-def test_the_note_tells_in_a_few_lines_who_was_there():
-    told = list(lines(minutes.note(dataclasses.replace(at.closed(), **NAMED), EN)))
-    there = told[told.index("# Attendance") + 1 : -1]
-    assert len(there) <= len(at.closed().terms.seats) / 2
-    assert [one for one in there if one.startswith("- Present: ") and " and " in one], "those alike stand together"
-    assert "- Holder of lead: Present, in the chair." in there
+@pytest.mark.parametrize("draw", [minutes.minutes, minutes.note])
+def test_attendance_says_who_came_late_left_early_or_missed_an_item(draw):
+    told = list(lines(draw(with_comings_and_goings(), EN)))
+    assert told[told.index("# Attendance") + 1 :][:2] == [
+        (
+            "Present: Holder of lead (Lead), Holder of gp (from item 3), Holder of pharmacy (except item 2), "
+            "Ffion Morris (deputy for Holder of pharmacy; from item 2; until 14:21 GMT, after item 2), "
+            "Holder of dental (left at 14:22 GMT, after item 2)"
+        ),
+        "Apologies: Holder of optometry",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("typed", "line"),
+    [
+        ("Book the hall.", "ACTION 26/1: Holder of dental to book the hall by 5 December 2026."),
+        ("NHS form for Ann", "ACTION 26/1: NHS form for Ann (Holder of dental, by 5 December 2026)."),
+        ("Report to be sent", "ACTION 26/1: Report to be sent (Holder of dental, by 5 December 2026)."),
+    ],
+)
+def test_an_action_is_a_sentence_however_it_was_typed(typed, line):
+    numbers = Minuted(action_numbers={"A1": "26/1"})
+    brief = dataclasses.replace(at.closed(), actions=(at.action(typed),), minuted=numbers, names=at.NAMES)
+    assert line in [text.replace("\u00a0", " ") for text in lines(minutes.minutes(brief, EN))]
 
 
 @pytest.mark.parametrize(("due", "status"), [("2026-12-02", "Overdue"), ("2026-12-03", "Open"), ("2026-12-04", "Open")])
 def test_an_action_stands_as_it_did_on_the_day_of_the_paper_however_late_that_is_drawn(due, status):
     brief = dataclasses.replace(at.closed(), actions=(at.action(due=due),), now=at.HELD + timedelta(days=90))
     for draw in (minutes.minutes, minutes.note):
-        (row,) = (one for one in lines(draw(brief, EN)) if "Book the hall" in one)
+        (row,) = (one for one in lines(draw(brief, EN)) if "| Book the hall" in one)
         assert row.endswith(f" | {status}")
 
 
 @pytest.mark.parametrize(
     ("state", "status", "ends"),
     [
-        ("none", "First draft: not yet sent to members", "Signed (in the chair):"),
+        ("none", "First draft: not yet sent to members", "Date:"),
         (
             "approved",
             "Approved on Thursday 3 December 2026",

@@ -1,0 +1,147 @@
+"""The one account of who attended a meeting. Minutes, notes, registers and the rules on absence all read it.
+
+The attendance list is only ever added to, so it also holds mistakes: people who were ticked and then unticked. This
+module decides which entries mean that someone was really there.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.services.people.unconfirmed_alternates import not_sent
+from storage.facts import ItemKind, PresenceState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+    from datetime import datetime
+
+    from storage.facts import Presence
+    from storage.transaction import Transaction
+
+ARRIVED = frozenset({PresenceState.PRESENT, PresenceState.ACTING, PresenceState.ATTENDING})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Stay:
+    """An unbroken period that someone spent at a meeting, in one role."""
+
+    seat: str
+    """A member's seat or a place in attendance. It is empty for a guest."""
+    person: str
+    is_deputy: bool = False
+    since: datetime | None = None
+    """None if no arrival was recorded."""
+    until: datetime | None = None
+    """None if they stayed to the end."""
+    handed_over: bool = False
+    """It ended because a deputy took the member's place, or the member took it back."""
+
+    def covers(self, moment: datetime) -> bool:
+        return (self.since is None or self.since <= moment) and (self.until is None or moment <= self.until)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Attendance:
+    """Who was at a meeting, and who sent apologies and did not come."""
+
+    stays: tuple[Stay, ...]
+    apologies: Mapping[str, str]
+    """The seat or place of each person."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Business:
+    """The moments at which a meeting finished an item, and at which it put or decided something."""
+
+    items: tuple[datetime, ...] = ()
+    decisions: tuple[datetime, ...] = ()
+
+
+def load_attendance(tx: Transaction, meeting: str) -> Attendance:
+    """Return the attendance up to the meeting's close, without any deputy whom the member says they did not send."""
+    sitting, strangers = tx.sitting(meeting), not_sent(tx.sendings(meeting))
+    closed = sitting.closed_at if sitting else None
+    entries = [
+        entry
+        for entry in tx.comings(meeting)
+        if (closed is None or entry.at <= closed) and (entry.seat, entry.person) not in strangers
+    ]
+    has_endings = has_departures((entry.seat, entry.person, entry.state) for entry in entries)
+    return build_attendance(entries, _load_business(tx, meeting) if has_endings else Business())
+
+
+def has_departures(entries: Iterable[tuple[str, str, PresenceState]]) -> bool:
+    """Return whether anyone left or was replaced. If not, the latest entry for each seat tells the whole story."""
+    there: dict[str, str] = {}
+    for seat, person, state in entries:
+        current = there.get(seat or person)
+        if state is PresenceState.LEFT or (current is not None and (current != person or state not in ARRIVED)):
+            return True
+        if state in ARRIVED:
+            there[seat or person] = person
+    return False
+
+
+def build_attendance(entries: Iterable[Presence], business: Business) -> Attendance:
+    """Work out the stays from the entries on the attendance list, which must be in the order they were made."""
+    stays: list[Stay] = []
+    there: dict[str, Presence] = {}
+    latest: dict[str, Presence] = {}
+    ever_arrived: set[str] = set()
+    for entry in entries:
+        place = entry.seat or entry.person
+        arrival, latest[entry.person] = there.get(place), entry
+        if arrival is not None and (entry.state not in ARRIVED or entry.person != arrival.person):
+            del there[place]
+            if _was_there(arrival, entry, business):
+                stays.append(_make_stay(arrival, entry))
+        elif entry.state is PresenceState.LEFT and place not in ever_arrived:
+            stays.append(Stay(seat=entry.seat, person=entry.person, until=entry.at))
+            ever_arrived.add(place)
+        if entry.state in ARRIVED:
+            there.setdefault(place, entry)
+            ever_arrived.add(place)
+    stays += map(_make_stay, there.values())
+    came = {stay.person for stay in stays}
+    excused = (entry for entry in latest.values() if entry.state is PresenceState.APOLOGIES)
+    apologies = {entry.person: entry.seat for entry in excused if entry.person not in came}
+    return Attendance(stays=tuple(stays), apologies=apologies)
+
+
+def _was_there(arrival: Presence, ending: Presence, business: Business) -> bool:
+    """Tell a departure from the correction of a mistake.
+
+    Someone who was listed when a decision was made was counted in it, so the minutes must list them too.
+    """
+    if any(arrival.at < moment <= ending.at for moment in business.decisions):
+        return True
+    if ending.state in (PresenceState.APOLOGIES, PresenceState.EXPECTED):
+        return False
+    if arrival.person in (arrival.recorded_by, ending.recorded_by):
+        return True
+    return any(arrival.at < moment <= ending.at for moment in business.items)
+
+
+def _make_stay(arrival: Presence, ending: Presence | None = None) -> Stay:
+    return Stay(
+        seat=arrival.seat,
+        person=arrival.person,
+        is_deputy=arrival.state is PresenceState.ACTING,
+        since=arrival.at,
+        until=ending.at if ending else None,
+        handed_over=ending is not None and ending.state in ARRIVED,
+    )
+
+
+def _load_business(tx: Transaction, meeting: str) -> Business:
+    """The welcome and the declarations are left out, because the attendance list is corrected while they are taken."""
+    items = (
+        item for item in tx.items(meeting) if item.kind is not ItemKind.DECLARATIONS and item.standing != "welcome"
+    )
+    motions = filter(None, (tx.decision(tabled.decision) for tabled in tx.tabled_at(meeting)))
+    decided = [moment for motion in motions for moment in (motion.opened_at, motion.closed_at) if moment]
+    return Business(
+        items=tuple(item.settled_at for item in items if item.settled_at),
+        decisions=(*decided, *(answer.at for answer in tx.answered_by(meeting))),
+    )

@@ -1,0 +1,169 @@
+### The minutes and the note of decisions. They use the past tense, long dates and no contractions.
+
+## Parts I and II
+
+minute-status-part-one = { $status } · Rhan I
+minute-status-both-parts = { $status } · Rhannau I a II (cyfrinachol)
+minute-status-corrected = Drafft { $number } ({ $day }). Cywiriadau i ddrafft 1: { $count }. Gweler Rhan II
+minute-marking = CYFRINACHOL · RHAN II · AELODAU YN UNIG
+minute-marking-front = RHAN I · MAE’R COPI HWN HEFYD YN CYNNWYS RHAN II GYFRINACHOL
+minute-part-two = Rhan II (cyfrinachol)
+minute-part-two-actions = Camau gweithredu Rhan II
+minute-part-two-money = Cofnod ariannol Rhan II
+minute-taken-in-part-two = Trafodwyd un eitem yn Rhan II ({ $reason })
+minute-listed-for-part-two = Rhestrwyd un eitem ar gyfer Rhan II ({ $reason })
+minute-item-withheld = Nid yw’r eitem hon yn eich copi chi.
+minute-no-actions = Ni chytunwyd ar gamau gweithredu yn Rhan I, ac nid oes un o Ran I ar agor.
+minute-no-spending = Nid oedd penderfyniadau gwario yn Rhan I.
+minute-summary-none = Ni phenderfynwyd dim yn Rhan I.
+minute-summary-part-two = Rhan II:
+minute-summary-part-two-items = Eitemau cyfrinachol nad ydynt yn y crynodeb hwn: { $count }.
+download-parts = Rhannau
+download-part-one = Rhan I yn unig
+download-both-parts = Rhannau I a II
+    .gloss = Cyfrinachol. Ar gyfer aelodau yn unig
+download-name-part-one = rhan-1
+download-name-both-parts = rhannau-1-a-2-cyfrinachol
+
+## Attendance
+
+minute-list-present = Yn bresennol:
+minute-list-attending = Hefyd yn bresennol:
+minute-list-apologies = Ymddiheuriadau:
+minute-list-absent = Yn absennol:
+minute-list-proxies = Pleidleisiau procsi:
+minute-list-vacant = Swyddi gwag:
+minute-list-taken-by = Cofnodwr:
+minute-person = { $name } ({ $details })
+minute-as-chair = { CAP($chair) }
+minute-in-chair = yn y gadair
+minute-as-secretary = Ysgrifennydd
+minute-as-deputy = { $alternate } ar ran { $member }
+minute-unnamed-deputy = { $alternate } ar ran { $member }
+minute-unnamed = rhywun nad yw’n aelod
+minute-guests = { $count ->
+    [one] 1 gwestai
+    [two] 2 westai
+   *[other] { $count } gwestai
+}
+minute-proxy = { $holder } ar ran { $member }
+minute-for-items = { $count ->
+    [one] ar gyfer eitem { $numbers }
+   *[other] ar gyfer eitemau { $numbers }
+}
+minute-missed-items = { $count ->
+    [one] ac eithrio eitem { $numbers }
+   *[other] ac eithrio eitemau { $numbers }
+}
+minute-from-item = o eitem { $number }
+minute-from = o { $time }
+minute-left = gadawodd am { $time }
+minute-left-after = gadawodd am { $time }, ar ôl eitem { $number }
+minute-until = tan { $time }
+minute-until-after = tan { $time }, ar ôl eitem { $number }
+minute-quorum = { $met ->
+    [yes] Roedd cworwm yn y cyfarfod ({ $counted } yn bresennol, angen { $needed }).
+   *[no] Nid oedd cworwm yn y cyfarfod ({ $counted } yn bresennol, angen { $needed }).
+}
+
+## Interests
+
+minute-interest = Datganodd { $who } { $kind ->
+    [financial] fuddiant ariannol
+    [professional] fuddiant proffesiynol
+    [personal] fuddiant personol
+    [indirect] fuddiant anuniongyrchol
+   *[other] fuddiant
+} yn eitem { $number } ({ $nature }).
+minute-details-withheld = manylion wedi’u cadw’n ôl
+minute-asked-to-abstain = Gofynnodd { $by } am ymataliad ar eitem { $number } ({ $nature }). Aelod: { $who }.
+minute-the-chair = y { CAP($chair) }
+minute-ruling = Dyfarnodd { $by } { $ruling ->
+    [take-part] y câi { $who } siarad a phleidleisio
+    [speak] y câi { $who } siarad ond nid pleidleisio
+    [send-alternate] y byddai { $who } yn gadael, ac y câi { $alternate } bleidleisio yn lle’r aelod
+   *[withdraw] y byddai { $who } yn gadael ar gyfer yr eitem
+}.
+minute-own-ruling = Dewisodd { $who } { $ruling ->
+    [take-part] siarad a phleidleisio
+    [speak] siarad ond peidio â phleidleisio
+   *[withdraw] adael ar gyfer yr eitem
+}.
+minute-late-ruling = Ar ôl y bleidlais, dyfarnodd { $by } { $counted ->
+    [yes] fod { $who } yn cyfrif
+   *[no] nad oedd { $who } yn cyfrif
+}.
+minute-no-ruling = Ni roddwyd dyfarniad.
+minute-interest-recalled = Roedd { $who } wedi datgan buddiant{ $ruling ->
+    [take-part] , a châi bleidleisio
+    [speak] , a châi siarad ond nid pleidleisio
+    [none] , ac ni roddwyd dyfarniad
+   *[withdraw] , ac ni châi gymryd rhan
+} (gweler eitem { $number }).
+minute-no-interests = { $scope ->
+    [part-one] Ni ddatganwyd unrhyw fuddiannau yn Rhan I.
+   *[all] Ni ddatganwyd unrhyw fuddiannau.
+}
+minute-no-other-interests = { $scope ->
+    [part-one] Ni ddatganwyd unrhyw fuddiannau eraill yn Rhan I.
+   *[all] Ni ddatganwyd unrhyw fuddiannau eraill.
+}
+minute-no-declaration = Ni chafwyd datganiad gan y rhain: { $names }.
+
+## Items and results
+
+minute-welcome = Cofnodwyd presenoldeb ac ymddiheuriadau fel uchod.
+minute-no-other-business = Ni chofnodwyd unrhyw fater arall.
+minute-took-the-chair = Roedd { $who } yn y gadair ar gyfer yr eitem hon.
+minute-attended-for-item = Yn bresennol ar gyfer yr eitem hon: { $names }.
+minute-views = Anfonodd { $who } y sylwadau hyn ar yr eitem hon:
+minute-views-on-all = Anfonodd { $who } y sylwadau hyn ar yr agenda gyfan:
+minute-left-off = Gadawodd { $who } yr eitem hon oddi ar yr agenda: { $title }.
+minute-result-resolved = PENDERFYNWYD
+minute-result-not-carried = GWRTHODWYD
+minute-result-not-ratified = HEB EI GADARNHAU
+minute-result-no-decision = DIM PENDERFYNIAD
+minute-result-noted = NODWYD
+minute-result-disputed = ANGHYDFOD
+minute-result-deferred = GOHIRIWYD tan y cyfarfod nesaf
+minute-result-referred = CYFEIRIWYD at y cyfarfod nesaf
+minute-withdrawn = TYNNWYD YN ÔL:
+minute-vote-open = PLEIDLAIS YN DAL AR AGOR:
+minute-no-decision-on = DIM PENDERFYNIAD ynghylch cadarnhau
+minute-noted = NODWYD.
+minute-deferred = GOHIRIWYD tan y cyfarfod nesaf.
+minute-referred = CYFEIRIWYD.
+minute-by-consensus = { $result }, drwy gonsensws:
+minute-unanimously = { $result }, yn unfrydol:
+minute-by-vote = { $result } ({ $figures }):
+minute-by-casting-vote = { $result }, ar bleidlais fwrw’r { CAP($chair) } ({ $figures }):
+minute-by-casting-vote-of = { $result }, ar bleidlais fwrw { $who } ({ $figures }):
+minute-not-quorate = { $result } (dim cworwm):
+minute-figures-required = { $figures }; angen { $needed }
+minute-voted-by-proxy = Pleidleisiodd { $member } drwy brocsi (deiliad: { $holder }).
+minute-to-ratify = cadarnhau penderfyniad { $day }:
+minute-the-decision = penderfyniad { $day }:
+minute-to-approve = cymeradwyo cofnodion cyfarfod { $day } yn gofnod cywir.
+minute-unanswered = Ni wnaeth y cyfarfod ei gadarnhau na’i wrthod, felly roedd yn dal i aros am gadarnhad.
+minute-answered-elsewhere = Trafodwyd hyn mewn cyfarfod arall.
+minute-chairs-action = Penderfyniad brys y cadeirydd ({ $who }), { $day }.
+minute-could-not-wait = Pam na allai aros: { $reason }.
+minute-signed = Llofnod ({ CAP($chair) }):
+
+## Actions
+
+minute-action = CAM GWEITHREDU { $number }:
+minute-action-unnumbered = CAM GWEITHREDU:
+minute-action-to = { CAP($owner) }: { $task }{ $due ->
+    [none] { "" }
+   *[other] , erbyn { $due }
+}.
+minute-action-for = { $task } ({ $owner }{ $due ->
+    [none] { "" }
+   *[other] , erbyn { $due }
+}).
+
+## Notice of decision
+
+decision-notice-urgency = Pam na allai aros:
+decision-notice-decided-at = Penderfynwyd { MEDDAL($moment) }.

@@ -1,0 +1,174 @@
+### The minutes and the note of decisions. They use the past tense, long dates and no contractions.
+
+## Parts I and II
+
+minute-status-part-one = { $status } · Part I
+minute-status-both-parts = { $status } · Parts I and II (confidential)
+minute-status-corrected = Draft { $number } of { $day }, with { $count ->
+        [one] 1 correction
+       *[other] { $count } corrections
+    } to draft 1, listed in Part II
+minute-marking = CONFIDENTIAL · PART II · MEMBERS ONLY
+minute-marking-front = PART I · THIS COPY ALSO CONTAINS CONFIDENTIAL PART II
+minute-part-two = Part II (confidential)
+minute-part-two-actions = Part II actions
+minute-part-two-money = Part II financial log
+minute-taken-in-part-two = One item was taken in Part II ({ $reason })
+minute-listed-for-part-two = One item was listed for Part II ({ $reason })
+minute-item-withheld = This item is left out of your copy.
+minute-no-actions = No actions were agreed in Part I, and none from Part I remain open.
+minute-no-spending = There were no spending decisions in Part I.
+minute-summary-none = No decisions were made in Part I.
+minute-summary-part-two = Part II:
+minute-summary-part-two-items = { $count ->
+    [one] 1 confidential item, not included in this summary.
+   *[other] { $count } confidential items, not included in this summary.
+}
+download-parts = Parts
+download-part-one = Part I only
+download-both-parts = Parts I and II
+    .gloss = Confidential. For members only
+download-name-part-one = part-1
+download-name-both-parts = parts-1-and-2-confidential
+
+## Attendance
+
+minute-list-present = Present:
+minute-list-attending = In attendance:
+minute-list-apologies = Apologies:
+minute-list-absent = Absent:
+minute-list-proxies = Proxies:
+minute-list-vacant = Vacant:
+minute-list-taken-by = Minutes taken by:
+minute-person = { $name } ({ $details })
+minute-as-chair = { CAP($chair) }
+minute-in-chair = in the chair
+minute-as-secretary = Secretary
+minute-as-deputy = { $alternate } for { $member }
+minute-unnamed-deputy = the { $alternate } for { $member }
+minute-unnamed = a non-member
+minute-guests = { $count ->
+    [one] 1 guest
+   *[other] { $count } guests
+}
+minute-proxy = { $holder } for { $member }
+minute-for-items = { $count ->
+    [one] for item { $numbers }
+   *[other] for items { $numbers }
+}
+minute-missed-items = { $count ->
+    [one] except item { $numbers }
+   *[other] except items { $numbers }
+}
+minute-from-item = from item { $number }
+minute-from = from { $time }
+minute-left = left at { $time }
+minute-left-after = left at { $time }, after item { $number }
+minute-until = until { $time }
+minute-until-after = until { $time }, after item { $number }
+minute-quorum = { $met ->
+    [yes] The meeting was quorate ({ $counted } present, { $needed } required).
+   *[no] The meeting was not quorate ({ $counted } present, { $needed } required).
+}
+
+## Interests
+
+minute-interest = { CAP($who) } declared { $kind ->
+    [financial] a financial interest
+    [professional] a professional interest
+    [personal] a personal interest
+    [indirect] an indirect interest
+   *[other] an interest
+} in item { $number } ({ $nature }).
+minute-details-withheld = details withheld
+minute-asked-to-abstain = { CAP($by) } asked { $who } to abstain on item { $number } ({ $nature }).
+minute-the-chair = the { CAP($chair) }
+minute-ruling = { CAP($by) } ruled that { $who } { $ruling ->
+    [take-part] could speak and vote
+    [speak] could speak but not vote
+    [send-alternate] must withdraw, and that { A($alternate) } could vote instead
+   *[withdraw] must withdraw
+}.
+minute-own-ruling = { CAP($who) } chose to { $ruling ->
+    [take-part] speak and vote
+    [speak] speak but not vote
+   *[withdraw] withdraw
+}.
+minute-late-ruling = After the vote, { $by } ruled that { $who } { $counted ->
+    [yes] was to be counted
+   *[no] was not to be counted
+}.
+minute-no-ruling = No ruling was given.
+minute-interest-recalled = { CAP($who) } { $ruling ->
+    [take-part] had an interest and was allowed to vote
+    [speak] had an interest and could speak but not vote
+    [none] had an interest, on which no ruling was given
+   *[withdraw] had an interest and could take no part
+} (see item { $number }).
+minute-no-interests = { $scope ->
+    [part-one] No interests were declared in Part I.
+   *[all] No interests were declared.
+}
+minute-no-other-interests = { $scope ->
+    [part-one] No other interests were declared in Part I.
+   *[all] No other interests were declared.
+}
+minute-no-declaration = No declaration was received from { $names }.
+
+## Items and results
+
+minute-welcome = Attendance and apologies were recorded as above.
+minute-no-other-business = No other business was recorded.
+minute-took-the-chair = { CAP($who) } took the chair for this item.
+minute-attended-for-item = { CAP($names) } attended for this item.
+minute-views = { CAP($who) } sent these views on this item:
+minute-views-on-all = { CAP($who) } sent these views on the whole agenda:
+minute-left-off = Left off the agenda by { $who }: { $title }.
+minute-result-resolved = RESOLVED
+minute-result-not-carried = NOT CARRIED
+minute-result-not-ratified = NOT RATIFIED
+minute-result-no-decision = NO DECISION
+minute-result-noted = NOTED
+minute-result-disputed = DISPUTED
+minute-result-deferred = DEFERRED to the next meeting
+minute-result-referred = REFERRED to the next meeting
+minute-withdrawn = WITHDRAWN:
+minute-vote-open = VOTE STILL OPEN:
+minute-no-decision-on = NO DECISION on ratifying
+minute-noted = NOTED.
+minute-deferred = DEFERRED to the next meeting.
+minute-referred = REFERRED.
+minute-by-consensus = { $result }, by consensus:
+minute-unanimously = { $result }, unanimously:
+minute-by-vote = { $result } ({ $figures }):
+minute-by-casting-vote = { $result }, on the { CAP($chair) }’s casting vote ({ $figures }):
+minute-by-casting-vote-of = { $result }, on the casting vote of { $who } ({ $figures }):
+minute-not-quorate = { $result } (not quorate):
+minute-figures-required = { $figures }; { $needed } required
+minute-voted-by-proxy = { CAP($member) } voted by proxy, held by { $holder }.
+minute-to-ratify = to ratify the decision of { $day }:
+minute-the-decision = the decision of { $day }:
+minute-to-approve = to approve the minutes of the meeting on { $day } as a true record.
+minute-unanswered = The meeting neither ratified nor refused it, so it still awaited ratification.
+minute-answered-elsewhere = This was dealt with at another meeting.
+minute-chairs-action = { CAP($who) } decided this by chair’s action on { $day }.
+minute-could-not-wait = Why it could not wait: { $reason }.
+minute-signed = Signed ({ CAP($chair) }):
+
+## Actions
+
+minute-action = ACTION { $number }:
+minute-action-unnumbered = ACTION:
+minute-action-to = { CAP($owner) } to { $task }{ $due ->
+    [none] { "" }
+   *[other] { " " }by { $due }
+}.
+minute-action-for = { $task } ({ $owner }{ $due ->
+    [none] { "" }
+   *[other] , by { $due }
+}).
+
+## Notice of decision
+
+decision-notice-urgency = Why it could not wait:
+decision-notice-decided-at = Decided on { $moment }.

@@ -1,0 +1,101 @@
+"""Minute a meeting's actions: a numbered line under each item, and a table for each part of the minutes."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.papers import Para, Run, Table
+from bot.text import own
+from bot.views.papers.head import as_of
+from bot.views.papers.minute_names import name_person
+from bot.views.papers.runs import runs, typed
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from bot.papers.paper import Part, Runs
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+    from storage.facts import ActionPoint
+
+MAX_ACTION = 900
+_VERBS = """
+    add agree amend arrange ask book bring chase check circulate collect compare complete confirm consult contact
+    convene discuss draft draw email establish explore find follow get identify inform investigate invite liaise look
+    make meet obtain order organise prepare present produce provide publish raise report review revise seek send set
+    share speak submit talk tell update write
+"""
+_IMPERATIVES = frozenset(_VERBS.split())
+
+
+def select_actions(actions: Iterable[ActionPoint], brief: MeetingBrief, *, part_two: bool) -> list[ActionPoint]:
+    """Return the actions that belong to one part of the minutes."""
+    private = {entry.item.id for entry in brief.items if entry.confidential is not None}
+    return [
+        action
+        for action in actions
+        if (action.item in private or action.id in brief.minuted.confidential_actions) == part_two
+    ]
+
+
+def list_action_lines(item_id: str, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return a line such as "ACTION 27/1: Simon Castell to draft the specification by 4 February 2027." for each."""
+    actions = (action for action in _sort(brief.actions) if action.item == item_id)
+    return [Para(runs=_describe(action, brief, words), look="decision") for action in actions]
+
+
+def build_action_table(brief: MeetingBrief, words: Words, *, part_two: bool = False) -> list[Part]:
+    """Return this meeting's actions in one part of the minutes, and then those from earlier meetings that were open."""
+    actions = select_actions((*_sort(brief.actions), *brief.minuted.earlier), brief, part_two=part_two)
+    if not actions:
+        return []
+    heads = tuple(words.say(f"column-{name}") for name in ("number", "action", "owner", "due-by", "status"))
+    rows = tuple(_make_row(action, brief, words) for action in actions)
+    return [Table(about=words.say("paper-actions-about"), columns=heads, widths=(10, 40, 20, 17, 13), rows=rows)]
+
+
+def _sort(actions: Iterable[ActionPoint]) -> list[ActionPoint]:
+    return sorted(actions, key=lambda action: (action.entered_at, action.id))
+
+
+def _describe(action: ActionPoint, brief: MeetingBrief, words: Words) -> Runs:
+    number = brief.minuted.action_numbers.get(action.id)
+    label = words.say("minute-action", number=number) if number else words.say("minute-action-unnumbered")
+    task = own(action.words, MAX_ACTION).removesuffix(".")
+    first = task.partition(" ")[0].lower()
+    # "Simon to draft…" reads well only if the action was typed as an instruction, in English.
+    is_instruction = words.language == "en" and first in _IMPERATIVES and " to be " not in task
+    sentence = words.say(
+        "minute-action-to" if is_instruction else "minute-action-for",
+        owner=name_person(action.owner, brief, words),
+        task=task[:1].lower() + task[1:] if is_instruction else task,
+        due=words.plain_day(date.fromisoformat(action.due)) if action.due else "none",
+    )
+    return (Run(words=f"{label} ", bold=True), *runs(sentence, words))
+
+
+def _make_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> tuple[Runs, ...]:
+    task = typed(action.words, words)
+    if action.position:
+        task = (*task, *runs(f" {words.say('action-kept')}", words))
+    if action.earlier:
+        task = (*task, *runs(f" ({words.say('status-before')})", words))
+    owner = name_person(action.owner, brief, words)
+    return (
+        runs(brief.minuted.action_numbers.get(action.id, ""), words),
+        task,
+        runs(owner[:1].upper() + owner[1:], words),
+        runs(words.short_day(date.fromisoformat(action.due)) if action.due else "", words),
+        runs(_describe_status(action, brief, words), words),
+    )
+
+
+def _describe_status(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:
+    """Give the status as of the document's date, so that it reads the same later."""
+    moment = as_of(brief)
+    if action.done_at is not None and action.done_at <= moment:
+        return words.say("digest-became-done")
+    today = moment.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
+    return words.say("due-late" if action.due and action.due < today else "status-open")

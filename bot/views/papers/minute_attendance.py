@@ -1,0 +1,163 @@
+"""The attendance lines at the head of minutes and of the note of decisions."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.papers import Para
+from bot.text import body_words, person, title_of
+from bot.views.meetings.who_is_there import doubts, quorum_line
+from bot.views.papers.minute_names import find_occupant, is_named, is_own_chair, name_member, name_person
+from bot.views.papers.runs import labelled, runs
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from bot.papers.paper import Part
+    from bot.services.people.stays import Stay
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+
+def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return a line for each group that has anyone in it, and then whether the meeting was quorate."""
+    groups = {
+        "present": _list_present(brief, words),
+        "attending": _list_attending(brief, words),
+        "apologies": _list_apologies(brief, words),
+        "absent": [name_member(seat, brief, words) for seat in _find_absent(brief)],
+        "proxies": _list_proxies(brief, words),
+        "vacant": [words.called(seat.title) for seat in brief.terms.seats if _is_vacant(seat.id, brief)],
+        "taken-by": [name_person(who, brief, words) for who in filter(None, [brief.minuted.taken_by])],
+    }
+    lines: list[Part] = [
+        Para(runs=labelled(words.say(f"minute-list-{group}"), _join(names), words))
+        for group, names in groups.items()
+        if names
+    ]
+    sentences = (*doubts(brief, words), _describe_quorum(brief, words))
+    return [*lines, *(Para(runs=runs(sentence, words)) for sentence in sentences)]
+
+
+def _join(names: Sequence[str]) -> str:
+    line = ", ".join(names)
+    return line[:1].upper() + line[1:]
+
+
+def _group_stays(stays: Iterable[Stay], order: Sequence[str]) -> list[list[Stay]]:
+    """Return each person's stays in one role, in the order of the terms of reference."""
+    groups: dict[tuple[str, str], list[Stay]] = {}
+    for stay in sorted(stays, key=lambda stay: order.index(stay.seat) if stay.seat in order else len(order)):
+        groups.setdefault((stay.seat, stay.person), []).append(stay)
+    return list(groups.values())
+
+
+def _list_present(brief: MeetingBrief, words: Words) -> list[str]:
+    """List the members and deputies, starting with the person in the chair."""
+    stays = [stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids]
+    deputies = {stay.person for stay in stays if stay.is_deputy}
+    counted = (stay for stay in stays if stay.is_deputy or stay.person not in deputies)
+    order = [brief.sitting.presiding, *(seat.id for seat in brief.terms.seats)]
+    return [_describe_member(group, brief, words) for group in _group_stays(counted, order)]
+
+
+def _describe_member(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> str:
+    seat, who, own_words = stays[0].seat, stays[0].person, body_words(brief.terms)
+    details = []
+    if seat == brief.sitting.presiding and who == find_occupant(seat, brief):
+        details.append(words.say("minute-as-chair" if is_own_chair(who, brief) else "minute-in-chair", **own_words))
+    if stays[0].is_deputy and is_named(who, brief):
+        details.append(words.say("minute-as-deputy", member=name_member(seat, brief, words), **own_words))
+    return _add_details(name_person(who, brief, words), [*details, *_describe_times(stays, brief, words)], words)
+
+
+def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
+    """List the people who attended without being members. Guests who cannot be named are counted."""
+    stays = (stay for stay in brief.attendance.stays if stay.seat not in brief.terms.seat_ids)
+    lines, guests = [], 0
+    for group in _group_stays(stays, [place.id for place in brief.terms.attendees]):
+        place, who = group[0].seat, group[0].person
+        is_secretary = who in brief.minuted.secretaries
+        if not (place or is_secretary or is_named(who, brief)):
+            guests += 1
+            continue
+        details = []
+        if is_named(who, brief):
+            details += [words.called(title_of(brief.terms, place))] if place else []
+            details += [words.say("minute-as-secretary")] if is_secretary else []
+        times = _describe_invitation(who, brief, words) or _describe_times(group, brief, words)
+        lines.append(_add_details(name_person(who, brief, words), [*details, *times], words))
+    return [*lines, words.say("minute-guests", count=guests)] if guests else lines
+
+
+def _describe_invitation(who: str, brief: MeetingBrief, words: Words) -> list[str]:
+    numbers = [str(number) for number, entry in brief.agenda if who in entry.invited]
+    return [words.say("minute-for-items", count=len(numbers), numbers=words.listing(numbers))] if numbers else []
+
+
+def _add_details(name: str, details: Sequence[str], words: Words) -> str:
+    return words.say("minute-person", name=name, details="; ".join(details)) if details else name
+
+
+def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> list[str]:
+    """Say from which item someone was present, which items they missed, and when they left."""
+    began, zone = brief.sitting.began_at or brief.meeting.held_at, brief.meeting.zone
+    moments = ((entry.item.settled_at, number) for number, entry in brief.agenda)
+    finished = sorted((moment, number) for moment, number in moments if moment is not None and moment >= began)
+    since, until = stays[0].since, stays[-1].until
+    details = []
+    if since is not None and any(moment < since for moment, _ in finished):
+        first = next((number for moment, number in finished if moment >= since), None)
+        time = words.time(since, zone)
+        details.append(words.say("minute-from-item", number=first) if first else words.say("minute-from", time=time))
+    between = [
+        (moment, number)
+        for moment, number in finished
+        if (since is None or since <= moment) and (until is None or moment <= until)
+    ]
+    if missed := [str(number) for moment, number in between if not any(stay.covers(moment) for stay in stays)]:
+        details.append(words.say("minute-missed-items", count=len(missed), numbers=words.listing(missed)))
+    if until is not None:
+        key, time = "minute-until" if stays[-1].handed_over else "minute-left", words.time(until, zone)
+        details.append(
+            words.say(f"{key}-after", time=time, number=between[-1][1]) if between else words.say(key, time=time)
+        )
+    return details
+
+
+def _list_apologies(brief: MeetingBrief, words: Words) -> list[str]:
+    order = [*(seat.id for seat in brief.terms.seats), *(place.id for place in brief.terms.attendees)]
+    apologies = brief.attendance.apologies.items()
+    ranked = sorted(apologies, key=lambda entry: order.index(entry[1]) if entry[1] in order else len(order))
+    return [
+        person(who) if is_named(who, brief) else words.called(title_of(brief.terms, place))
+        for who, place in ranked
+        if place or is_named(who, brief)
+    ]
+
+
+def _find_absent(brief: MeetingBrief) -> list[str]:
+    """Return a seat for each member who did not come, and sent neither apologies nor a deputy."""
+    attendance = brief.attendance
+    accounted_for = {*attendance.apologies, *(stay.person for stay in attendance.stays)}
+    filled = {stay.seat for stay in attendance.stays}
+    holders = ((brief.holders.get(seat.id), seat.id) for seat in brief.terms.seats if seat.id not in filled)
+    return list({holder: seat for holder, seat in holders if holder and holder not in accounted_for}.values())
+
+
+def _is_vacant(seat: str, brief: MeetingBrief) -> bool:
+    return brief.holders.get(seat) is None and not find_occupant(seat, brief)
+
+
+def _list_proxies(brief: MeetingBrief, words: Words) -> list[str]:
+    return [
+        words.say("minute-proxy", holder=name_person(holder, brief, words), member=name_member(seat, brief, words))
+        for seat, holder in brief.minuted.proxies.items()
+    ]
+
+
+def _describe_quorum(brief: MeetingBrief, words: Words) -> str:
+    """The quorum is counted at the close, which has to be said if anyone came late or left early."""
+    stays = (stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids)
+    throughout = not any(_describe_times([stay], brief, words) for stay in stays)
+    return quorum_line(brief, brief.quorum, words, over=True, throughout=throughout)

@@ -1,0 +1,112 @@
+"""Minute each declared interest: who declared it, its type and nature, and the ruling."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, TypeAlias
+
+from bot.papers import Para
+from bot.services.matters.interests import get_interest_id
+from bot.text import body_words, own
+from bot.views.decisions.conflicts import NATURE, after_close
+from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
+from bot.views.papers.runs import runs
+from storage.facts import Conflict, ItemConflict
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from bot.papers.paper import Part
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+Entry: TypeAlias = Conflict | ItemConflict
+
+
+def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return the text of the declarations item. It is the same whether or not anything was declared in Part II."""
+    parts = [part for number, item in part_one for part in describe_interests(number, item, brief, words)]
+    scope = "part-one" if len(part_one) < len(brief.agenda) else "all"
+    sentences = [words.say("minute-no-other-interests" if parts else "minute-no-interests", scope=scope)]
+    silent = filter(None, (find_occupant(seat, brief) for seat in brief.around.unanswered))
+    if names := [name_person(who, brief, words) for who in silent]:
+        sentences.append(words.say("minute-no-declaration", names=words.listing(names)))
+    return [*parts, Para(runs=runs(" ".join(sentences), words))]
+
+
+def describe_interests(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return a paragraph for each interest in an item."""
+    return [Para(runs=runs(_describe(number, entries, item, brief, words), words)) for entries in _group_entries(item)]
+
+
+def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBrief, words: Words) -> list[str]:
+    """Say at an item who had an interest in it. `declared_at` is the number of the item with the details, if any."""
+    interests = _group_entries(item)
+    sentences = [
+        words.say(
+            "minute-interest-recalled",
+            who=name_person(entries[-1].declared_by, brief, words),
+            ruling=entries[-1].ruling.value if entries[-1].ruling else "none",
+            number=declared_at,
+        )
+        for entries in interests
+        if declared_at is not None
+    ]
+    # A ruling on an earlier occasion of the same matter can bar someone who has no entry here.
+    barred = (*item.recused, *(item.answer.vote.recused if item.answer and item.answer.vote else ()))
+    listed = {entry.seat for entries in interests for entry in entries if entry.ruling and entry.ruling.recuses}
+    if names := [name_member(seat, brief, words) for seat in dict.fromkeys(barred) if seat not in listed]:
+        sentences.append(words.say("full-stop", sentence=words.say("item-recused", seats=words.listing(names))))
+    return list(dict.fromkeys(sentences))
+
+
+def _group_entries(item: ItemBrief) -> list[list[Entry]]:
+    """Return, for each interest, one entry per ruling in the order they were given, or else its unruled entry.
+
+    An interest is copied from the item to each motion that is put under it, so it usually has several entries.
+    """
+    groups: dict[str, list[Entry]] = {}
+    for entry in sorted(
+        item.interests, key=lambda entry: (entry.ruling is not None, entry.ruled_at or entry.declared_at)
+    ):
+        group = groups.setdefault(get_interest_id(entry), [])
+        if not group or group[-1].ruling is None:
+            group[:] = [entry]
+        elif group[-1].ruling is not entry.ruling:
+            group.append(entry)
+    return sorted(groups.values(), key=lambda group: group[0].declared_at)
+
+
+def describe_nature(nature: str, words: Words) -> str:
+    """Return what a member wrote, without its full stop. It is empty in the brief if the readers may not see it."""
+    return own(nature, NATURE).removesuffix(".") or words.say("minute-details-withheld")
+
+
+def _describe(number: int, entries: Sequence[Entry], item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    first = entries[0]
+    facts = {"who": name_person(first.declared_by, brief, words), "nature": describe_nature(first.nature, words)}
+    if first.raised_by:
+        by = _name_ruler(first.raised_by, brief, words)
+        opening = words.say("minute-asked-to-abstain", by=by, number=number, **facts)
+    else:
+        opening = words.say("minute-interest", kind=first.kind, number=number, **facts)
+    return " ".join([opening, *(_describe_ruling(entry, item, brief, words) for entry in entries)])
+
+
+def _describe_ruling(entry: Entry, item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    if entry.ruling is None:
+        return words.say("minute-no-ruling")
+    who, by = name_person(entry.declared_by, brief, words), _name_ruler(entry.ruled_by or "", brief, words)
+    motions = (put.decision for put in item.put if isinstance(entry, Conflict) and put.decision.id == entry.decision)
+    closed = next((motion.closed_at for motion in motions), brief.sitting.closed_at)
+    if after_close(entry, closed):
+        return words.say("minute-late-ruling", by=by, who=who, counted="no" if entry.ruling.recuses else "yes")
+    if entry.ruled_by == entry.declared_by:
+        return words.say("minute-own-ruling", who=who, ruling=entry.ruling.value)
+    return words.say("minute-ruling", by=by, who=who, ruling=entry.ruling.value, **body_words(brief.terms))
+
+
+def _name_ruler(who: str, brief: MeetingBrief, words: Words) -> str:
+    if not who or is_own_chair(who, brief):
+        return words.say("minute-the-chair", **body_words(brief.terms))
+    return name_person(who, brief, words)

@@ -1,0 +1,65 @@
+"""The table in a meeting's financial log: the spending that it decided, ratified, noted or left waiting."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.papers import Table
+from bot.text import own
+from bot.views.decisions.funding import add_status
+from bot.views.decisions.hindrances import in_few_words
+from bot.views.papers.minute_results import find_dispute, is_unanswered
+from bot.views.papers.runs import runs
+from storage.facts import ItemKind, ItemState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+    from bot.papers.paper import Part, Runs
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+    from storage.facts import Decision
+
+MAX_TITLE = 150
+
+
+def build_spending_table(items: Iterable[ItemBrief], brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return the table for these items, or nothing if none of them involves spending."""
+    rows = tuple(
+        _make_row(decision, result, words)
+        for item in items
+        for decision, result in _list_decisions(item, brief, words)
+        if decision.amount_pence or decision.said_money
+    )
+    if not rows:
+        return []
+    heads = tuple(words.say(f"column-{name}") for name in ("reference", "decision", "amount", "result"))
+    return [
+        Table(about=words.say("paper-money-about"), columns=heads, widths=(20, 38, 14, 28), rows=rows, figures=(2,))
+    ]
+
+
+def _list_decisions(item: ItemBrief, brief: MeetingBrief, words: Words) -> Iterator[tuple[Decision, str]]:
+    for put in item.put:
+        if put.outcome is None:
+            result = words.say("paper-vote-open" if put.is_open else "result-withdrawn")
+        else:
+            result = in_few_words(put.outcome, find_dispute(put.dispute, put.disputed_at, brief), words)
+        yield put.decision, add_status(result, put.spending, words)
+    if item.about is not None and (key := _find_earlier_result(item, brief)):
+        yield item.about, add_status(words.say(key), item.spending, words)
+
+
+def _find_earlier_result(item: ItemBrief, brief: MeetingBrief) -> str:
+    if item.item.kind is ItemKind.NOTING:
+        return "how-alone" if item.item.state in (ItemState.ACCEPTED, ItemState.DONE) else ""
+    if item.answer is not None:
+        return "paper-ratified" if item.answer.ratified else "ended-not-ratified"
+    return "status-ratification" if is_unanswered(item, brief) else ""
+
+
+def _make_row(decision: Decision, result: str, words: Words) -> tuple[Runs, ...]:
+    amount = words.money(decision.amount_pence) if decision.amount_pence else words.say("paper-money-unnamed")
+    cells = (decision.ref, own(words.called(decision.title), MAX_TITLE), amount, result)
+    return tuple(runs(cell, words) for cell in cells)

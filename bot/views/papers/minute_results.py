@@ -1,0 +1,297 @@
+"""Minute what was decided under an agenda item: the RESOLVED, NOT CARRIED, NOTED and DEFERRED lines."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.papers import Para, Run
+from bot.rules.facts.findings import Result
+from bot.rules.facts.record import Channel
+from bot.rules.forecast.ratified import count_proxy_votes
+from bot.text import body_words, own
+from bot.views.decisions.consulted import who_was
+from bot.views.decisions.hindrances import denied, ended_as, way_out
+from bot.views.decisions.money import all_said
+from bot.views.decisions.result import told_once
+from bot.views.decisions.status import has_casting_vote
+from bot.views.decisions.tallies import agreed_there, explains_result, heads
+from bot.views.decisions.ties import TIES, explain_tie
+from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
+from bot.views.papers.runs import runs, typed
+from storage.facts import ItemKind, ItemState, SittingState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+    from datetime import datetime
+
+    from bot.papers.paper import Part
+    from bot.rules.facts.findings import Finding, Outcome
+    from bot.services.read_models.items import ItemBrief, PutBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.record.disputes import Dispute
+    from bot.text import Words
+    from storage.facts import Decision, Ratification
+
+MAX_QUOTE = 500
+_LABELS = {
+    # A veto or a refusal to ratify comes later, and does not change what this meeting resolved.
+    **dict.fromkeys((Result.CARRIED, Result.VETOED, Result.NOT_RATIFIED), "resolved"),
+    **dict.fromkeys((Result.LOST, Result.DISPUTED), "not-carried"),
+    Result.REFERRED: "referred",
+    Result.DEFERRED: "deferred",
+}
+_NAMING_FACTS = ("group", "group_classes", "blocked_by", "missing", "lacking")
+
+
+def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full: bool = True) -> list[Part]:
+    """Return the lines for an item's motions and its outcome. Without `in_full`, leave out what led up to a motion."""
+    parts: list[Part] = []
+    for put in item.put:
+        parts += _make_paragraph(_introduce_motion(put, brief, words), words) if in_full else []
+        parts += _describe_motion(put, brief, words)
+    if item.about is not None:
+        parts += _make_paragraph(_explain_urgency(item.about, brief, words), words)
+        parts += _describe_earlier_decision(item, item.about, brief, words)
+    if item.answered is not None and _is_held_up(item, brief):
+        sentence = words.say("answer-waits-short" if item.answered.waits else "answer-fell-short")
+        parts += _make_paragraph([sentence], words)
+    return [*parts, *_describe_ending(item, brief, words)]
+
+
+def is_unanswered(item: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether the meeting closed with this item's decision still awaiting ratification."""
+    closed, answer = brief.sitting.closed_at, item.ratification
+    if item.item.kind is not ItemKind.RATIFICATION or closed is None or item.answer is not None:
+        return False
+    return answer is None or answer.at > closed
+
+
+def _is_held_up(item: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether this meeting answered a ratification, and the answer depended on a ruling."""
+    return item.answered is not None and item.answered.meeting.id == brief.meeting.id
+
+
+def find_dispute(dispute: Dispute | None, disputed_at: datetime | None, brief: MeetingBrief) -> Dispute | None:
+    """Return the dispute unless it arose after the minutes were approved."""
+    approved = brief.sitting.minutes_approved_at
+    return None if approved is not None and disputed_at is not None and disputed_at > approved else dispute
+
+
+def _make_paragraph(sentences: Iterable[str], words: Words) -> list[Part]:
+    text = " ".join(filter(None, sentences))
+    return [Para(runs=runs(text, words))] if text else []
+
+
+def _make_line(label: str, text: str, words: Words) -> Para:
+    return Para(runs=(Run(words=f"{label} ", bold=True), *runs(text, words)), look="decision")
+
+
+def _quote(label: str, lead: str, decision: Decision, words: Words) -> Para:
+    """Return a result line with the decision's text exactly as it was put."""
+    text = typed(decision.text if decision.text.strip() else decision.title, words)
+    before = _make_line(label, f"{lead} " if lead else "", words).runs
+    return Para(runs=(*before, *text, Run(words=f" ({decision.ref})")), look="decision")
+
+
+def _introduce_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    sentences = [words.say("minutes-looked-at", said=own(put.looked_at, MAX_QUOTE))] if put.looked_at else []
+    sentences = [words.say("full-stop", sentence=sentence.removesuffix(".")) for sentence in sentences]
+    sentences.append(who_was(put.decision.consulted, words))
+    match [name_person(who, brief, words) for who in put.supported_by]:
+        case [proposer]:
+            sentences.append(words.say("motion-proposed", who=proposer))
+        case [proposer, *seconders]:
+            sentences.append(words.say("motion-seconded", who=proposer, others=words.listing(seconders)))
+    if spending := all_said(put.money, brief.terms, put.decision.decision_class, words):
+        sentences.append(f"{words.say('money-back-label')} {spending}")
+    return sentences
+
+
+def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    decision, outcome = put.decision, put.outcome
+    if outcome is None:
+        label = words.say("minute-vote-open" if put.is_open else "minute-withdrawn")
+        return [_quote(label, "", decision, words)]
+    dispute = find_dispute(put.dispute, put.disputed_at, brief)
+    is_disputed = dispute is not None and not dispute.stands
+    result = _LABELS.get(outcome.result, "no-decision")
+    label = _label(
+        "disputed" if is_disputed and dispute and not dispute.overtaken else result, put, outcome, brief, words
+    )
+    is_plain = outcome.result in (Result.CARRIED, Result.LOST, Result.REFERRED, Result.DEFERRED, Result.INQUORATE)
+    details = [_describe_amount(decision, words)]
+    if is_disputed or outcome.waiting_for or not is_plain:
+        details += [words.say("full-stop", sentence=ended_as(outcome, dispute, words)), way_out(dispute, words)]
+    if put.agreed and dispute is not None and dispute.denials:
+        details.append(agreed_there(outcome, dispute, brief.terms, words))
+    details += [*_explain(outcome, brief, words), *_describe_proxies(put.proxies, brief, words)]
+    parts: list[Part] = [_quote(label, "", decision, words), *_make_paragraph(details, words)]
+    if dispute is not put.dispute:
+        since = f"{ended_as(outcome, put.dispute, words)} {way_out(put.dispute, words)}".strip()
+        parts += _make_paragraph([words.say("minutes-since", said=since)], words)
+    return parts
+
+
+def _label(result: str, put: PutBrief, outcome: Outcome, brief: MeetingBrief, words: Words) -> str:
+    """Return the result and how it was reached, such as "RESOLVED (9 for, 2 against):"."""
+    label = words.say(f"minute-result-{result}")
+    if outcome.result is Result.INQUORATE:
+        return words.say("minute-not-quorate", result=label)
+    if outcome.present is None or outcome.result is Result.UNDETERMINED:
+        return words.say("paper-result", result=label)
+    if put.agreed:
+        return words.say("minute-by-consensus" if result == "resolved" else "paper-result", result=label)
+    figures = _count(outcome.votes_for, outcome.votes_against, outcome.abstentions, words)
+    if has_casting_vote(outcome):
+        seat = next(str(finding.facts["presiding"]) for finding in outcome.findings if finding.code == "casting-vote")
+        who = find_occupant(seat, brief, put.decision.closed_at)
+        if not who or is_own_chair(who, brief):
+            return words.say("minute-by-casting-vote", result=label, figures=figures, **body_words(brief.terms))
+        return words.say("minute-by-casting-vote-of", result=label, figures=figures, who=name_person(who, brief, words))
+    is_opposed = outcome.votes_against or outcome.abstentions
+    if result == "resolved" and not is_opposed and outcome.votes_for - len(put.proxies) >= outcome.present:
+        return words.say("minute-unanimously", result=label)
+    if result != "resolved" and outcome.votes_for > outcome.votes_against and explains_result(outcome):
+        figures = words.say("minute-figures-required", figures=figures, needed=outcome.needed)
+    return words.say("minute-by-vote", result=label, figures=figures)
+
+
+def _count(in_favour: int, against: int, abstained: int, words: Words) -> str:
+    return words.say("figures-votes", **{"for": in_favour, "against": against, "abstain": abstained})
+
+
+def _explain(outcome: Outcome, brief: MeetingBrief, words: Words) -> list[str]:
+    """Give the reasons that the figures do not show: a tie, a missing group, and a quorum that was in doubt."""
+    codes = set() if has_casting_vote(outcome) else {*TIES, "casting-vote", "casting-not-given"}
+    if outcome.result is Result.INQUORATE or brief.quorum.met is not True:
+        codes.add("quorum-heads")
+    if outcome.result is not Result.CARRIED:
+        codes |= {"class-not-here", "too-many-recused"}
+    findings = told_once(explain_tie(brief.terms, outcome))
+    reasons = (finding for finding in findings if finding.code in codes or _is_the_cause(finding, outcome))
+    return [words.finding(finding, brief.terms) for finding in reasons]
+
+
+def _is_the_cause(finding: Finding, outcome: Outcome) -> bool:
+    if finding.met is not False or has_casting_vote(outcome):
+        return False
+    is_shown_by_figures = finding.code in ("majority", "share", "votes", "no-vote-for", "inquorate")
+    return any(finding.facts.get(name) for name in _NAMING_FACTS) or not (
+        is_shown_by_figures or outcome.result is Result.CARRIED
+    )
+
+
+def _describe_amount(decision: Decision, words: Words) -> str:
+    return words.say("minutes-amount", amount=words.money(decision.amount_pence)) if decision.amount_pence else ""
+
+
+def _describe_proxies(proxies: Mapping[str, str], brief: MeetingBrief, words: Words) -> list[str]:
+    return [
+        words.say(
+            "minute-voted-by-proxy", member=name_member(seat, brief, words), holder=name_person(who, brief, words)
+        )
+        for seat, who in proxies.items()
+    ]
+
+
+def _format_day(moment: datetime, brief: MeetingBrief, words: Words) -> str:
+    return words.plain_day(moment.astimezone(ZoneInfo(brief.terms.time_zone)).date())
+
+
+def _explain_urgency(decision: Decision, brief: MeetingBrief, words: Words) -> list[str]:
+    if decision.channel is not Channel.URGENT:
+        return []
+    day = _format_day(decision.closed_at or decision.opened_at, brief, words)
+    taken = words.say("minute-chairs-action", who=name_person(decision.opened_by, brief, words), day=day)
+    return [taken, describe_urgency(decision.reason, words)]
+
+
+def describe_urgency(reason: str, words: Words) -> str:
+    """Say why a chair's action could not wait."""
+    return words.say("minute-could-not-wait", reason=own(reason, MAX_QUOTE).removesuffix(".")) if reason else ""
+
+
+def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return what the meeting did about a decision that was brought to it to ratify or to note."""
+    day = _format_day(decision.closed_at or decision.opened_at, brief, words)
+    subject, details = words.say("minute-the-decision", day=day), [_describe_amount(decision, words)]
+    if item.answer is not None:
+        return _describe_ratification(item, item.answer, decision, brief, words)
+    if _is_held_up(item, brief) or is_unanswered(item, brief):
+        details += [] if _is_held_up(item, brief) else [words.say("minute-unanswered")]
+    elif item.item.kind is ItemKind.NOTING and item.item.state is ItemState.DONE:
+        label = words.say("paper-result", result=words.say("minute-result-noted"))
+        return [_quote(label, subject, decision, words), *_make_paragraph(details, words)]
+    elif item.item.kind is ItemKind.NOTING:
+        return _make_paragraph(details, words)
+    else:
+        return _make_paragraph([words.say("minute-answered-elsewhere")] if item.ratification else [], words)
+    label = words.say("minute-no-decision-on")
+    return [_quote(label, subject, decision, words), *_make_paragraph(details, words)]
+
+
+def _describe_ratification(
+    item: ItemBrief, answer: Ratification, decision: Decision, brief: MeetingBrief, words: Words
+) -> list[Part]:
+    day, terms, vote = _format_day(decision.closed_at or decision.opened_at, brief, words), brief.terms, answer.vote
+    result = words.say("minute-result-resolved" if answer.ratified else "minute-result-not-ratified")
+    label, details = words.say("paper-result", result=result), [_describe_amount(decision, words)]
+    if vote is not None:
+        counts, proxied = heads(vote, terms), count_proxy_votes(terms, vote)
+        holders = {proxy.grantor: brief.holders.get(proxy.holder) or "" for proxy in vote.proxies}
+        against, abstained = counts["against"], counts["abstained"]
+        in_favour = counts["there"] + sum(choice is not None for choice in proxied.values()) - against - abstained
+        # A refusal can be recorded without a count, and then no one is listed as against.
+        if vote.against or (answer.ratified and (against or abstained)):
+            label = words.say("minute-by-vote", result=result, figures=_count(in_favour, against, abstained, words))
+        elif answer.ratified:
+            label = words.say("minute-unanimously", result=result)
+        details.append(words.say("refused-vote", **counts))
+        details += _describe_proxies({seat: holders[seat] for seat in proxied if proxied[seat]}, brief, words)
+    if answer.note:
+        details.append(words.say("ratified-note", note=own(answer.note, MAX_QUOTE)))
+    challenge = _describe_challenge(item.dispute, answer, brief, words)
+    is_later = find_dispute(item.dispute, item.disputed_at, brief) is not item.dispute
+    subject = words.say("minute-to-ratify" if answer.ratified else "minute-the-decision", day=day)
+    return [
+        _quote(label, subject, decision, words),
+        *_make_paragraph([*details, "" if is_later else challenge], words),
+        *_make_paragraph([words.say("minutes-since", said=challenge)] if is_later and challenge else [], words),
+    ]
+
+
+def _describe_challenge(dispute: Dispute | None, answer: Ratification, brief: MeetingBrief, words: Words) -> str:
+    if dispute is not None and dispute.fallen == answer.meeting:
+        return denied(dispute, brief.terms, words)
+    if dispute is None or dispute.stands:
+        return ""
+    if dispute.overtaken:
+        return words.say("overtaken-by", ref=dispute.again)
+    return words.say("minutes-disputed", way=way_out(dispute, words))
+
+
+def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Say what became of an item, unless the line for its last motion has said so."""
+    state, is_closed = item.item.state, brief.sitting.state is SittingState.CLOSED
+    if item.minutes_of is not None and item.minutes_approved:
+        day = _format_day(item.minutes_of.held_at, brief, words)
+        label = words.say("paper-result", result=words.say("minute-result-resolved"))
+        return [_make_line(label, words.say("minute-to-approve", day=day), words)]
+    last = next((put.outcome.result for put in reversed(item.put) if put.outcome is not None), None)
+    is_formality = item.item.kind is ItemKind.DECLARATIONS or item.item.standing == "welcome"
+    is_covered = state is ItemState.ACCEPTED and _is_held_up(item, brief)
+    if is_formality or is_covered or last in (Result.REFERRED, Result.DEFERRED):
+        return []
+    if item.minutes_of is not None:
+        key = "minutes-item-not-approved" if is_closed else ""
+    elif state in (ItemState.DEFERRED, ItemState.REFERRED):
+        key = "minute-deferred" if state is ItemState.DEFERRED else "minute-referred"
+    elif state is ItemState.DONE:
+        is_empty = bool(item.item.standing) and not item.item.note
+        key = "" if item.put or item.about is not None or is_empty else "minute-noted"
+    elif is_closed and not item.decided and item.answer is None and not item.item.standing:
+        key = "minute-deferred" if item.put else "item-became-not-taken"
+    else:
+        key = ""
+    return [Para(runs=runs(words.say(key), words, bold=True), look="decision")] if key else []
