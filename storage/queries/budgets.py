@@ -35,6 +35,14 @@ _CONFIDENTIAL = Prepared(
     .where(_d.body == bindparam("body"), _d.confidential.is_not(None), _d.closed_at.is_not(None))
     .order_by(_d.closed_at, _d.ref)
 )
+_f = FUNDINGS.table.c
+_UNFUNDED = Prepared(
+    DECISIONS.select().where(
+        _d.body == bindparam("body"),
+        _d.amount_pence > 0,
+        ~select(_f.decision).where(_f.team == _d.team, _f.decision == _d.id, _f.budget.is_not(None)).exists(),
+    )
+)
 
 
 class BudgetQueries(TransactionScope):
@@ -64,6 +72,10 @@ class BudgetQueries(TransactionScope):
     def confidential_decisions(self, body: str) -> tuple[Decision, ...]:
         """Return a body's closed confidential decisions, oldest first."""
         return self._all(DECISIONS, _CONFIDENTIAL, body=body)
+
+    def unfunded_decisions(self, body: str) -> tuple[Decision, ...]:
+        """Return a body's decisions that have an amount and name no budget."""
+        return self._all(DECISIONS, _UNFUNDED, body=body)
 
     def fundings(self, budget: str) -> tuple[Funding, ...]:
         """Return the funding of every decision that names this budget."""

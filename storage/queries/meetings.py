@@ -67,6 +67,9 @@ _OLD_UNAPPROVED = Prepared(
     )
 )
 _LOCK = Prepared(MEETINGS.select().where(MEETINGS.table.c.id == bindparam("by")).with_for_update())
+_CONFIDENTIAL_ITEMS = Prepared(
+    ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.confidential.is_not(None))
+)
 
 
 class MeetingQueries(OutcomeQueries):
@@ -131,6 +134,9 @@ class MeetingQueries(OutcomeQueries):
 
     def add_item(self, item: AgendaItem) -> None:
         self._add(ITEMS, replace(item, matter=item.matter or item.id))
+
+    def confidential_items(self, body: str) -> tuple[AgendaItem, ...]:
+        return self._all(ITEMS, _CONFIDENTIAL_ITEMS, body=body)
 
     def item(self, item: str) -> AgendaItem | None:
         found = self._find(ITEMS, item)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 from functools import partial
+from typing import TYPE_CHECKING, cast
 
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
@@ -17,6 +18,7 @@ from bot.handlers.core.meeting_answers import (
     show_result_page,
 )
 from bot.handlers.core.stored_minutes import answer_and_store
+from bot.rules.facts.findings import Refusal
 from bot.services.minutes.copies import SEND, CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.minutes.corrections import (
     AmendNotes,
@@ -27,13 +29,20 @@ from bot.services.minutes.corrections import (
 )
 from bot.services.minutes.witnessing import WitnessRecord, witness_record
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.documents import document
+from bot.services.read_models.letters import build_copy_query
 from bot.services.read_models.meetings import MeetingsQuery, minutes_meant, named_meeting
 from bot.views.components import pages
 from bot.views.meetings import forms
 from bot.views.meetings.meeting import heading
 from bot.views.minutes import copy_forms, corrections, notes
 from bot.views.minutes.copies import copying_lines
+from bot.views.papers.documents import drawn
+from bot.writers import plain
 from storage.facts import SittingState
+
+if TYPE_CHECKING:
+    from bot.papers import Paper
 
 FIELD = "note."
 ELSEWHERE = re.compile(r"note-([a-z]+)\.(.+)")
@@ -121,7 +130,12 @@ async def _ask_copies(desk: HandlerContext, tap: Interaction, meeting: str) -> N
         lines = copying_lines(about.brief, said) or [none]
         await desk.open_modal(tap, pages.page(said, "copy-minutes", [heading(about.brief, said), *lines]))
     else:
-        await desk.open_modal(tap, copy_forms.copying(about, said, mails=desk.mails))
+        enclosed = await desk.read(document, build_copy_query(tap.act, about.brief.sitting))
+        if isinstance(enclosed, Refusal):
+            await desk.open_modal(tap, pages.refusal(enclosed.finding, None, said))
+            return
+        text = plain.write(cast("Paper", drawn(enclosed, said)))
+        await desk.open_modal(tap, copy_forms.copying(about, said, mails=desk.mails, text=text))
 
 
 async def copied(desk: HandlerContext, tap: Interaction) -> Answer:

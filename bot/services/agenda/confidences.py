@@ -71,7 +71,11 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
         return FieldErrors(errors={"reason": wrong})
 
     _mark(tx, item, reason or None)
-    data = {"item": item.id, "reason": tx.text(reason) if reason else None}
+    data = {
+        "item": item.id,
+        "reason": tx.text(reason) if reason else None,
+        "was_confidential": item.confidential is not None,
+    }
     tx.log(house.body.id, "slack:agenda:item-confidential" if reason else "slack:agenda:item-open", data)
     _decisions(tx, item, reason or None)
     _mark_later_items(tx, item, reason or None)

@@ -13,7 +13,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.visibility import Shown
 from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.people.places import roles_in
-from bot.services.record.budgets import BudgetBrief, budgets_of
+from bot.services.record.budgets import BudgetBrief, budgets_of, sum_unbudgeted
 from bot.services.record.totals import Coverage
 from storage.facts import Act, Budget
 from storage.queries.inbox import service_result
@@ -71,6 +71,8 @@ class BudgetsBrief:
     terms: Terms
     budgets: tuple[BudgetBrief, ...]
     may_enter: bool
+    unbudgeted: int = 0
+    """The pence that were decided while these budgets ran, and are in none of them."""
 
 
 def budgets_shown(tx: Transaction, query: BudgetsQuery) -> tuple[BudgetsBrief, ...]:
@@ -87,7 +89,9 @@ def _brief(tx: Transaction, body: Body, person: str) -> BudgetsBrief:
     terms = tx.terms(body.terms)
     may = check_role("budget", roles_in(tx, body.id, terms, person), terms) is None
     budgets = budgets_of(tx, body, reader=person)
-    return BudgetsBrief(body=body, terms=terms, budgets=budgets, may_enter=may)
+    return BudgetsBrief(
+        body=body, terms=terms, budgets=budgets, may_enter=may, unbudgeted=sum_unbudgeted(tx, budgets, reader=person)
+    )
 
 
 def enter_budget(tx: Transaction, command: EnterBudget) -> BudgetEntered | FieldErrors | Refusal:

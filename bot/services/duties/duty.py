@@ -81,6 +81,8 @@ class Duty:
     """The body's own words, as in its terms."""
     asks: str = ""
     """What the body above is to do with it, where it is owed to that body; "": it is owed to others."""
+    confidential_item: str = ""
+    """The ID of the confidential agenda item that gave rise to this action, if one did."""
 
     @property
     def sort(self) -> tuple[str, ...]:
@@ -149,6 +151,7 @@ class DutyFields(TypedDict, total=False):
     zone: str
     words: Mapping[str, str]
     asks: str
+    confidential_item: str
 
 
 def line_of(owed: Duty, *, team: str, person: str, day: date, kind: RungKind, late: bool) -> ToldLine:

@@ -14,6 +14,7 @@ from bot.services.duties.offers import on_offers
 from bot.services.duties.open_decisions import on_open
 from bot.services.duties.people import about_people
 from bot.services.duties.petitions import on_petitions
+from bot.services.people.confidence import is_item_hidden
 from bot.services.people.in_body import those_presiding
 
 if TYPE_CHECKING:
@@ -49,7 +50,7 @@ def owed_by(tx: Transaction, body: Body, now: datetime, until: datetime) -> tupl
 def to_do(
     tx: Transaction, body: Body, now: datetime, until: datetime, *, only: str = "", with_overdue: bool = False
 ) -> tuple[Duty, ...]:
-    """Return the body's duties that are due by `until` or can already be done.
+    """Return the body's duties that are due by `until` or can already be done, and that the reader may know of.
 
     If `only` names a person, other people's duties may be left out. `with_overdue` keeps those that are overdue.
     """
@@ -58,7 +59,13 @@ def to_do(
         here = replace(
             here, reader=only, with_overdue=with_overdue, aside=only if _is_bystander(tx, body, only) else ""
         )
-    return tuple(duty for duty in _in_order(here, _SOURCES) if duty.due <= until or duty.can_be_done(now))
+    duties = (duty for duty in _in_order(here, _SOURCES) if duty.due <= until or duty.can_be_done(now))
+    return tuple(duty for duty in duties if can_know_of(tx, duty, only or tx.act.person))
+
+
+def can_know_of(tx: Transaction, duty: Duty, person: str) -> bool:
+    """Return False for someone else's action under an agenda item that the person may not read."""
+    return person in duty.owners or not is_item_hidden(tx, duty.confidential_item, person)
 
 
 def _is_bystander(tx: Transaction, body: Body, person: str) -> bool:

@@ -39,11 +39,12 @@ TAKEN_UP = "member-taken-up"
 def about_people(here: BodyThatDay) -> Iterator[Duty]:
     """Duties that the record of seats, alternates, attendance and meetings asks for; and the actions of people."""
     for one in here.tx.actions_open(here.body.id):
-        title = WITHHELD if is_item_hidden(here.tx, one.item, "") else one.words  # Tasks reach digests and calendars.
+        is_confidential = is_item_hidden(here.tx, one.item, "")
+        title = WITHHELD if is_confidential else one.words  # Tasks reach notifications.
         fields: DutyFields = {"subject": one.id, "title": title, "meeting": one.meeting, "since": one.entered_at}
         on = date.fromisoformat(one.due) if one.due else date.max
         called = "action-earlier" if one.earlier else "action"
-        fields["name"] = called
+        fields |= {"name": called, "confidential_item": one.item if is_confidential else ""}
         yield here.owed("action", one.id, on, (one.owner,), "action", **fields)
     yield from _sub_groups(here)
     if not here.aside:

@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.services.read_models.documents import DocumentBrief
+    from storage.facts import Sitting
     from storage.transaction import Transaction
 
 
@@ -40,20 +41,24 @@ class LetterBrief:
     enclosed: DocumentBrief
 
 
-def letter_owed(tx: Transaction, query: LetterQuery) -> LetterBrief | None:
-    """A letter as it is to go now; None where its reader has a copy, or is to get none any more.
+def build_copy_query(act: Act, sitting: Sitting) -> DocumentQuery:
+    """Ask for what outsiders get of a meeting, by email or by hand: the note of decisions, or the approved minutes.
 
-    What is said while an item is discussed leaves the body only once the minutes are approved.
+    What was said in discussion leaves the committee only once the minutes are approved.
     """
+    kind = Document.MINUTES if sitting.minutes is MinutesState.APPROVED else Document.NOTE
+    return DocumentQuery(act=act, document=kind, about=sitting.meeting, readers=Readers.OUTSIDE, owed=True)
+
+
+def letter_owed(tx: Transaction, query: LetterQuery) -> LetterBrief | None:
+    """A letter as it is to go now; None where its reader has a copy, or is to get none any more."""
     house = load_meeting(tx, query.meeting, lock=False)
     copying = copying_of(tx, house) if house is not None else None
     one = next((one for one in copying.missing if one.key == query.contact), None) if copying else None
     if house is None or copying is None or one is None:
         return None
     approved = house.sitting.minutes is MinutesState.APPROVED
-    about = Document.MINUTES if approved else Document.NOTE
-    asked = DocumentQuery(act=query.act, document=about, about=query.meeting, readers=Readers.OUTSIDE, owed=True)
-    enclosed = document(tx, asked)
+    enclosed = document(tx, build_copy_query(query.act, house.sitting))
     if isinstance(enclosed, Refusal):
         return None
     return LetterBrief(

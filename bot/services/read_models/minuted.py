@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
@@ -18,6 +19,8 @@ if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import ActionPoint, Meeting
     from storage.transaction import Transaction
+
+MARKED, OPENED = "slack:agenda:item-confidential", "slack:agenda:item-open"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -63,9 +66,10 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         if one.meeting != house.meeting.id and one.entered_at < closed and (one.done_at is None or one.done_at > closed)
     ]
     confidential = _find_confidential(tx, known)
+    second_series = _find_second_series(tx, house.body.id, known) if known else confidential
     return replace(
         record_attendance(tx, house),
-        action_numbers=_number_in_two_series(known, confidential, house.terms.time_zone),
+        action_numbers=_number_in_two_series(known, second_series, house.terms.time_zone),
         confidential_actions=confidential,
         redrafted_at=tuple(entry.at for entry in tx.corrections(house.meeting.id) if entry.answers and entry.taken),
         came=came,
@@ -120,6 +124,23 @@ def _find_confidential(tx: Transaction, actions: tuple[ActionPoint, ...]) -> fro
     tx.together("agendaitems", item_ids)
     private = {item.id for item in filter(None, map(tx.item, item_ids)) if item.confidential is not None}
     return frozenset(action.id for action in actions if action.item in private)
+
+
+def _find_second_series(tx: Transaction, body: str, actions: tuple[ActionPoint, ...]) -> frozenset[str]:
+    """Return the IDs of the actions that are numbered as confidential.
+
+    Approval fixes the numbers, so an item that was marked or opened up afterwards counts as it did before.
+    """
+    confidential = {item.id for item in tx.confidential_items(body)}
+    changes = [*tx.entries_of(body, MARKED), *tx.entries_of(body, OPENED)]
+    for entry in sorted(changes, key=lambda entry: entry.seq, reverse=True):
+        data = json.loads(entry.bytes)["data"]
+        item = tx.item(data["item"])
+        sitting = tx.sitting(item.meeting) if item else None
+        if sitting is not None and sitting.minutes_approved_at is not None and entry.at > sitting.minutes_approved_at:
+            was_confidential = data.get("was_confidential", entry.type == OPENED)
+            (confidential.add if was_confidential else confidential.discard)(data["item"])
+    return frozenset(action.id for action in actions if action.item in confidential)
 
 
 def _number_in_two_series(actions: tuple[ActionPoint, ...], confidential: frozenset[str], zone: str) -> dict[str, str]:

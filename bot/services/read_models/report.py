@@ -15,6 +15,7 @@ from bot.services.people.came import held
 from bot.services.people.parents import above
 from bot.services.people.places import in_charge, roles_in
 from bot.services.read_models.meeting import as_held
+from bot.services.record.budgets import sum_unbudgeted
 from bot.services.registers.decisions import decision_lines
 from bot.services.registers.financial_log import budgets_told
 from bot.services.registers.people import names_told
@@ -58,6 +59,8 @@ class ReportBrief:
     own: SentUp | None = None
     decided: tuple[DecisionLine, ...] = ()
     budgets: tuple[BudgetBrief, ...] = ()
+    unbudgeted: int = 0
+    """The pence that were decided while these budgets ran, and are in none of them."""
     held: tuple[HeldBrief, ...] = ()
     next: Meeting | None = None
     names: Mapping[str, str] = field(default_factory=dict)
@@ -110,6 +113,7 @@ def report(tx: Transaction, asked: Asked, about: str) -> ReportBrief | None:
         if one.decision.state is DecisionState.CLOSED and since < one.at <= until
     )
     people = [sent.sent_by] if sent is not None else []
+    budgets = budgets_told(tx, asked)
     return ReportBrief(
         asked=asked,
         to=to.name,
@@ -118,7 +122,8 @@ def report(tx: Transaction, asked: Asked, about: str) -> ReportBrief | None:
         sent=sent,
         own=last,
         decided=decided,
-        budgets=budgets_told(tx, asked),
+        budgets=budgets,
+        unbudgeted=sum_unbudgeted(tx, budgets, until),
         held=_held(tx, asked, since, until),
         next=next(iter(tx.meetings(asked.body.id, after=until)), None),
         names=names_told(tx, asked, people),

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.services.record.outcomes import can_replace, get_closing_order, list_versions
 from bot.services.record.spending import find_budget, find_spending_word
-from bot.services.record.totals import EVERYONE, THE_RECORD, Coverage, could_draw_on, count_for
+from bot.services.record.totals import EVERYONE, THE_RECORD, Coverage, could_draw_on, count_for, was_open_during
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -158,6 +158,21 @@ def load_briefs(
     tx.together("decisions", ids)
     spending = count_for(tx, body, filter(None, map(tx.decision, ids)), reader, until)
     return tuple(_build_brief(tx, budget, entries, spending) for budget in budgets)
+
+
+def sum_unbudgeted(
+    tx: Transaction, budgets: Sequence[BudgetBrief], until: datetime | None = None, reader: str = EVERYONE
+) -> int:
+    """Return the pence that were decided while these budgets ran, but are in no budget, as `reader` may know them."""
+    if not budgets:
+        return 0
+    body = budgets[0].budget.body
+    decisions = (*tx.unfunded_decisions(body), *filter(None, map(tx.decision, tx.reclassified_decisions(body))))
+    return sum(
+        commitment.pence
+        for commitment in count_for(tx, body, decisions, reader, until).commitments
+        if not commitment.budget and any(was_open_during(tx, commitment.decision, brief.budget) for brief in budgets)
+    )
 
 
 def _build_brief(tx: Transaction, budget: Budget, entries: Iterable[Budget], spending: Spending) -> BudgetBrief:

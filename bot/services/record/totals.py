@@ -81,10 +81,15 @@ def list_hidden(tx: Transaction, body: str, reader: str) -> tuple[Decision, ...]
 
 
 def could_draw_on(tx: Transaction, decision: Decision, budget: Budget) -> bool:
-    """Return whether a budget was running at any time while a closed decision was open."""
+    """Return whether a closed decision may have been paid from a budget, judging only by their dates."""
+    return budget.entered_at <= (decision.closed_at or tx.now()) and was_open_during(tx, decision, budget)
+
+
+def was_open_during(tx: Transaction, decision: Decision, budget: Budget) -> bool:
+    """Return whether a decision was open on any of a budget's days."""
     zone, closed_at = ZoneInfo(tx.terms(decision.terms).time_zone), decision.closed_at or tx.now()
     first, last = decision.opened_at.astimezone(zone).date(), closed_at.astimezone(zone).date()
-    return budget.entered_at <= closed_at and budget.begins <= last and first <= budget.ends
+    return budget.begins <= last and first <= budget.ends
 
 
 def _was_carried(tx: Transaction, decision: Decision, until: datetime | None) -> bool:

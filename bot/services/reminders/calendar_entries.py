@@ -193,4 +193,6 @@ def _shown(owed: Duty, person: str | None) -> bool:
     """Whether a duty stands in this calendar: a member's own, or the body's; a vote's deadline stands there anyway."""
     if owed.name in _SAID_BY_ITS_DEADLINE:
         return False
+    if owed.confidential_item:  # A calendar service fetches the feed without signing in.
+        return False
     return owed.act in OF_THE_BODY if person is None else person in owed.owners

@@ -14,7 +14,7 @@ from bot.rules.days.ladder import RungKind, rungs
 from bot.rules.terms.interests import Confirms
 from bot.services.duties.around_meetings import HELD
 from bot.services.duties.duty import line_of
-from bot.services.duties.owed import all_missed, owed_by
+from bot.services.duties.owed import all_missed, can_know_of, owed_by
 from bot.services.duties.owners import is_chair_or_secretary
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import clocks_of
@@ -193,9 +193,10 @@ def recipients(tx: Transaction, body: Body, owed: Duty, kind: RungKind) -> tuple
         case RungKind.OWNER:
             return owed.owners
         case RungKind.CHAIR:
-            return those_presiding(tx, body)
+            officers = those_presiding(tx, body)
         case RungKind.SECRETARIAT:
-            return tx.officers(body.id, SECRETARIAT) or those_presiding(tx, body)
+            officers = tx.officers(body.id, SECRETARIAT) or those_presiding(tx, body)
+    return tuple(person for person in officers if can_know_of(tx, owed, person))
 
 
 def digest_key(person: str, day: date) -> str:

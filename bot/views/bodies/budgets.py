@@ -21,7 +21,7 @@ from bot.views.components.blocks import (
 from bot.views.components.earlier import marked
 from bot.views.components.files import file_button
 from bot.views.components.form import Field, question
-from bot.views.decisions.funding import describe_coverage, facts_of, qualify
+from bot.views.decisions.funding import describe_coverage, describe_unbudgeted, facts_of, qualify
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -50,7 +50,7 @@ def budgets(briefs: Sequence[BudgetsBrief], words: Words) -> Message:
             blocks.append(rich(paragraph(summed, bold=True), bullets(told)))
             is_public = all(decision.confidential is None for decision in one.used)
             lines += [summed, *told] if is_public else []
-        blocks.append(_buttons(brief, at, words))
+        blocks += [*map(context, describe_unbudgeted(brief.unbudgeted, words)), _buttons(brief, at, words)]
     if not briefs:
         lines.append(words.say("budgets-nowhere"))
         blocks.append(rich(paragraph(lines[-1])))

@@ -61,6 +61,11 @@ def qualify(sentence: str, coverage: Coverage, words: Words) -> str:
     return words.say("pair", first=sentence, second=words.say(f"balance-{coverage}"))
 
 
+def describe_unbudgeted(pence: int, words: Words) -> list[str]:
+    """Return the note on spending that is in no budget, if there is any."""
+    return [words.say("balances-no-budget", amount=words.money(pence))] if pence else []
+
+
 def describe_coverage(budgets: Iterable[BudgetBrief], words: Words) -> list[str]:
     """Return the notes that go with a table or list of balances."""
     coverages = {brief.coverage for brief in budgets} - {Coverage.COMPLETE}

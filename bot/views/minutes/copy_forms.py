@@ -27,15 +27,17 @@ WAYS = ("email", "post", "hand")
 PIECE, MAX_PIECES, NAME = 2900, 12, 100
 
 
-def copying(about: NamedMeeting, words: Words, *, mails: bool = False) -> Block:
-    """To whom they went and how; below, the text to send. `mails`: Quorate itself can send e-mail."""
+def copying(about: NamedMeeting, words: Words, *, mails: bool = False, text: str = "") -> Block:
+    """Ask who has a copy and how it went, above the text to send. `mails` is whether Quorate can send email.
+
+    `text` is the document that an email would carry, so that both ways send the same.
+    """
     brief, wanted = about.brief, about.brief.around.copying
     missing = wanted.missing if wanted is not None else ()
     mails = mails and any(not one.person for one in missing)
     by_mail = "-mail" if mails else ""
     recipients = [(one.key, _plainly(one, about)) for one in missing]
-    text = plain_minutes(about, words)
-    cut = _pieces(text)
+    cut = _pieces(clean(text) or plain_minutes(about, words))
     lines = copying_lines(brief, words)
     blocks: list[Block] = [which(brief, words), *(rich(paragraph(due)) for due in lines[:1])]
     blocks.append(form.several(question("recipients", f"copy-recipients{by_mail}", words), recipients))

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Chart
 from bot.text import own, own_lines
 from bot.views.components.earlier import marked
-from bot.views.decisions.funding import add_status, describe_coverage, facts_of
+from bot.views.decisions.funding import add_status, describe_coverage, describe_unbudgeted, facts_of
 from bot.views.papers.books import NAME, book, days, how, sheet, status, title_of_line
 
 if TYPE_CHECKING:
@@ -95,8 +95,7 @@ def _budgets(log: FinancialLog, words: Words) -> Sheet:
     facts = (words.say("budgets-bar", **facts_of(one, words)) for one in budgets)
     about = " ".join((words.say("budgets-chart.about"), *facts))
     notes = [words.say("budgets-said", day=words.plain_day(log.asked.last)), *describe_coverage(budgets, words)]
-    if budgets and (pence := sum(entry.pence for entry in log.lines if not entry.budget)):
-        notes.append(words.say("balances-no-budget", amount=words.money(pence)))
+    notes += describe_unbudgeted(sum(entry.pence for entry in log.lines if budgets and not entry.budget), words)
     return sheet(
         "budgets",
         (

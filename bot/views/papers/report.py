@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Paper, Para, Run, Table
 from bot.text import own
-from bot.views.decisions.funding import describe_coverage, facts_of
+from bot.views.decisions.funding import describe_coverage, describe_unbudgeted, facts_of
 from bot.views.papers.books import days, status, title_of_line
 from bot.views.papers.head import also_here
 from bot.views.papers.runs import NAME, labelled, runs, typed
@@ -100,7 +100,8 @@ def _money(found: ReportBrief, words: Words) -> list[Part]:
     told = [facts_of(one, words) for one in found.budgets]
     rows = tuple(tuple((Run(words=one[name]),) for name in ("budget", "amount", "decided", "left")) for one in told)
     about = words.say("report-paper-money.about")
-    notes = [Para(runs=runs(note, words)) for note in describe_coverage(found.budgets, words)]
+    left_out = (*describe_coverage(found.budgets, words), *describe_unbudgeted(found.unbudgeted, words))
+    notes = [Para(runs=runs(note, words)) for note in left_out]
     return [Table(about=about, columns=heads, widths=(43, 19, 19, 19), rows=rows, figures=(1, 2, 3)), *notes]
 
 
