@@ -36,6 +36,7 @@ from bot.services.duties.settled_decisions import SettleDecision
 from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly
 from bot.services.interests.publication_notices import BodyRequest, send_notices
 from bot.services.meetings.ratification import PromptRatification, prompt_ratification
+from bot.services.record.earlier_rows import Backlog, adopt_batch, end_backlog, list_batches
 from bot.services.reminders.next_check import Look, LookAt, Looked, find_due_work, record_check, retry_check
 from bot.services.reminders.redrawn_digests import RedrawDigests, redraw_digests
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
@@ -94,6 +95,15 @@ async def offer_new_terms(store: Store) -> None:
     with contextlib.suppress(NotStoredError):
         for body in await store.bodies():
             await _run_step(store, offer_terms, OfferTerms(act=_system_act(body.team), body=body.id))
+
+
+async def fingerprint_earlier_rows(store: Store) -> None:
+    """After an upgrade, bring the rows that were already stored under the audit log, in short transactions."""
+    for team in await store.fingerprint_backlogs():
+        backlog = Backlog(act=_system_act(team))
+        for batch in await store.read(list_batches, backlog):
+            await store.run(adopt_batch, batch)
+        await store.run(end_backlog, backlog)
 
 
 async def prepare_homes(store: Store) -> None:

@@ -169,6 +169,10 @@ class Store:
         """Return `(team, person)` for everyone who holds an office in more than this many bodies."""
         return await self._read(lambda link: link.rows(everywhere.BUSY_OFFICERS, bodies=bodies))
 
+    async def fingerprint_backlogs(self) -> list[str]:
+        """Return the tenants that still have rows from before the upgrade that introduced fingerprints."""
+        return [team for (team,) in await self._read(lambda link: link.rows(everywhere.FINGERPRINT_BACKLOGS))]
+
     def time(self) -> datetime:
         """Estimate the database's time without a query: its time at the last claim, plus the time elapsed since."""
         database_time, read_at = self._last_clock_reading

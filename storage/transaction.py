@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
+from storage.proof.comparing import ComparisonQueries
 from storage.proof.erasing import ErasureQueries
 from storage.queries import inbox, outbox
 from storage.queries.bodies import BodyQueries
@@ -34,6 +35,7 @@ class Transaction(
     DutyQueries,
     ChannelQueries,
     ErasureQueries,
+    ComparisonQueries,
 ):
     """One service call's access to the database.
 

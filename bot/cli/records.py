@@ -64,6 +64,10 @@ def verify(body: str, *, database: str, out: TextIO, err: TextIO) -> int:
         print(said.say("verified", bodies=report.bodies, events=report.events, decisions=report.decisions), file=out)
         if report.earlier:
             print(said.say("verified-before", count=report.earlier), file=out)
+        if report.adopted_rows:
+            print(said.say("verified-since-upgrade", count=report.adopted_rows), file=out)
+        if report.unchecked_rows:
+            print(said.say("verified-not-yet", count=report.unchecked_rows), file=out)
         for problem in report.problems:
             problems += 1
             print(problem, file=err)
@@ -71,9 +75,11 @@ def verify(body: str, *, database: str, out: TextIO, err: TextIO) -> int:
 
 
 def export(body: str, folder: Path, *, database: str, out: TextIO, err: TextIO) -> int:
-    """`quorate export`: 0 written; 2 no such body, or no such folder."""
-    if not folder.is_dir():
-        print(words().say("no-such-folder", folder=str(folder)), file=err)
+    """`quorate export`: 0 written; 2 no such body, or the folder cannot be created."""
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+    except OSError:
+        print(words().say("folder-not-created", folder=str(folder)), file=err)
         return 2
     written: list[Path] = []
     if body:

@@ -62,7 +62,10 @@ def export(tx: Transaction, query: Export) -> Path | None:
     if body is None:
         return None
     path = query.folder / f"{body.key}-{tx.now().date().isoformat()}-evidence.zip"
+    query.folder.mkdir(parents=True, exist_ok=True)
     half = path.with_suffix(".part")
+    half.unlink(missing_ok=True)
+    half.touch(mode=0o600, exist_ok=False)  # It holds votes and confidential words.
     with ZipFile(half, "w", ZIP_DEFLATED) as file:
         _write(tx, body, file)
     half.replace(path)
@@ -72,7 +75,6 @@ def export(tx: Transaction, query: Export) -> Path | None:
 def export_all(tx: Transaction, query: Export) -> tuple[Path, ...]:
     """A file for each body of the workspace, in a folder of the workspace's own."""
     folder = query.folder / tx.team
-    folder.mkdir(exist_ok=True)
     written = (export(tx, replace(query, body=body.id, folder=folder)) for body in tx.bodies())
     return tuple(path for path in written if path is not None)
 

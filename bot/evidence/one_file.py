@@ -17,6 +17,7 @@ PARTS = (
     "counting",
     "doubts",
     "decisions",
+    "texts",
     "checking",
     "main",
 )
@@ -29,8 +30,9 @@ _HEAD = '''\
     python verify.py NAME-evidence.zip
     python verify.py NAME-evidence.zip --words amber-kite-nine-road
 
-0: the record agrees. 2: it does not. 3: the file cannot be judged. It shares no code with the program that kept the
-record: it reads the log anew, and counts each decision by rules of its own.
+0: the record agrees. 2: it does not. 3: the file cannot be judged. 4: the record agrees, but does not know a file given
+with --file. It shares no code with the program that kept the record: it reads the log again, and counts each
+decision by rules of its own.
 """
 
 from __future__ import annotations

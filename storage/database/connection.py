@@ -5,7 +5,7 @@ Measured on the path of a vote, this costs a quarter as much as executing throug
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Sequence
 from dataclasses import dataclass
 from operator import itemgetter
 from typing import Any, Protocol, TypeVar
@@ -36,6 +36,14 @@ class Driver(Protocol):
     """The interface that `sqlite3` and `psycopg` connections share."""
 
     def execute(self, sql: Any, values: Any = ..., /) -> Cursor: ...
+
+
+class WriteTracker(Protocol):
+    """Executes the writes to some tables in place of the connection, so that it sees the rows that they change."""
+
+    @property
+    def tables(self) -> Container[str]: ...
+    def write(self, table: str, statement: Prepared, values: dict[str, Any]) -> Cursor: ...
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,9 +99,13 @@ class Prepared:
             ready = self._compiled[dialect.name] = self._compile(dialect)
         return ready
 
-    def _compile(self, dialect: Dialect) -> _Compiled:
+    def built(self, dialect: Dialect) -> ClauseElement:
+        """Return the SQLAlchemy statement for a dialect."""
         insert = {"sqlite": sqlite.insert, "postgresql": postgresql.insert}[dialect.name]
-        statement = self.build if isinstance(self.build, ClauseElement) else self.build(insert)
+        return self.build if isinstance(self.build, ClauseElement) else self.build(insert)
+
+    def _compile(self, dialect: Dialect) -> _Compiled:
+        statement = self.built(dialect)
         compiled = statement.compile(dialect=dialect)
         assert isinstance(compiled, SQLCompiler)  # noqa: S101 - narrows for mypy; DML and SELECT compile to this
         params = compiled.params
@@ -109,7 +121,7 @@ class Prepared:
             results=_index_converters(_result_converter(column.type, dialect) for column in columns),
             positional=bool(compiled.positional),
             reads=None if writes or len(tables) != 1 else tables[0],
-            changes=tables[0] if writes else None,
+            changes=_table_names(statement.table)[0] if isinstance(statement, UpdateBase) else None,
             asks=bool(tables) and not writes,
             pick=_make_picker(names),
         )
@@ -143,7 +155,7 @@ class DbConnection:
     `posted` is set when an outbox message is queued, so that the store can wake delivery after the commit.
     """
 
-    __slots__ = ("dialect", "driver", "found", "hopeful", "known", "noted", "posted")
+    __slots__ = ("dialect", "driver", "found", "hopeful", "known", "noted", "posted", "tracker")
 
     def __init__(self, driver: Driver, dialect: Dialect, known: dict[str, Any]) -> None:
         """Wrap a connection. `known` is a cache of immutable data, shared by all connections to this database.
@@ -154,6 +166,7 @@ class DbConnection:
         self.dialect = dialect
         self.known = known
         self.posted = False
+        self.tracker: WriteTracker | None = None
         self.hopeful = False
         """Whether to skip the inbox lookup. A duplicate request then fails on the inbox's key and is rerun."""
         self.noted: dict[Place, Any] = {}
@@ -187,6 +200,12 @@ class DbConnection:
         `values` override those built into the statement. Raises KeyError if a parameter is in neither.
         """
         ready = statement.ready(self.dialect)
+        if ready.changes and self.tracker is not None and ready.changes in self.tracker.tables:
+            return self.tracker.write(ready.changes, statement, values)
+        return self.execute(ready, values)
+
+    def execute(self, ready: _Compiled, values: dict[str, Any]) -> Cursor:
+        """Execute a compiled statement without tracking it. Only `run` and the tracker call this."""
         if ready.changes in self.found:
             del self.found[ready.changes]
         params = list(ready.pick({**ready.given, **values} if ready.given else values))

@@ -126,6 +126,7 @@ class ErasureQueries(LogExportQueries):
                 count = self._link.change(change, **given, instead=_inside(instead) if quoted else instead)
                 places += count if table in TYPED and table not in ("outbox", "toldlines") else 0
         self._link.change(_END, by_team=self.team)
+        self._erased = self._erased or set()
         self._forget(body, words)
         for about in found["decision"] | found["meeting"]:
             self._link.change(_REDRAWN, by_team=self.team, by_body=body, about=about, now=self.now())
@@ -141,6 +142,7 @@ class ErasureQueries(LogExportQueries):
         count = sum(self._link.change(one, **given) for one in _NAMED)
         count += sum(self._link.change(one, **given, by_body=body) for one in _OWN)
         self._link.change(_END, by_team=self.team)
+        self._erased = self._erased or set()
         for words in said - {""}:
             self._forget(body, words, whole=True)
         return count
@@ -148,6 +150,8 @@ class ErasureQueries(LogExportQueries):
     def forget_text(self, mark: str) -> None:
         """Forget the text for which a mark in the log stands."""
         self._link.change(_FORGET, by_team=self.team, mark=mark)
+        self._erased = self._erased or set()
+        self._erased.add(mark)
 
     def _forget(self, body: str, words: str, *, whole: bool = False) -> None:
         """Forget the texts behind the log's marks in which these words stand (`whole`: that are they); not others'."""

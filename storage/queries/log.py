@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import secrets
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cache
 from importlib.metadata import version
@@ -18,6 +18,7 @@ from storage.canonical import encode, moment, plain
 from storage.database.connection import DbConnection, Prepared
 from storage.database.failures import FrozenError
 from storage.facts import AuditEvent
+from storage.proof.fingerprints import RowTracker
 from storage.queries.audit import VERSION, genesis, leaf_hash
 from storage.queries.outcomes import OutcomeQueries
 from storage.queries.row_mapper import RowMapper
@@ -25,6 +26,8 @@ from storage.tables.ledger import STORES_MINUTES
 
 REFUSED = ":refused"
 """The suffix of event types that record a refusal."""
+ROWS_WRITTEN = "system:rows:written"
+"""The event in the workspace's log that carries the fingerprints of a transaction that logs nothing else."""
 EVENTS = RowMapper(AuditEvent, t.Events, by="seq")
 _events, _heads, _texts, _instance = map(t.table_of, (t.Events, t.Heads, t.Texts, t.Instance))
 
@@ -93,6 +96,8 @@ class _Entry:
     data: Mapping[str, Any]
     decision: str | None
     terms: str
+    extra: dict[str, Any] = field(default_factory=dict)
+    """Fields beside `data`: the transaction's row fingerprints (`rows`) and the texts that it erased (`erased`)."""
 
 
 def _commitment(salt: bytes, words: str) -> str:
@@ -118,6 +123,10 @@ class AuditLogQueries(OutcomeQueries):
     def __init__(self, *given: Any, **named: Any) -> None:
         super().__init__(*given, **named)
         self._entries: list[_Entry] = []
+        self._erased: set[str] | None = None
+        self._tracker = RowTracker(self._link, self.team)
+        if self._writing:
+            self._link.tracker = self._tracker
 
     def log(self, body: str, type: str, data: Mapping[str, Any], decision: str | None = None) -> None:  # noqa: A002 - the event's field name
         """Add a `source:subject:action` event to a body's log, or to the workspace's log if `body` is "".
@@ -215,12 +224,26 @@ class AuditLogQueries(OutcomeQueries):
         return None if head is None else head[3]
 
     def _write_log(self) -> None:
+        self._attach_changes()
         by_body: dict[str, list[_Entry]] = {}
         for entry in self._entries:
             by_body.setdefault(entry.body, []).append(entry)
         for body in sorted(by_body):
             self._append(body, by_body[body])
         self._entries.clear()
+
+    def _attach_changes(self) -> None:
+        """Add the row fingerprints to the transaction's last event, and the erased texts to its last in each log."""
+        rows, erased, self._erased = self._tracker.finish(), self._erased, None
+        if (rows or erased) and not self._entries:
+            self.log("", ROWS_WRITTEN, {})
+        if rows:
+            # A body's log is preferred, because its verification codes then cover the fingerprints.
+            last = next((entry for entry in reversed(self._entries) if entry.body), self._entries[-1])
+            last.extra["rows"] = rows
+        if erased is not None:
+            for entry in {entry.body: entry for entry in self._entries}.values():
+                entry.extra["erased"] = sorted(erased)
 
     def _append(self, body: str, entries: list[_Entry]) -> None:
         at = self._asked or self.now()
@@ -238,7 +261,11 @@ class AuditLogQueries(OutcomeQueries):
         at = max(at, last_at)
         for entry in entries:
             event = {"origin": origin, "seq": size, "prev": leaf, "type": entry.type, "at": at}
-            encoded = encode(self._build_event(entry, {**event, "at": moment(at)}))
+            document = self._build_event(entry, {**event, "at": moment(at)})
+            if entry.extra or not size:
+                # A first event always has `rows`, which shows that the log is not older than fingerprints.
+                document = plain({**document, **({} if size else {"rows": {}}), **entry.extra})
+            encoded = encode(document)
             size, leaf = size + 1, leaf_hash(encoded).hex()
             self._link.change(_APPEND, team=self.team, decision=entry.decision, leaf=leaf, bytes=encoded, **event)
         self._link.noted[place] = (size, leaf, at, None)

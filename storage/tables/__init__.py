@@ -38,7 +38,18 @@ from storage.tables.guidance import Guidances
 from storage.tables.installed import Installations, InstallStates
 from storage.tables.interests import Asked, Confirmations, Interests, ItemConflicts, MatterRulings, Rounds
 from storage.tables.issued import IssuedFiles, Letterheads
-from storage.tables.ledger import Checkpoints, Erasing, Events, Heads, Inbox, Instance, Outbox, Texts, Witnesses
+from storage.tables.ledger import (
+    Checkpoints,
+    Erasing,
+    Events,
+    Fingerprints,
+    Heads,
+    Inbox,
+    Instance,
+    Outbox,
+    Texts,
+    Witnesses,
+)
 from storage.tables.matter_questions import MatterQuestions
 from storage.tables.matters import Marks, SubGroups
 from storage.tables.meetings import (
@@ -88,6 +99,7 @@ __all__ = [
     "Erasing",
     "Events",
     "Feeds",
+    "Fingerprints",
     "FormerNames",
     "Fundings",
     "Guidances",

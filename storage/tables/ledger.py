@@ -105,6 +105,17 @@ class Texts(Row, table=True):
     words: str = column(Text())
 
 
+class Fingerprints(Row, table=True):
+    """The salt and current fingerprint of each covered row. `source` is its table, and `key` its primary key."""
+
+    team: str = Field(primary_key=True)
+    source: str = Field(primary_key=True)
+    key: str = Field(primary_key=True)
+    salt: str
+    digest: str
+    __table_args__ = (where("source = ''", "ix_fingerprints_backlog", "team"),)
+
+
 class Erasing(Row, table=True):
     """Has a row only while an act erases free text: then what is otherwise never changed gives way."""
 

@@ -10,7 +10,7 @@ import pytest
 
 from bot.cli.command import main
 from storage.store import open_store
-from tests.storage.released.kept import EACH, opened
+from tests.storage.released.kept import EACH, opened, upgraded
 
 
 @pytest.fixture(params=EACH, ids="-".join)
@@ -38,3 +38,17 @@ def test_a_released_versions_log_is_exported_and_verified(kept, tmp_path, capsys
     command = [sys.executable, "-I", "-S", "verify.py", path.name]
     alone = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert (alone.returncode, alone.stdout, alone.stderr) == (0, said, "")
+
+
+@pytest.mark.parametrize("body", [("--body", "cluster"), ()])
+def test_export_creates_its_folder_and_only_the_owner_can_read_the_file(tmp_path, body):
+    url, folder = upgraded("0062", "sqlite", tmp_path), tmp_path / "new" / "evidence"
+    assert main(["export", *body, "--out", str(folder), "--database", url]) == 0
+    assert {path.stat().st_mode & 0o777 for path in folder.rglob("*.zip")} == {0o600}
+    assert {main(["verify", str(path)]) for path in folder.rglob("*.zip")} == {0}
+
+
+def test_export_says_when_it_cannot_create_its_folder(tmp_path, capsys):
+    (tmp_path / "file").touch()
+    assert main(["export", "--out", str(tmp_path / "file"), "--database", "sqlite:///unused.db"]) == 2
+    assert "could not be created" in capsys.readouterr().err

@@ -9,7 +9,7 @@ from storage.transaction import Transaction
 
 APART = frozenset(
     {
-        *("inbox", "outbox", "heads", "events", "texts", "instance", "counters", "reminders"),
+        *("inbox", "outbox", "heads", "events", "texts", "instance", "counters", "reminders", "fingerprints"),
         *("people", "formernames", "terms", "drafts", "feeds", "passes", "practices", "checkpoints", "erasing"),
     }
 )

@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 
 from storage.canonical import canonical, encode, plain
 from storage.queries.audit import genesis, leaf_hash, root, verify_chain
+from storage.queries.log import ROWS_WRITTEN
 from storage.store import open_store
 from tests.storage.acting import BODY, DECISION, TEAM, Cast, Do, act, cast, found_body
 from tests.storage.raw import execute
@@ -123,7 +124,9 @@ async def test_two_events_of_an_act_follow_each_other(voting):
 
     await voting.run(service, Do(act=act()))
     log = await voting.read(lambda tx, _: [json.loads(e.bytes) for e in tx.audit(BODY)][1:], Do(act=act()))
-    own = await voting.read(lambda tx, _: [json.loads(e.bytes) for e in tx.audit("")], Do(act=act()))
+    own = await voting.read(
+        lambda tx, _: [json.loads(e.bytes) for e in tx.audit("") if e.type != ROWS_WRITTEN], Do(act=act())
+    )
     assert [event["data"]["number"] for event in log] == [0, 1, 2]
     assert [event["data"]["number"] for event in own] == [9]
     assert own[0]["origin"].endswith(f"/{TEAM}")

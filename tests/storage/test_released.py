@@ -82,7 +82,8 @@ def test_verify_finds_nothing_wrong(kept, capsys):
     summary, *notes = output.out.splitlines()
     assert (summary, output.err) == (f"{bodies} committees, {events} events, {decisions} decisions checked.", "")
     imported = count(kept, "earlierdecisions")
-    assert ["not recounted" in note for note in notes] == ([True] if imported else [])
+    assert ["not recounted" in note for note in notes] == ([True, False] if imported else [False])
+    assert "predate the upgrade and were not checked" in notes[-1]
 
 
 @pytest.mark.parametrize("statement", ["DELETE FROM ballots", "UPDATE events SET type = 'x'"])

@@ -8,6 +8,7 @@ from typing import Any
 from bot.evidence.verifier.bundle import Bundle
 from bot.evidence.verifier.decisions import Decisions
 from bot.evidence.verifier.log import Log, phrase
+from bot.evidence.verifier.texts import MissingTexts
 
 WITNESSED, BEFORE = "slack:checkpoint:witnessed", "setup:earlier:recorded"
 
@@ -29,14 +30,19 @@ class Checked:
         self.witnesses: list[dict[str, Any]] = []
         self.roots: dict[int, bytes] = {}
         self.before = 0
+        self.missing_texts = MissingTexts(texts)
+        self.logged_papers: list[Any] = []
         self.read(older)
+        self.lost_texts, self.doubtful_texts = self.missing_texts.judge(self.decisions)
+        if list(bundle.each("papers.jsonl")) != self.logged_papers:
+            self.wrong.append("The list of files that went out (papers.jsonl) is not what the log says.")
         self.agreeing = sum(self.roots.get(size, b"").hex() == root for size, root, _ in self.checkpoints)
         self.hold_checkpoints()
         self.hold_words(words)
 
     @property
     def problems(self) -> list[str]:
-        return [*self.wrong, *self.decisions.problems, *self.bundle.problems]
+        return [*self.wrong, *self.decisions.problems, *self.bundle.problems, *self.lost_texts]
 
     def read(self, older: Bundle | None) -> None:
         """Go through the log once, beside the older one."""
@@ -62,11 +68,13 @@ class Checked:
 
     def take(self, said: Any, line: bytes) -> None:
         kind = str(said.get("type"))
+        self.missing_texts.add(self.log.size, said)
         if kind == WITNESSED:
             data, at = said["data"], str(said.get("at"))
             self.witnesses.append({**data, "at": at, "person": (said.get("actor") or {}).get("user")})
         elif ":paper:" in kind:
             self.papers.append((self.log.size, str(said.get("at")), line))
+            self.logged_papers.append({"entry": said.get("seq"), "at": said.get("at"), **said["data"]})
         elif kind == BEFORE:
             self.before += 1
         else:

@@ -12,12 +12,12 @@ from bot.evidence.verifier.bundle import Bundle, UnreadableError
 from bot.evidence.verifier.checking import Checked
 from bot.evidence.verifier.log import sha256
 
-AGREES, DIFFERS, CANNOT_TELL = 0, 2, 3
+AGREES, DIFFERS, CANNOT_TELL, UNKNOWN_FILE = 0, 2, 3, 4
 MAX_PROBLEMS = 20
 
 
 def main(arguments: Sequence[str] | None = None, out: TextIO | None = None) -> int:
-    """0 it agrees, 2 it does not, 3 the file cannot be judged."""
+    """0 it agrees, 2 it does not, 3 the file cannot be judged, 4 it agrees but does not know a `--file`."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("bundle", help="the file that ends in -evidence.zip")
     parser.add_argument("--words", action="append", default=[], help="four words that somebody noted of the record")
@@ -39,7 +39,7 @@ def verify(bundle: str, words: Sequence[str], against: str | None, files: Sequen
     except (UnreadableError, OSError) as error:
         out.write(f"This cannot be judged. {error}\n")
         return CANNOT_TELL
-    wrong = [*checked.problems, *(line for fits, line in papers if not fits)]
+    wrong, unknown = checked.problems, [line for fits, line in papers if not fits]
     if not checked.log.size:
         out.write("This cannot be judged. The log in it is empty.\n")
         return CANNOT_TELL
@@ -47,8 +47,8 @@ def verify(bundle: str, words: Sequence[str], against: str | None, files: Sequen
     if wrong:
         more = [f"And {len(wrong) - MAX_PROBLEMS} more."] if len(wrong) > MAX_PROBLEMS else []
         lines = ["THIS RECORD DOES NOT AGREE.", *(f"- {one}" for one in wrong[:MAX_PROBLEMS]), *more]
-    out.write("\n".join([*lines, *unchecked(checked)]) + "\n")
-    return DIFFERS if wrong else AGREES
+    out.write("\n".join([*lines, *unknown, *unchecked(checked)]) + "\n")
+    return DIFFERS if wrong else UNKNOWN_FILE if unknown else AGREES
 
 
 def told(checked: Checked, words: Sequence[str], against: str | None) -> Iterator[str]:
@@ -92,6 +92,12 @@ def unchecked(checked: Checked) -> Iterator[str]:
     if checked.before:
         rows = counted(checked.before, "row")
         yield f"Not checked: {rows} recorded before Quorate. They stand as they were written down, and count nowhere."
+    if checked.doubtful_texts:
+        texts = counted(checked.doubtful_texts, "missing text")
+        yield f"Not checked: {texts}, which an erasure may have removed without listing them in this log."
+    yield "Not checked: the names in people.jsonl. The log knows people by their Slack IDs, so confirm those in Slack."
+    if checked.checkpoints:
+        yield "Not checked: the times in checkpoints.txt, missing lines, and older words that you did not give."
     yield "Not checked: whether those who voted were free to."
 
 
@@ -101,7 +107,10 @@ def paper(checked: Checked, name: str) -> tuple[bool, str]:
     for entry, at, line in checked.papers:
         if mark in line:
             return True, f"{Path(name).name} is the one that went out on {at[:10]} (entry {entry})."
-    return False, f"{Path(name).name} is not a file that went out."
+    return False, (
+        f"UNKNOWN FILE: {Path(name).name} is not a file that went out, according to this record. "
+        "It may have been edited or saved again, or made after this evidence."
+    )
 
 
 def counted(number: int, what: str) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.decision.money import find_money_class
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
     from bot.rules.terms.parts import Terms
     from bot.services.read_models.decision import DecisionBrief
-    from storage.facts import Decision
+    from storage.facts import CastBallotFact, Decision
     from storage.transaction import Transaction
 
 ALL = 1_000_000
@@ -70,6 +70,10 @@ class VerifyReport:
     decisions: int
     problems: tuple[str, ...]
     earlier: int = 0
+    adopted_rows: int = 0
+    """Rows from before an upgrade, which are checked against how they stood after it."""
+    unchecked_rows: int = 0
+    """Rows from before an upgrade, which the log does not cover yet."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -96,7 +100,7 @@ def explain(tx: Transaction, query: ExplainQuery) -> Explanation | None:
 
 
 def verify(tx: Transaction, query: VerifyQuery) -> VerifyReport:
-    """Check each body's audit log, hash by hash, and replay every outcome from frozen terms and stored facts.
+    """Check each body's audit log, compare the tables with it, and replay every outcome from the stored facts.
 
     What it cannot see: a log that was replaced as a whole together with the database (that needs a witness outside).
     """
@@ -109,15 +113,33 @@ def verify(tx: Transaction, query: VerifyQuery) -> VerifyReport:
         size, leaf = tx.audit_head(body.id)
         through = GoingThrough(tx, body.id)
         found = verify_chain(through.log(), origin=tx.origin(body.id), size=size, leaf=leaf)
-        problems += [f"{body.key}: {problem}" for problem in found]
+        problems += [f"{body.key}: {problem}" for problem in found or tx.checkpoint_problems(body.id)]
         events += through.events
         idents = tx.decision_ids(body.id)
         decisions += len(idents)
-        kept = filter(None, map(tx.decision, idents))
-        problems += [f"{d.ref}: {problem}" for d in kept for problem in _problems(tx, d, through.about(d.id))]
+        for ident in idents:
+            problems += _check_decision(tx, ident, through.about(ident))
     earlier = sum(len(tx.earlier_decisions(body.id)) for body in bodies)
-    said = tuple(problems)
-    return VerifyReport(bodies=len(bodies), events=events, decisions=decisions, problems=said, earlier=earlier)
+    report = VerifyReport(
+        bodies=len(bodies), events=events, decisions=decisions, problems=tuple(problems), earlier=earlier
+    )
+    if named is not None and not bodies:
+        return report
+    tables = tx.compare_with_log(None if named is None else bodies[0].id)
+    problems += [f"{tx.team}: {problem}" for problem in tables.problems]
+    return replace(report, problems=tuple(problems), adopted_rows=tables.adopted, unchecked_rows=tables.waiting)
+
+
+def _check_decision(tx: Transaction, ident: str, events: list[Mapping[str, Any]]) -> list[str]:
+    """List a decision's problems. Altered rows can make it impossible to load, which is reported as one too."""
+    name, problems = ident, []
+    try:
+        if (decision := tx.decision(ident)) is not None:
+            name = decision.ref
+            problems.extend(_problems(tx, decision, events))
+    except (LookupError, ValueError, TypeError) as error:
+        problems.append(f"it cannot be counted again ({type(error).__name__})")
+    return [f"{name}: {problem}" for problem in problems]
 
 
 def _workspace_problems(tx: Transaction) -> list[str]:
@@ -237,19 +259,31 @@ def _choice(tx: Transaction, logged: str) -> str | None:
     return logged if logged in set(Choice) else tx.text_of(logged)
 
 
+def _has_logged_voter_and_reason(tx: Transaction, ballot: CastBallotFact, event: Mapping[str, Any]) -> bool:
+    """Compare who voted, and why, with the event. Earlier releases did not log the reason for a recorded vote."""
+    data, is_own_vote = event["data"], event["type"] == "slack:ballot:cast"
+    if ballot.cast_by != (event["actor"]["user"] if is_own_vote else data.get("of", ballot.cast_by)):
+        return False
+    if data.get("reason"):
+        return tx.text_of(data["reason"]) in (ballot.reason, None)  # None: it was erased.
+    return not ballot.reason or not (is_own_vote or "reason" in data)
+
+
 def _ballot_problems(tx: Transaction, decision: Decision, events: list[Mapping[str, Any]]) -> Iterator[str]:
     """Every ballot stored is in the log and the other way round; each counts, was replaced or was made void."""
     stored = {ballot.id: ballot for ballot in tx.ballots(decision.id, live_only=False)}
-    logged = {str(event["data"]["ballot"]): event["data"] for event in events if event["type"] in CAST}
+    logged = {str(event["data"]["ballot"]): event for event in events if event["type"] in CAST}
     for ident in sorted(stored.keys() - logged.keys()):
         yield f"ballot {ident} is not in the log"
     for ident in sorted(logged.keys() - stored.keys()):
         yield f"ballot {ident} is in the log alone"
     for ident in sorted(stored.keys() & logged.keys()):
-        ballot, data = stored[ident], logged[ident]
+        ballot, data = stored[ident], logged[ident]["data"]
         said = (data.get("seat", data.get("of_seat")), _choice(tx, data["choice"]), data.get("capacity", "self"))
         if said != (ballot.seat, ballot.choice.value, ballot.capacity.value):
             yield f"ballot {ident} is not what the log says"
+        if not _has_logged_voter_and_reason(tx, ballot, logged[ident]):
+            yield f"the voter or the reason of ballot {ident} is not what the log says"
         if decision.closes_at is not None and ballot.cast_at >= decision.closes_at:
             yield f"ballot {ident} was cast after the deadline"
         if ballot.live != (not ballot.ended):

@@ -97,7 +97,7 @@ def record_vote(tx: Transaction, command: RecordVote) -> VoteRecorded | Refusal 
         evidence=evidence,
         at=now,
     )
-    return _recorded(tx, decision, vote, command.choice)
+    return _recorded(tx, decision, vote, command.choice, ballot.reason)
 
 
 def _bar(tx: Transaction, decision: Decision, terms: Terms, command: RecordVote, holder: str | None) -> Finding | None:
@@ -131,7 +131,13 @@ def has_objected(recorded: Iterable[RecordedVote], seat: str, person: str) -> bo
 
 
 def store_recorded_vote(
-    tx: Transaction, decision: Decision, vote: RecordedVote, choice: Choice, capacity: Capacity = Capacity.SELF
+    tx: Transaction,
+    decision: Decision,
+    vote: RecordedVote,
+    choice: Choice,
+    capacity: Capacity = Capacity.SELF,
+    *,
+    reason: str = "",
 ) -> None:
     """Store and log who recorded a ballot or proxy vote that has just been added, and queue the voter's receipt."""
     tx.add_recorded_vote(vote)
@@ -142,13 +148,14 @@ def store_recorded_vote(
         tx.log(decision.body, "slack:proxy:voted", {**data, "received": vote.received.value}, decision=decision.id)
     else:
         data |= {"capacity": capacity.value} if vote.by_show_of_hands else {"evidence": tx.text(vote.evidence)}
+        data["reason"] = tx.text(reason) if reason else None
         tx.log(decision.body, "slack:ballot:recorded", {**facts, **data}, decision=decision.id)
     about = f"{decision.id}:{vote.ballot}"
     notify(tx, "recorded-receipt", decision, vote.person, about, data={**facts, "choice": choice.value})
 
 
-def _recorded(tx: Transaction, decision: Decision, vote: RecordedVote, choice: Choice) -> VoteRecorded:
-    store_recorded_vote(tx, decision, vote, choice)
+def _recorded(tx: Transaction, decision: Decision, vote: RecordedVote, choice: Choice, reason: str) -> VoteRecorded:
+    store_recorded_vote(tx, decision, vote, choice, reason=reason)
     refresh_card(tx, decision)
     facts = {"ballot": vote.ballot, "of_seat": vote.seat, "received": vote.received.value}
     about = f"{decision.id}:{vote.ballot}"

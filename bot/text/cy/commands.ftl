@@ -99,7 +99,6 @@ verified-before = { $count ->
    *[other] Cofnodwyd { $count } penderfyniad cyn Quorate. Maent wedi’u cadw fel y cawsant eu mewnforio, heb eu hailgyfrif.
  }
 exported = Wedi creu { $file }. Mae’n enwi pobl ac yn dangos eu pleidleisiau, felly rhowch y ffeil i archwilydd yn unig.
-no-such-folder = Nid oes ffolder { $folder }.
 
 ## quorate replay
 

@@ -106,7 +106,6 @@ verified-before = { $count ->
    *[other] { $count } decisions predate Quorate. They are kept as imported and were not recounted.
  }
 exported = Created { $file }. It names people and shows how they voted, so give it only to an auditor.
-no-such-folder = There is no folder { $folder }.
 
 ## quorate replay
 

@@ -89,10 +89,11 @@ async def test_the_workspaces_own_log_and_the_texts_beside_it_are_checked_too(wo
     assert any(named in problem for problem in found), found
 
 
-async def test_a_text_that_was_erased_leaves_the_log_whole(world):
-    await world.opened()
-    tamper(world, "DELETE FROM texts")
-    assert await problems(world) == ()
+async def test_a_text_that_is_deleted_without_an_erasure_is_missed(world):
+    await world.opened(title="Minibus")
+    tamper(world, "DELETE FROM texts WHERE words = 'Minibus'")
+    (problem,) = await problems(world)
+    assert "missing without an erasure" in problem
 
 
 async def test_a_body_that_is_not_there_is_named(world):

@@ -1,0 +1,83 @@
+"""Checks that every text for which the log holds a mark is in the file, unless it was erased or is a secret vote."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from bot.evidence.verifier.decisions import UNREADABLE, Decisions
+
+HASH = re.compile("[0-9a-f]{64}")
+PLAIN_HASH_FIELD = re.compile("terms|root|(.*_)?(sha|sha256|hash)")
+"""The fields of an entry that hold an ordinary hash. Any other hash is the mark of a text."""
+VOTE_ENTRIES = (
+    "slack:ballot:cast",
+    "slack:ballot:recorded",
+    "slack:proxy:given",
+    "slack:proxy:voted",
+    "clock:decision:closed",
+)
+"""Entries whose texts are left out while a decision has not closed, and if its terms never show the votes."""
+
+
+class MissingTexts:
+    """Follows the log and collects the marks that have no text in the file."""
+
+    def __init__(self, texts: dict[str, str]) -> None:
+        self.texts = texts
+        self.missing: dict[str, tuple[int, str, Any]] = {}
+        """By mark: the number of the entry, its type and its decision."""
+        self.classes: dict[str, Any] = {}
+        self.erased: set[str] = set()
+        self.last_unlisted_erasure = 0
+        """The number of the last erasure by an earlier release, which did not log which texts it removed."""
+
+    def add(self, number: int, entry: Any) -> None:
+        kind, data = str(entry.get("type")), entry["data"]
+        if kind == "slack:decision:opened":
+            self.classes[data.get("decision")] = data.get("class")
+        if isinstance(entry.get("erased"), list):
+            self.erased.update(map(str, entry["erased"]))
+        elif kind.endswith(":record:erased") and "places" in data:
+            self.last_unlisted_erasure = number
+        for mark in find_marks(data):
+            if mark not in self.texts:
+                self.missing.setdefault(mark, (number, kind, data.get("decision")))
+
+    def judge(self, decisions: Decisions) -> tuple[list[str], int]:
+        """Return a problem for each entry that has lost a text, and the number of texts that may have been erased."""
+        lost, doubtful = set(), 0
+        for mark, (number, kind, decision) in self.missing.items():
+            if mark in self.erased or (kind in VOTE_ENTRIES and not self.shows_votes(decisions, decision)):
+                continue
+            # A person's name is erased from every body's documents, but only one body's log records the erasure.
+            if number < self.last_unlisted_erasure or ":paper:" in kind:
+                doubtful += 1
+            else:
+                lost.add(number)
+        problems = [
+            f"A text of entry {number} is missing, and the log has no erasure of it." for number in sorted(lost)
+        ]
+        return problems, doubtful
+
+    def shows_votes(self, decisions: Decisions, decision: str) -> bool:
+        if decision not in decisions.closed:
+            return False
+        try:
+            terms = decisions.terms(decisions.closed[decision]["terms"])
+            shown = terms.classes.get(self.classes[decision], {}).get("shown") or terms.ballots.get("shown")
+        except UNREADABLE:
+            return True
+        return bool(shown != "never")
+
+
+def find_marks(value: Any, field: str = "") -> Iterator[str]:
+    if isinstance(value, dict):
+        for name, item in value.items():
+            yield from find_marks(item, name)
+    elif isinstance(value, list):
+        for item in value:
+            yield from find_marks(item, field)
+    elif isinstance(value, str) and HASH.fullmatch(value) and not PLAIN_HASH_FIELD.fullmatch(field):
+        yield value

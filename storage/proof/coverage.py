@@ -1,0 +1,39 @@
+"""Which stored facts `quorate verify` compares with the audit log.
+
+Every table and column in the models is covered by row fingerprints unless it is named here, so a new one is covered
+without further work. A test compares these lists with what documents read and with `docs/proof.md`.
+"""
+
+from __future__ import annotations
+
+from sqlalchemy import Table
+
+from storage.tables import METADATA
+
+CHECKED_SEPARATELY = frozenset({"ballots", "checkpoints", "electors", "events", "heads", "terms", "texts"})
+"""Tables with checks of their own: the log itself, what it holds a hash of, and what every vote writes."""
+WORKING_TABLES = frozenset(
+    {
+        "counters",
+        "drafts",
+        "erasing",
+        "feeds",
+        "fingerprints",
+        "inbox",
+        "installations",
+        "installstates",
+        "instance",
+        "outbox",
+        "passes",
+        "practices",
+        "reminders",
+        "toldlines",
+    }
+)
+"""Tables that keep the program running and are no part of a committee's record."""
+WORKING_COLUMNS = {"decisions": frozenset({"card_ts", "reminded_at", "result_ts", "unsettled"})}
+"""The same, for columns of tables that are otherwise covered."""
+
+FINGERPRINTED: dict[str, Table] = {
+    name: table for name, table in sorted(METADATA.tables.items()) if name not in CHECKED_SEPARATELY | WORKING_TABLES
+}

@@ -1,0 +1,242 @@
+"""Change each column that a document reads, and each file of the auditor's bundle, one at a time.
+
+Each change must be detected, or be listed in `docs/proof.md` as not covered.
+"""
+
+from __future__ import annotations
+
+import io
+import json
+import re
+import sqlite3
+from contextlib import closing, contextmanager
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from itertools import zip_longest
+from pathlib import Path
+from unittest.mock import patch
+
+import pytest
+import pytest_asyncio
+from sqlalchemy import Boolean
+from sqlalchemy.dialects import sqlite
+
+from bot.evidence.bundle import BundleQuery, bundled
+from bot.evidence.verifier.main import verify as verify_bundle
+from bot.rules.facts.findings import Refusal
+from bot.services.common.visibility import Readers
+from bot.services.read_models.documents import OF_A_MEETING, Document, DocumentQuery, document
+from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.read_models.letterheads import LetterheadQuery, letterhead_file
+from bot.services.registers.published import SiteQuery, site
+from storage.database import sqlite_file
+from storage.database.batch_reads import BatchReadConnection
+from storage.facts import Act
+from storage.proof.coverage import FINGERPRINTED
+from storage.tables import METADATA
+from storage.transaction import Transaction
+from tests.databases import sqlite_url
+from tests.evidence import tampering
+from tests.services.world import TEAM
+from tests.storage.released.story import Told, play
+
+pytestmark = pytest.mark.e2e
+
+MANUAL = Path(__file__).parents[2] / "docs" / "proof.md"
+ACT = Act(team=TEAM, person="", via="terminal")
+DIALECT = sqlite.dialect()
+
+
+@dataclass
+class History:
+    """A database that a test may edit. Its triggers and constraints are off, as they would be for a forger."""
+
+    connection: sqlite3.Connection
+    now: datetime
+    known: dict
+
+    def read(self):
+        link = BatchReadConnection(self.connection, DIALECT, self.known)
+        return Transaction(link, ACT, lambda _: self.now, writing=False)
+
+    @contextmanager
+    def undone(self):
+        self.connection.execute("BEGIN")
+        try:
+            yield
+        finally:
+            self.connection.execute("ROLLBACK")
+
+    def edit(self, table, column, where="1"):
+        """Give a column of one row a different value, preferring a row in which it has one."""
+        model = METADATA.tables[table].c
+        mine = f"team = '{TEAM}' AND {where}"
+        query = f"SELECT rowid, \"{column}\" FROM {table} WHERE {mine} ORDER BY coalesce(\"{column}\", '') = '', rowid"  # noqa: S608 - names from the models
+        row = self.connection.execute(query).fetchone()
+        assert row, f"the story leaves {table} empty"
+        update = f'UPDATE {table} SET "{column}" = ? WHERE rowid = ?'  # noqa: S608 - names from the models
+        self.connection.execute(update, (other_value(model[column], row[1]), row[0]))
+
+
+def other_value(column, value):
+    if isinstance(column.type, Boolean):
+        return not value
+    if type(column.type).__name__ == "Instant":
+        earlier = datetime.fromisoformat(value or "2026-11-25T09:00:00+00:00") - timedelta(days=1)
+        return earlier.isoformat(timespec="microseconds")
+    if isinstance(value, int):
+        return value + 100_000
+    if isinstance(value, bytes):
+        return value + b" "
+    return "7" if value is None else value[:-1] + ("e" if value.endswith("f") else "f")
+
+
+@pytest_asyncio.fixture(scope="module")
+async def history(tmp_path_factory):
+    url = sqlite_url(tmp_path_factory.mktemp("history"))
+    with patch.object(sqlite_file, "_PRAGMAS", (*sqlite_file._PRAGMAS, "synchronous = OFF")):
+        world = await Told.start(url)
+        await play(world)
+        await world.store.stop()
+    with closing(sqlite3.connect(url.removeprefix("sqlite:///"), isolation_level=None)) as connection:
+        for (name,) in connection.execute("SELECT name FROM sqlite_master WHERE type = 'trigger'").fetchall():
+            connection.execute(f'DROP TRIGGER "{name}"')
+        connection.execute("PRAGMA ignore_check_constraints = ON")
+        yield History(connection, world.now, {})
+
+
+@pytest.fixture(scope="module")
+def columns_read(history):
+    """Ask SQLite which columns are read while the facts for every document are gathered."""
+    columns, built = set(), set()
+
+    def note(action, table, column, *_):
+        if action == sqlite3.SQLITE_READ and table in METADATA.tables and column in METADATA.tables[table].c:
+            columns.add((table, column))
+        return sqlite3.SQLITE_OK
+
+    queries = list(list_documents(history.read()))
+    history.connection.set_authorizer(note)
+    for query in queries:
+        if not isinstance(document(history.read(), query), Refusal):
+            built.add(query.document)
+    for body in history.read().bodies():
+        site(history.read(), SiteQuery(act=ACT, body=body.key))
+        letterhead_file(history.read(), LetterheadQuery(act=ACT, body=body.id))
+    history.connection.set_authorizer(None)
+    assert built == set(Document)
+    assert {("agendaitems", "note"), ("budgets", "amount_pence"), ("people", "name"), ("ballots", "cast_by")} <= columns
+    return columns
+
+
+def list_documents(tx):
+    for body in tx.bodies():
+        for kind in Document:
+            subjects = [""]
+            if kind in OF_A_MEETING:
+                subjects = [meeting.id for meeting in tx.meetings(body.id)]
+            elif kind is Document.NOTICE:
+                subjects = tx.decision_ids(body.id)
+            for about in subjects:
+                for readers in (Readers.MEMBERS, Readers.PUBLIC):
+                    yield DocumentQuery(act=ACT, document=kind, body=body.key, about=about, readers=readers, owed=True)
+
+
+def listed_under(heading):
+    """Return the names in the first column of the table under a heading of the manual."""
+    section = MANUAL.read_text().split(f"### {heading}\n")[1].split("\n#")[0]
+    cells = [line.split("|")[1] for line in section.splitlines() if line.startswith("|")]
+    return {name for cell in cells for name in re.findall("`(.+?)`", cell)}
+
+
+def test_the_untouched_history_agrees(history):
+    report = verify(history.read(), VerifyQuery(act=ACT))
+    assert (report.problems, report.adopted_rows, report.unchecked_rows) == ((), 0, 0)
+
+
+def test_a_change_to_any_column_that_a_document_reads_is_detected_or_listed(history, columns_read):
+    missed = set()
+    # To save time, each round changes one column in every fingerprinted table. The report names the table.
+    by_table = [[pair for pair in sorted(columns_read) if pair[0] == table] for table in FINGERPRINTED]
+    for changes in zip_longest(*by_table):
+        with history.undone():
+            for table, column in filter(None, changes):
+                # The logs are found through the bodies, so change the identity of a body that is alone in its round.
+                if (table, column) not in (("bodies", "id"), ("bodies", "team")):
+                    history.edit(table, column)
+            named = {problem.partition(":")[0] for problem in history.read().compare_with_log().problems}
+        assert named <= {table for table, _ in filter(None, changes)}
+        missed |= {pair for pair in filter(None, changes) if pair[0] not in named}
+    for table, column in sorted(missed | {pair for pair in columns_read if pair[0] not in FINGERPRINTED}):
+        missed.discard((table, column))
+        with history.undone():
+            history.edit(table, column, "ended != ''" if (table, column) == ("ballots", "ended") else "1")
+            if not verify(history.read(), VerifyQuery(act=ACT)).problems:
+                missed.add((table, column))
+    assert {f"{table}.{column}" for table, column in missed} == listed_under("Not covered in the database")
+
+
+def test_a_row_deleted_from_any_covered_table_is_detected_even_with_its_fingerprint(history):
+    tables = [table for table in FINGERPRINTED if table != "bodies"]
+    with history.undone():
+        for table in tables:
+            history.connection.execute(f"DELETE FROM {table}")  # noqa: S608 - names from the models
+        history.connection.execute("DELETE FROM fingerprints WHERE source != 'bodies'")
+        problems = history.read().compare_with_log().problems
+    assert [problem.partition(":")[0] for problem in problems if "missing from the table" in problem] == tables
+
+
+@pytest.fixture(scope="module")
+def bundles(history):
+    return {
+        body.key: tampering.read(io.BytesIO(bundled(history.read(), BundleQuery(act=ACT, body=body.id))))
+        for body in history.read().bodies()
+    }
+
+
+def judge(log, files):
+    output = io.StringIO()
+    return verify_bundle(tampering.packed(log, files), (), None, (), output), output.getvalue()
+
+
+def test_every_untouched_bundle_agrees_with_no_text_in_doubt(bundles):
+    for key, bundle in bundles.items():
+        status, output = judge(*bundle)
+        assert (status, "missing text" in output) == (0, False), (key, output)
+
+
+def test_a_change_to_any_file_of_the_bundle_is_detected_or_listed(bundles):
+    log, files = bundles["cluster"]
+    missed = set()
+    for name, content in files.items():
+        # Change the first date, or the first name, or else add a line.
+        changed = re.sub(
+            rb'20(\d\d-\d\d-\d\dT)|"name":"', lambda m: b"19" + m[1] if m[1] else m[0] + b"X", content, count=1
+        )
+        changed = content + b'{"decision":"X"}\n' if changed == content else changed
+        if name == "electorates.jsonl":
+            changed = content.replace(b'"U0', b'"U9', 1)
+        for edited in (changed, b""):
+            status, output = judge(log, {**files, name: edited})
+            if status == 0 and edited != content:
+                missed.add(name)
+                assert name not in ("people.jsonl", "checkpoints.txt") or re.search(f"Not checked: .*{name}", output)
+    assert judge([{**log[0], "at": "2020"}, *log[1:]], files)[0] == 2
+    assert missed == listed_under("Not covered in the auditor's file")
+
+
+def test_deleting_any_kind_of_text_from_the_bundle_is_detected_or_reported(bundles):
+    log, files = bundles["cluster"]
+    texts, tried = tampering.lines(files, "texts.jsonl"), set()
+    for text in texts:
+        entry = next(entry for entry in log if text["commitment"] in json.dumps(entry["data"]))
+        if entry["type"] in tried:
+            continue
+        tried.add(entry["type"])
+        rest = tampering.joined(other for other in texts if other is not text)
+        status, output = judge(log, {**files, "texts.jsonl": rest})
+        if ":paper:" in entry["type"]:
+            assert (status, "Not checked: 1 missing text" in output) == (0, True)
+        else:
+            assert (status, f"A text of entry {entry['seq'] + 1} is missing" in output) == (2, True), entry["type"]
+    assert {"slack:decision:opened", "slack:ballot:cast", "clock:decision:closed"} <= tried
