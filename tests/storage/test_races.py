@@ -74,7 +74,7 @@ async def test_the_close_is_the_last_event_that_counts_ballots(replicas, url):
     weather = random.Random(7)
     for number in range(20):
         await one_round(replicas, f"R{number}", weather)
-    events = execute(url, "SELECT seq, type, decision FROM events ORDER BY seq")
+    events = execute(url, "SELECT seq, type, decision FROM events WHERE type != 'system:rows:written' ORDER BY seq")
     closed = {decision: seq for seq, kind, decision in events if kind == "sweep:decision:closed"}
     late = [seq for seq, kind, decision in events if kind == "slack:ballot:cast" and seq > closed[decision]]
     assert len(closed) == 20

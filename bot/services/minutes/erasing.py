@@ -84,6 +84,8 @@ def erase_from_minutes(tx: Transaction, body: str, erasure: Erasure) -> int:
             for edition in stored.editions
         )
         log_stored(tx, body, replace(stored, editions=editions))
+    if erased and not affected:
+        tx.log(body, "system:minutes:draft-erased", {})  # The body's own log must account for the missing text.
     return len(affected)
 
 
