@@ -11,18 +11,13 @@ import re
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass, field
 from enum import StrEnum
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import Any, TypeAlias
 
 from bot.papers import Paper
 from bot.papers.kept import unpacked
 from bot.services.common.visibility import Readers
 from storage.tables.ledger import MINUTES_STORED
 from storage.transaction import Transaction
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from storage.facts import Correction
 
 StoreCopies: TypeAlias = Callable[[Transaction, str], object]
 """Renders a meeting's minutes and stores them. Services cannot render, so their callers supply this."""
@@ -125,15 +120,6 @@ def find_stored(tx: Transaction, body: str, meeting: str) -> StoredMinutes | Non
     events = (event.bytes for event in reversed(tx.stored_minutes_events(body)) if meeting.encode() in event.bytes)
     versions = (_parse(json.loads(event)["data"]) for event in events)
     return next((stored for stored in versions if stored.meeting == meeting), None)
-
-
-def is_current(tx: Transaction, stored: StoredMinutes, corrections: Iterable[Correction]) -> bool:
-    """Return False for a draft if a correction has since been accepted, or an item has moved to or from Part II."""
-    if stored.is_approved:
-        return True
-    if any(correction.taken and correction.id not in stored.corrections for correction in corrections):
-        return False
-    return stored.confidential_items == list_confidential_items(tx, stored.meeting)
 
 
 def list_confidential_items(tx: Transaction, meeting: str) -> tuple[str, ...]:

@@ -26,7 +26,8 @@ def find_issued_minutes(
     tx: Transaction, whole: MeetingBrief, edition: EditionBrief, language: str
 ) -> tuple[Paper, Source] | None:
     """Return the last copy of the final draft, or else the first approved copy, if the edition may use it."""
-    is_complete = edition.items == list_items(whole) and len(edition.decisions) == len(list_decisions(whole))
+    has_decisions = all(decision.id in edition.decisions for decision in list_decisions(whole))
+    is_complete = has_decisions and edition.items == list_items(whole)
     approved_at = whole.sitting.minutes_approved_at
     if edition.readers is not Readers.MEMBERS or not is_complete or approved_at is None:
         return None

@@ -9,6 +9,8 @@ from bot.services.common.visibility import Readers
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.read_models.meeting import told_to
 from bot.services.read_models.outside import told_outside
+from bot.services.record.budgets import budgets_of
+from bot.services.record.totals import THE_RECORD
 from bot.services.registers.asked import Asked
 
 if TYPE_CHECKING:
@@ -35,27 +37,37 @@ class EditionBrief:
 
 def list_editions(tx: Transaction, whole: MeetingBrief) -> list[EditionBrief]:
     """List Part I for members, outsiders and the public, then each combination of confidential matters in use."""
-    part_one = _narrow(tx, whole, "")
+    items, decisions = list_items(whole), list_decisions(whole)
+    part_one = _narrow(tx, whole, "", decisions)
     editions = [part_one]
     for readers in (Readers.OUTSIDE, Readers.PUBLIC):
         asked = Asked(body=whole.body, terms=whole.terms, now=whole.now, readers=readers)
         editions.append(replace(part_one, readers=readers, brief=told_outside(tx, asked, whole)))
-    everything = replace(
-        part_one, part_two=True, brief=whole, source=whole, items=list_items(whole),
-        decisions=tuple(sorted({decision.id for decision in list_decisions(whole)})),
-    )  # fmt: skip
-    if (everything.items, everything.decisions) == (part_one.items, part_one.decisions):
+    if (part_one.items, part_one.decisions) == (items, _list_ids(decisions)):
         return editions
-    for edition in (everything, *(_narrow(tx, whole, person) for person in _list_special_readers(tx, everything))):
-        if all((edition.items, edition.decisions) != (other.items, other.decisions) for other in editions):
+    # Part II's balances count the confidential decisions of other meetings too, so access to those matters.
+    if counted := {decision.id for budget in whole.budgets for decision in budget.left_out}:
+        decisions += filter(None, map(tx.decision, counted))
+        whole = replace(whole, reader_budgets=budgets_of(tx, whole.body, whole.sitting.closed_at, THE_RECORD))
+    everything = replace(
+        part_one, part_two=True, brief=whole, source=whole, items=items, decisions=_list_ids(decisions)
+    )
+    narrowed = (_narrow(tx, whole, person, decisions) for person in _list_special_readers(tx, items, decisions))
+    for edition in (everything, *narrowed):
+        is_new = all((edition.items, edition.decisions) != (other.items, other.decisions) for other in editions)
+        if is_new and (edition is everything or edition.brief.has_part_two):
             editions.append(edition)
     return editions
 
 
-def _narrow(tx: Transaction, whole: MeetingBrief, person: str) -> EditionBrief:
+def _list_ids(decisions: Iterable[Decision]) -> tuple[str, ...]:
+    return tuple(sorted({decision.id for decision in decisions}))
+
+
+def _narrow(tx: Transaction, whole: MeetingBrief, person: str, decisions: list[Decision]) -> EditionBrief:
     """Make the edition for everyone with the same access as `person`, so it has nothing that is theirs alone."""
     items = tuple(item for item in list_items(whole) if not is_item_hidden(tx, item, person))
-    decisions = {decision.id for decision in list_decisions(whole) if decision_told(tx, decision, person) is decision}
+    visible = _list_ids(decision for decision in decisions if decision_told(tx, decision, person) is decision)
 
     def keep(actions: Iterable[ActionPoint]) -> tuple[ActionPoint, ...]:
         return tuple(action for action in actions if not action.item or action.item in items)
@@ -64,15 +76,13 @@ def _narrow(tx: Transaction, whole: MeetingBrief, person: str) -> EditionBrief:
     views = tuple(view for view in brief.around.views if not view.item or view.item in items)
     brief = replace(
         brief,
-        reader_budgets=(),  # These balances count confidential decisions that the edition does not list.
         actions=keep(brief.actions),
         minuted=replace(brief.minuted, earlier=keep(brief.minuted.earlier)),
         around=replace(brief.around, views=views),
     )
     return EditionBrief(
-        readers=Readers.MEMBERS, part_two=bool(person), brief=brief, source=brief, items=items,
-        decisions=tuple(sorted(decisions)),
-    )  # fmt: skip
+        readers=Readers.MEMBERS, part_two=bool(person), brief=brief, source=brief, items=items, decisions=visible
+    )
 
 
 def list_items(whole: MeetingBrief) -> tuple[str, ...]:
@@ -87,13 +97,13 @@ def list_decisions(whole: MeetingBrief) -> list[Decision]:
     return list({decision.id: decision for decision in decisions}.values())
 
 
-def _list_special_readers(tx: Transaction, everything: EditionBrief) -> list[str]:
+def _list_special_readers(tx: Transaction, items: Iterable[str], decisions: Iterable[Decision]) -> list[str]:
     """List who may be able to read some confidential matters but not all: they brought one or declared an interest."""
     people = set()
-    for item in filter(None, map(tx.item, everything.items)):
+    for item in filter(None, map(tx.item, items)):
         if item.confidential is not None:
             people |= {item.proposed_by, *(entry.declared_by for entry in tx.item_conflicts(item.meeting, item.id))}
-    for decision in list_decisions(everything.brief):
+    for decision in decisions:
         if decision.confidential is not None:
             people |= {decision.opened_by, *(entry.declared_by for entry in tx.conflicts(decision.id))}
     return sorted(people - {""})

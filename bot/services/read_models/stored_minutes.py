@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.visibility import Readers
 from bot.services.interests.publication import is_publishable
-from bot.services.minutes.stored import find_stored, is_current, load_copy
+from bot.services.minutes.stored import find_stored, list_confidential_items, load_copy
 from bot.services.people.confidence import decision_told, is_item_hidden
 from storage.facts import MinutesState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    from bot.services.minutes.stored import Copy, Edition
+    from bot.services.minutes.stored import Copy, Edition, StoredMinutes
     from bot.services.read_models.items import ItemBrief
     from bot.services.record.disputes import Dispute
     from storage.facts import Sitting
@@ -48,13 +48,13 @@ class Reader:
 def find_readers_copy(tx: Transaction, sitting: Sitting, reader: Reader) -> ReadersCopy | None:
     """Return None if the minutes are not stored, so that they are rendered from the record."""
     stored = None if sitting.minutes is MinutesState.NONE else find_stored(tx, sitting.body, sitting.meeting)
-    if stored is None or not is_current(tx, stored, tx.corrections(sitting.meeting)):
+    if stored is None or not is_current(tx, stored):
         return None
     editions = [edition for edition in stored.editions if edition.readers is reader.readers]
     editions.sort(key=lambda edition: (len(edition.items) + len(edition.decisions), edition.part_two), reverse=True)
     edition = next((edition for edition in editions if _can_read(tx, edition, reader.person)), None)
     if edition is None:
-        return ReadersCopy(problem=NOW_CONFIDENTIAL) if stored.is_approved else None
+        return ReadersCopy(problem=NOW_CONFIDENTIAL)
     copies = {}
     for language, commitment in edition.hashes.items():
         copy = load_copy(tx, commitment)
@@ -68,6 +68,16 @@ def find_readers_copy(tx: Transaction, sitting: Sitting, reader: Reader) -> Read
         results={decision: result for decision, result in stored.results.items() if decision in edition.decisions},
         corrections=stored.corrections,
     )
+
+
+def is_current(tx: Transaction, stored: StoredMinutes) -> bool:
+    """Return False for a draft if a correction has since been accepted, or what is confidential has changed."""
+    if stored.is_approved:
+        return True
+    if any(entry.taken and entry.id not in stored.corrections for entry in tx.corrections(stored.meeting)):
+        return False
+    part_one = next(edition for edition in stored.editions if not edition.part_two)
+    return stored.confidential_items == list_confidential_items(tx, stored.meeting) and _can_read(tx, part_one, "")
 
 
 def _can_read(tx: Transaction, edition: Edition, person: str) -> bool:

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Protocol, TypeVar
 
 from bot.papers.kept import packed
+from bot.services.matters.interests import get_interest_id
 from bot.services.minutes.stored import (
     Copy,
     Edition,
@@ -13,7 +14,6 @@ from bot.services.minutes.stored import (
     Source,
     StoredMinutes,
     find_stored,
-    is_current,
     list_confidential_items,
     list_stored,
     load_copy,
@@ -25,7 +25,7 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.read_models.issued_minutes import find_issued_minutes
 from bot.services.read_models.meeting import unredacted_brief
 from bot.services.read_models.minutes_editions import list_editions, without_later_disputes
-from bot.services.read_models.stored_minutes import list_results
+from bot.services.read_models.stored_minutes import is_current, list_results
 from bot.services.record.checkpoints import latest_checkpoint
 from storage.facts import Act, Conflict, ItemConflict, MinutesState
 
@@ -117,7 +117,7 @@ def _is_approved(brief: MeetingBrief) -> bool:
 def _store(tx: Transaction, brief: MeetingBrief, draft: StoredMinutes | None, renderer: Renderer) -> None:
     if not _is_approved(brief):
         stored = _render_drafts(tx, brief, renderer)
-    elif draft is not None and is_current(tx, draft, brief.corrections):
+    elif draft is not None and is_current(tx, draft):
         stored = _approve(tx, draft, brief, renderer)
     else:
         # No stored draft applies, so members have been reading one that is rendered from the record.
@@ -203,7 +203,7 @@ def _describe(tx: Transaction, brief: MeetingBrief, editions: list[Edition]) -> 
 def _collect_natures(brief: MeetingBrief) -> list[Nature]:
     declarations = (entry for entry in _list_declarations(brief) if entry.nature)
     natures = {
-        _get_interest_id(entry): Nature(interest=_get_interest_id(entry), person=entry.declared_by, words=entry.nature)
+        get_interest_id(entry): Nature(interest=get_interest_id(entry), person=entry.declared_by, words=entry.nature)
         for entry in declarations
     }
     return list(natures.values())
@@ -215,15 +215,11 @@ def _list_declarations(brief: MeetingBrief) -> Iterator[Conflict | ItemConflict]
         yield from (conflict for put in item.put for conflict in put.conflicts)
 
 
-def _get_interest_id(entry: Conflict | ItemConflict) -> str:
-    return entry.interest or entry.id
-
-
 def _insert_placeholders(brief: MeetingBrief, numbers: Mapping[str, int]) -> MeetingBrief:
     def mark(entries: tuple[_Declared, ...]) -> tuple[_Declared, ...]:
         return tuple(
             replace(entry, nature=make_placeholder(numbers[key]))
-            if (key := _get_interest_id(entry)) in numbers
+            if (key := get_interest_id(entry)) in numbers
             else entry
             for entry in entries
         )
