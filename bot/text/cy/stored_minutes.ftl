@@ -3,7 +3,6 @@
 stored-minutes-since = Cofnodwyd ers hynny (nid yw’n rhan o’r cofnodion)
 stored-minutes-erased = Cafodd geiriau neu enw eu dileu o’r cofnodion hyn { MEDDAL($day) }. Mae’r testun yn dangos ble.
 stored-minutes-stands = Mae ateb y cyfarfod yn sefyll.
-stored-minutes-nature-withheld = manylion heb eu cyhoeddi
 stored-minutes-unavailable = Ddim ar gael
 stored-minutes-confidential = CYFRINACHOL · AELODAU YN UNIG
 stored-minutes-draft = Dyma’r drafft a anfonwyd cyn i’r cofnodion hyn gael eu cymeradwyo.

@@ -3,7 +3,6 @@
 stored-minutes-since = Recorded since (not part of the minutes)
 stored-minutes-erased = Words or a name were erased from these minutes on { $day }. The text shows where.
 stored-minutes-stands = The meeting’s answer stands.
-stored-minutes-nature-withheld = details not published
 stored-minutes-unavailable = Not available
 stored-minutes-confidential = CONFIDENTIAL · MEMBERS ONLY
 stored-minutes-draft = This is the draft that was issued before these minutes were approved.

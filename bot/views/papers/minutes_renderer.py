@@ -37,4 +37,4 @@ class MinutesRenderer:
         return replace(paper, parts=(note, *paper.parts), marking=marking)
 
     def describe_withheld(self, language: str) -> str:
-        return words(language).say("stored-minutes-nature-withheld")
+        return words(language).say("minute-details-withheld")

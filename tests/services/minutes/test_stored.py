@@ -9,9 +9,13 @@ import pytest
 
 from bot.handlers.core.stored_minutes import answer_and_store, store_outstanding_minutes
 from bot.papers.kept import alike, said_in
+from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.common.visibility import Readers
+from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.decisions.budgets import EnterBudget, enter_budget
+from bot.services.interests.publication_notices import WithholdInterest, withhold_interest
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import FinishAction, finish_action
 from bot.services.minutes.corrections import AnswerCorrection, Correct, correct
@@ -25,12 +29,14 @@ from bot.views.minutes.drafted import minutes_blocks
 from bot.views.papers import minutes as layout
 from bot.views.papers.stored_minutes import current_minutes
 from storage.queries.log import _COMMIT_TEXT
+from tests.services.bodies.test_budgets import YEAR
 from tests.services.conflicts.denying import by_the_secretary, says
-from tests.services.meeting_world import LEAD, look
+from tests.services.meeting_world import LEAD, gathered, look, matters, put
 from tests.services.minutes.stored_world import (
     DENTIST,
     DISPUTE_NOTE,
     GP,
+    NATURE,
     NURSE,
     OPEN_NOTE,
     STAFFING_NOTE,
@@ -44,7 +50,8 @@ from tests.services.minutes.stored_world import (
     send,
     text,
 )
-from tests.services.world import CHANNEL, SECRETARY, refused
+from tests.services.registers.test_publication import start as start_publishing
+from tests.services.world import CHANNEL, SEATS, SECRETARY, refused
 
 ERASED = "[Erased: by request]"
 
@@ -236,3 +243,39 @@ async def test_a_later_dispute_is_noted_beneath_the_stored_text(world):
     text_before, _, postscript = said_in(disputed.parts).partition("Recorded since")
     assert said_in(draft.parts[:-1]) in text_before
     assert "dispute" in postscript.lower()
+
+
+async def test_the_nature_of_an_interest_is_public_only_while_it_may_be_published(world):
+    async def list_readers_of_nature():
+        editions = await read_every_edition(world, held)
+        assert not any("OFINTEREST" in said_in(paper) for paper in editions.values())
+        return {reader for (reader, _), paper in editions.items() if NATURE in said_in(paper)}
+
+    held = await approved_meeting(world)
+    members = {"part one", "both parts", "ruled out"}
+    assert await list_readers_of_nature() == members
+    await start_publishing(world)
+    world.now += timedelta(days=7)
+    assert await list_readers_of_nature() == {*members, "outside", "public"}
+    await world.do(withhold_interest, WithholdInterest, DENTIST, interest=held.interest)
+    assert await list_readers_of_nature() == members
+    assert "(details withheld)" in await text(world, held, readers=Readers.PUBLIC)
+
+
+async def test_a_balance_that_counts_a_confidential_cost_is_only_for_those_who_may_know_it(world):
+    await world.do(enter_budget, EnterBudget, SECRETARY, body=world.body, amount="20,000", **YEAR)
+    meeting = await gathered(world, SEATS[1:], matters="Contract dispute\nStaffing")
+    items = [item.id for item in await matters(world, meeting)]
+    for item in items:
+        await world.do(keep_confidential, KeepConfidential, LEAD, item=item, reason="Commercially sensitive")
+    declared = await world.do(declare_on_item, DeclareOnItem, GP, item=items[0], kind="personal", nature="A director")
+    await world.do(rule_on_item, RuleOnItem, LEAD, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
+    (budget,) = await world.look(lambda tx: tx.budgets(world.body))
+    spending = {"decision_class": "financial", "amount": "6,000", "consensus": "agreed", "budget": budget.id}
+    assert (await put(world, meeting, item=items[0], **spending)).result == "carried"
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    held = Held(meeting, "", "", "", "")
+    await send(world, held)
+    await approve(world, held)
+    editions = await read_every_edition(world, held)
+    assert {reader for (reader, _), paper in editions.items() if "£14,000" in said_in(paper)} == {"both parts"}
