@@ -54,7 +54,7 @@ def follow_guide(url):
     call(url, "guide", {})
     chair = reach(6)["who"]
     meeting = call(url, f"view?as={chair}")["view"]
-    call(url, "action", {"as": chair, "view_id": meeting["id"], "action_id": "ratification.ratified"})
-    form = call(url, f"view?as={chair}")["view"]
-    assert not call(url, "submit", {"as": chair, "view_id": form["id"]})["errors"]
+    (field,) = [block["element"] for block in meeting["blocks"] if block["block_id"] == "ratification"]
+    values = {"ratification": {field["action_id"]: "consensus"}}
+    assert not call(url, "submit", {"as": chair, "view_id": meeting["id"], "values": values})["errors"]
     return [message["text"] for message in read_messages(reach(7))]

@@ -33,16 +33,12 @@
   deeds:
     - moment: "^To the next meeting \\(cluster\\)$"
     - {command: /quorate run, by: [U0LEAD], place: C0CLUSTER}
-    - {tap: meeting.begin, by: [U0LEAD]}
-    - {tap: meeting.attendance, by: [U0LEAD]}
-    - by: [U0LEAD]
-      fills:
-        present: [lead, gp, pharmacy, dental, optometry, nursing, ahp, third-sector, mental-health, medicines, senior-manager, development-manager]
-    - {tap: meeting.settle, by: [U0LEAD]}
-    - {fills: {outcome: done}, by: [U0LEAD]}
+    - {tap: console.everyone, by: [U0LEAD]}
+    - {fills: {}, by: [U0LEAD]}
+    - {fills: {interests: none}, by: [U0LEAD]}
 - who: U0LEAD
   place: C0CLUSTER
-  words: "Everyone is present, with no interests to declare. Tap Ratified, then Save."
+  words: "Everyone is present, with no interests to declare. Choose Ratified by consensus, then Record outcome."
   until: {user: U0LEAD, place: C0CLUSTER, says: "Carried and final"}
 - who: U0LEAD
   place: C0CLUSTER

@@ -18,11 +18,12 @@ from slack_bolt.response import BoltResponse
 
 from bot.handlers import ACTIONS, COMMAND, EVENTS, VERBS, VIEWS
 from bot.handlers.core import interactions
-from bot.handlers.core.context import Handler, HandlerContext, restore_slack_ids
+from bot.handlers.core.context import RUN_MEETING, Handler, HandlerContext, restore_slack_ids
 from bot.handlers.core.incidents import log_unhandled_error, reject_malformed, report_incident
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_fallback_handler
 from bot.handlers.decisions import looking_up
+from bot.handlers.meetings import console
 from bot.handlers.personal import tasks
 from bot.tenant import TEAM
 
@@ -32,6 +33,7 @@ _ANY = re.compile("")
 _PARSERS = {
     "block_actions": interactions.from_action,
     "view_submission": interactions.from_view,
+    "view_closed": interactions.from_view,
     "event_callback": interactions.from_event,
 }
 _BOLT_LOG = logging.getLogger("slack_bolt.quorate")
@@ -66,11 +68,15 @@ def create_bolt_app(desk: HandlerContext, oauth_flow: AsyncOAuthFlow | None = No
 
     @app.action({"type": "block_actions", "action_id": _ANY})
     async def on_action(ack: AsyncAck, interaction: Interaction) -> None:
-        await run_handler(ack, desk, interaction, ACTIONS.get(interaction.name))
+        await run_handler(ack, desk, interaction, console.wrap_handler(interaction, ACTIONS.get(interaction.name)))
 
     @app.view(_ANY)
     async def on_view(ack: AsyncAck, interaction: Interaction) -> None:
-        await run_handler(ack, desk, interaction, VIEWS.get(interaction.name))
+        await run_handler(ack, desk, interaction, console.wrap_handler(interaction, VIEWS.get(interaction.name)))
+
+    @app.view_closed(_ANY)
+    async def on_view_closed(ack: AsyncAck, interaction: Interaction) -> None:
+        await run_handler(ack, desk, interaction, console.save_on_close if interaction.name == RUN_MEETING else None)
 
     @app.command(COMMAND)
     async def on_command(ack: AsyncAck, interaction: Interaction) -> None:

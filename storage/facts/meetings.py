@@ -161,6 +161,12 @@ class AgendaItem:
     """A new title that awaits the agreement of those who set the agenda."""
     renamed_at: datetime | None = None
     """When a new title was last typed."""
+    progress: str = ""
+    """How far "Run meeting" has got where no other fact says so: "discussion", "motion" or "hands"."""
+    motion_text: str | None = None
+    """A motion that is waiting for the choice of how to decide it. It is not part of the record until then."""
+    motion_cost: str | None = None
+    """That motion's cost, as typed."""
 
     @property
     def titles(self) -> tuple[str, ...]:

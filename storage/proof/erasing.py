@@ -27,6 +27,8 @@ TYPED = {
         "translated",
         "former_titles",
         "proposed_title",
+        "motion_text",
+        "motion_cost",
     ),
     "appointments": ("agreed", "ended_why"),
     "ballots": ("reason",),

@@ -80,6 +80,9 @@ class AgendaItems(Row, table=True):
     former_titles: str | None = column(Text(), nullable=True)
     proposed_title: str | None = column(Text(), nullable=True)
     renamed_at: datetime | None = column(Instant(), nullable=True)
+    progress: str = Field(default="", sa_column=Column(String(), nullable=False, server_default=text("''")))
+    motion_text: str | None = column(Text(), nullable=True)
+    motion_cost: str | None = column(Text(), nullable=True)
     __table_args__ = (
         _of_meeting(),
         owned("bodies", "body"),

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 import aiohttp
 
 from bot.slack_simulator.errors import DeskError
+from tests.stories.console import Console
 from tests.stories.forms import submit_pages
 from tests.stories.workspace import Workspace, shown
 from tests.views.reading import read
@@ -39,6 +40,15 @@ class Room:
         """What stands in the window that they have open; nothing where none is."""
         view = self.slack.view(f"U0{who}")
         return "\n".join(read(view["blocks"])) if view else ""
+
+    def console(self, who: str) -> Console:
+        """Their "Run meeting" screen."""
+        return Console(self.slack, f"U0{who}", self.channel)
+
+    async def runs(self, who: str) -> Console:
+        """Open "Run meeting" afresh."""
+        await self.console(who).open()
+        return self.console(who)
 
     def places(self, who: str) -> tuple[str, ...]:
         """Where they meet the bot: their own messages, and the body's channel if they can see it."""

@@ -41,6 +41,7 @@ WORD = re.compile(r"[^\W_][\w’'.,:/-]*")
 BLOCK_TYPES = frozenset({"header", "section", "context", "actions", "input", "divider", "rich_text"})
 RETIRED_FORMS = {act.removesuffix("+") for act in RETIRED if act.endswith("+")}
 RETIRED_FORMS |= {"conflict.declare", "interest.declare", "item.declare"}
+RETIRED_FORMS -= {"meeting.close-vote", "ratification.ratified"}  # An earlier release's buttons still open these.
 """Forms of earlier releases, which can still be submitted but are never rendered."""
 NEVER_HIGHLIGHTED = (
     "vote.for",
@@ -78,6 +79,12 @@ def count_fields(blocks) -> int:
     return len(fields)
 
 
+def is_exceptions(block) -> bool:
+    """In a show of hands, the lists of those who abstained or did not vote count as one with those against."""
+    name = block.get("block_id", "")
+    return name.startswith("hands.") and name.endswith((".abstain", ".none"))
+
+
 def find_excess(screen: Screen) -> list[str]:
     """List what is over budget. Pages and the answers to commands are lists, and have no limit on words.
 
@@ -100,6 +107,10 @@ def find_excess(screen: Screen) -> list[str]:
     elif screen.surface == "message" and screen.kind not in LISTS:
         has_vote = screen.kind in VOTES or any(element["action_id"] == "vote.for" for element in rows)
         limits |= {"words": 35, "buttons": 5} if has_vote else {"words": 40, "buttons": 3}
+    elif screen.submit and screen.kind == "meeting.run":
+        has_vote = any(element["action_id"] == "vote.for" for element in rows)
+        used["fields"] = count_fields([block for block in screen.blocks if not is_exceptions(block)])
+        limits |= {"words": 30, "fields": 4, "buttons": 5 if has_vote else 3}
     elif screen.submit and screen.kind not in LISTS:
         limits |= {"words": 15 if used["fields"] else 40, "fields": 7, "revealed fields": 7}
     return [f"{used[name]} {name} (limit {limit})" for name, limit in limits.items() if used[name] > limit]

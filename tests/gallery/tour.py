@@ -11,6 +11,7 @@ from bot.delivery import outbox
 from bot.slack_simulator.errors import DeskError
 from bot.views.components.help import GROUPS, UNLISTED
 from tests.gallery.screens import Screen, from_view
+from tests.stories.console import Console
 from tests.stories.workspace import CHANNEL, Workspace, open_prepared_workspace
 from tests.views.reading import buttons
 
@@ -98,7 +99,11 @@ class Tour:
         await self.look_around("vote closed")
         await self.move("To the next meeting (cluster)")
         await self.slack.command(CHAIR, CHANNEL, "/quorate run")
-        await self.slack.press_view(CHAIR, "meeting.begin")
+        await self.collect_modals(CHAIR, "meeting about to start")
+        console = Console(self.slack, CHAIR, CHANNEL)
+        await console.start()
+        self.keep(from_view(console.view, "declarations"))
+        await console.open_business()
         await self.collect_modals(CHAIR, "meeting started")
         await self.look_around("during the meeting")
         await self.slack.command(CHAIR, CHANNEL, "/quorate run")

@@ -8,7 +8,7 @@ from datetime import datetime
 import pytest
 
 from bot.handlers import VERBS
-from tests.clauses.cluster.held import NINE, there
+from tests.clauses.cluster.held import NINE, seats
 from tests.clauses.room import Room
 from tests.databases import sqlite_url
 from tests.handlers.look_ups import find_look_ups, press_in_message, press_on_home
@@ -118,12 +118,9 @@ async def called(room):
 async def held(room):
     """It is decided on, with an action, a note and a correction; the minutes go out."""
     await room.goes_to(room.at(8, 14))
-    await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "meeting.begin")
-    await there(room, *HERE)
-    await room.taps("LEAD", "meeting.settle")
-    await room.sends("LEAD", outcome="done")
-    await room.taps("LEAD", "meeting.take", room.choice("LEAD", ZEBRA))
+    await room.console("LEAD").start(*seats(HERE))
+    await room.console("LEAD").open_business()
+    await room.console("LEAD").go_to(ZEBRA)
     await room.taps("LEAD", "meeting.put")
     await room.taps("LEAD", "put.more")
     money = {"class": "financial", "amount": "77,000", "plan_line": f"{ZEBRA} 3.1", "project": f"{ZEBRA} survey"}
@@ -148,8 +145,7 @@ async def test_nor_what_is_decided_on_it_nor_its_minutes(room):
     await held(room)
     assert await leaks(room) == {}
     assert "Confidential vote" in await room.said("All 9 have voted")
-    await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "meeting.close-vote")
+    await room.console("LEAD").close_vote()
     result = await room.said("⏳ Carried, not yet final")
     assert "A confidential matter" in result
     assert "77,000" not in result
@@ -158,10 +154,8 @@ async def test_nor_what_is_decided_on_it_nor_its_minutes(room):
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.action")
     await room.sends("LEAD", words=f"Tell {ZEBRA}", owner="U0NURSING")
-    await room.taps("LEAD", "meeting.settle")
-    await room.sends("LEAD", outcome="done", note=f"{ZEBRA} was talked about.")
-    await room.taps("LEAD", "meeting.close")
-    await room.sends("LEAD", confirmed="yes", log=f"{ZEBRA}: all told")
+    await room.console("LEAD").next_item(f"{ZEBRA} was talked about.")
+    await room.console("LEAD").close_meeting(confirmed="yes", log=f"{ZEBRA}: all told")
     await room.taps("SECRETARY", "minutes.send", on="Check and send the draft minutes")
     await room.taps("NURSING", "minutes.show", on="Check the draft minutes")
     assert f"{ZEBRA} was talked about." in room.window("NURSING")

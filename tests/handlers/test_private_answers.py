@@ -8,6 +8,7 @@ from bot.handlers import VERBS
 from bot.views.components.help import IN_WELSH
 from tests.databases import sqlite_url
 from tests.handlers.look_ups import LOOKS, find_look_ups, press_in_message, press_in_modal, press_on_home
+from tests.stories.console import Console
 from tests.stories.test_acting import card_of, opens_another
 from tests.stories.workspace import CHANNEL, open_workspace
 
@@ -106,8 +107,7 @@ async def test_no_answer_to_one_member_is_read_by_another(workspace):
 
 async def test_nor_is_what_is_asked_of_a_meeting_and_a_decision_that_are_over(workspace):
     await workspace.move(to=(await workspace.moments("label"))["To the next meeting (cluster)"])
-    await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
-    await workspace.slack.press_view(LEAD, "meeting.begin")
+    await Console(workspace.slack, LEAD, CHANNEL).start("lead")
     await workspace.slack.press_view(LEAD, "meeting.close")
     assert (await workspace.slack.submit(LEAD, {"confirmed": "yes"})).errors == {}
     await workspace.slack.settled()

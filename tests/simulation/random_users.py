@@ -13,13 +13,14 @@ from bot.slack_simulator.blocks.elements import elements_of, options_of
 from bot.slack_simulator.errors import DeskError
 from bot.views.components.blocks import MENU
 from bot.views.components.help import GROUPS
+from bot.views.console.screen import read_step
 
 CHANNELS = ("C0CLUSTER", "C0CLUSTER", "C0CLUSTER", "C0PCPG")
 WORDS = ("The boiler is broken.", "We need more nurses", "Ça va? <b> & co")
 NONSENSE = ("<!channel>", "£1,200", "12.5", "no", "x" * 400, "")
 ABOUT = ("", "", "", "cluster-2026-1", "U0DENTAL", "for", "tomorrow", "clinic")
 READ = (".explain", ".needed", ".check", ".help", ".show", "file.ask", ".stand-down")
-BUSINESS = ("meeting.put", "meeting.close-vote", "meeting.take", "meeting.begin", "vote.for", "petition.join")
+BUSINESS = ("meeting.put", "console.everyone", "vote.for", "petition.join")
 ANSWERS = (*["vote.for"] * 4, "vote.against", "petition.join")
 OFTEN = ("new", "open", "urgent", "meeting", "run", "agenda", "away", "away", "proxy", "declare", "ratify")
 """What is typed more often: much follows from it."""
@@ -149,6 +150,7 @@ class RandomUsers:
                 if block["type"] == "input" and element["type"] != "file_input" and fills:
                     values.setdefault(block["block_id"], {})[element["action_id"]] = self._value(element)
         names = {block["block_id"] for block in view["blocks"]}
+        values |= self._tick_most_members(view["blocks"])
         if {"title", "amount"} <= names and self.dice.random() < SENSIBLE:
             money = self.dice.random() < 0.5
             values["amount"] = "1200" if money else ""
@@ -156,8 +158,19 @@ class RandomUsers:
                 values["class"] = "financial" if money else "ordinary"
         self.did.append(f"{user} sends {view['callback_id']} {values}")
         await self.slack.submit(user, values)
-        stays = (self.slack.view(user) or {}).get("callback_id") == view["callback_id"]
+        after = self.slack.view(user) or {}
+        stays = after.get("callback_id") == view["callback_id"] and read_step(after)[0] == read_step(view)[0]
         self.stuck[user] = self.stuck[user] + 1 if stays else 0
+
+    def _tick_most_members(self, blocks: list[Any]) -> dict[str, list[str]]:
+        """At the start of a meeting most members have come, so that it is usually quorate."""
+        return {
+            block["block_id"]: [
+                option["value"] for option in options_of(block["element"]) if self.dice.random() < MEMBERS
+            ]
+            for block in blocks
+            if block["block_id"].startswith("present.")
+        }
 
     def _choose_in_form(self, blocks: list[Any]) -> Press | None:
         """Sometimes return a button or a choice that redraws the form. None means that the form is submitted."""

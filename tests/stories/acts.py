@@ -69,6 +69,7 @@ async def _take(window: Window, step: Step) -> None:
         await window.type(step.types)
     if step.taps or step.picks:
         await _tap(window, step)
+        await window.answered()
     if step.sure:
         await window.page.locator("[data-role=confirm]").click()
     if step.fills or step.sends:

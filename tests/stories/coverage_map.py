@@ -6,14 +6,15 @@ _STORIES = {
     "test_each_short_command_opens_its_screen": "/admin /away /extraordinary /new /quorum /ratify /status /todo",
     "test_every_act_around_a_meeting_is_done_on_the_page": """
         agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /alternate /here /invite /meeting /minutes /run
-        meeting.everybody meeting.nobody-declares
+        console.agenda console.agenda+ console.declare console.declare+ console.defer console.everyone
+        console.hands console.others meeting.run+
         action.done agenda.add agenda.add+ agenda.agree agenda.confidential agenda.confidential+ agenda.leave-out agenda.show call.date home.meetings
         alternate.not-sent item.conflict item.rule.speak mandate.accept meeting.acting meeting.acting+
         meeting.action meeting.action+ meeting.agree-stand-down meeting.apologies meeting.attendance
-        meeting.attendance+ meeting.begin meeting.call meeting.call+ meeting.close meeting.close+
-        meeting.close-vote meeting.close-vote+ meeting.invite meeting.invite+ meeting.preside meeting.preside+ meeting.put
-        meeting.put+ meeting.run meeting.settle meeting.settle+ meeting.stand-down meeting.stand-down+
-        meeting.take meeting.take-back correction.answer correction.answer+ minutes.approve minutes.correct minutes.correct+ minutes.notes
+        meeting.attendance+ meeting.call meeting.call+ meeting.close meeting.close+
+        meeting.invite meeting.invite+ meeting.preside meeting.preside+ meeting.put
+        meeting.put+ meeting.run meeting.settle+ meeting.stand-down meeting.stand-down+
+        meeting.take-back correction.answer correction.answer+ minutes.approve minutes.correct minutes.correct+ minutes.notes
         minutes.notes+ minutes.release minutes.send minutes.show minutes.witness return.agree return.ask vote.for
     """,
     "test_every_act_around_a_decision_is_done_on_the_page": """
@@ -49,9 +50,7 @@ _STORIES = {
         /explain /help /open alternate.accept conflict.declare interest.submit+
         conflict.rule.speak decision.explain ratification.record ratification.record+ signature.sign
     """,
-    "test_the_first_steps_lead_to_a_decision_that_is_carried_signed_and_ratified": """
-        ratification.ratified ratification.ratified+
-    """,
+    "test_a_meeting_is_called_and_run_in_a_window": "hands.changed",
     "test_a_member_reads_and_votes_in_welsh_in_a_channel_that_reads_both": """
         /language channel.language.both
     """,
@@ -112,6 +111,8 @@ RETIRED = frozenset(
     {
         *("alternate.send", "alternate.send+", "proxy.give", "proxy.give+", "view.share+", "meeting.share-view+"),
         *("acting.name-alternate+", "acting.proxy-for-a-time+", "acting.scope"),
+        *("meeting.begin", "meeting.everybody", "meeting.nobody-declares", "meeting.take"),
+        *("meeting.close-vote", "meeting.close-vote+", "ratification.ratified", "ratification.ratified+"),
     }
 )
 """Buttons and forms of earlier versions, which the page no longer shows. Stories without a browser cover them."""

@@ -16,7 +16,7 @@ from tests.stories.forms import (
     submit,
     wait_for_confirmation,
 )
-from tests.stories.meetings.running import called, day, fill_in
+from tests.stories.meetings.running import called, console, day, fill_in
 from tests.stories.reminders import open_vote_from_digest, send_digest, send_reminder
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.stories.years import YEAR
@@ -271,13 +271,12 @@ async def test_a_deputy_is_asked_about_the_vote_in_which_they_deputise(workspace
 async def test_an_alternate_chair_is_asked_to_rule_by_message_and_on_run_meeting(workspace):
     chair, member, channel = "U0COUNCILCHIEFEXECUTIVE", "U0CCGCHIEFFINANCEOFFICER", "C0PMG"
     await workspace.move(to=f"{day(workspace, 30)}T09:45:00+00:00")
-    await workspace.slack.command(chair, channel, "/quorate run")
-    await workspace.slack.press_view(chair, "meeting.begin")
-    await fill_in(
-        workspace, "meeting.attendance", {"present": ["council-chief-executive", "ccg-chief-finance-officer"]}, chair
-    )
+    screen = console(workspace, chair, channel)
+    await screen.start("council-chief-executive", "ccg-chief-finance-officer")
+    await screen.press("console.agenda")
     await fill_in(workspace, "agenda.add", {"title": "Falls pilot"}, chair)
-    await workspace.slack.press_view(chair, "meeting.nobody-declares")
+    await screen.next_item()
+    await screen.go_to("Falls pilot")
     await fill_in(workspace, "meeting.put", {"text": "That the pilot goes on."}, chair)
 
     def find_card():
@@ -291,6 +290,6 @@ async def test_an_alternate_chair_is_asked_to_rule_by_message_and_on_run_meeting
     assert "act for" not in (await workspace.told(chair, NATURE))["text"]
     await workspace.slack.press_view(chair, "meeting.run")
     assert NATURE in read_page(workspace, chair)
-    await workspace.slack.press_view(chair, "conflict.rule.take-part")
+    await screen.submit(ruling="Can vote")
     assert "Ruling recorded" in read_page(workspace, chair)
-    assert "Ruling awaited" not in read_page(workspace, chair)
+    assert screen.field("ruling") is None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.stories.meetings.running import GP, LEAD, begun, fill_in, words, workspace
+from tests.stories.meetings.running import GP, LEAD, begun, console, fill_in, workspace
 from tests.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
@@ -10,7 +10,7 @@ __all__ = ["workspace"]
 
 async def test_whoever_presides_is_told_who_has_not_voted_and_closes_the_vote_once_they_were_asked(workspace):
     await begun(workspace)
-    await fill_in(workspace, "meeting.settle", {"outcome": "done", "note": "Nothing to declare."})
+    await console(workspace).next_item("Nothing to declare.")
     put = {"title": "Flu clinics", "text": "That we hold them.", "class": "ordinary", "consensus": "vote"}
     await fill_in(workspace, "meeting.put", put)
     card = await workspace.until(
@@ -18,9 +18,9 @@ async def test_whoever_presides_is_told_who_has_not_voted_and_closes_the_vote_on
     )
     await workspace.slack.press(LEAD, CHANNEL, card["ts"], "vote.for")
     await workspace.said("one vote so far")
-    await workspace.slack.press_view(LEAD, "meeting.close-vote")
-    shown = words(workspace.slack.view(LEAD))
-    assert "Present but yet to vote" in shown
+    shown = await console(workspace).open()
+    assert "1 of 7 has voted" in shown
+    assert console(workspace).submit_label == "Close vote anyway"
     assert "Huw Bevan" in shown
     await workspace.slack.submit(LEAD, {})
     await workspace.said("Not carried")
@@ -28,7 +28,7 @@ async def test_whoever_presides_is_told_who_has_not_voted_and_closes_the_vote_on
 
 async def test_a_member_who_is_said_to_have_agreed_hears_of_it_and_says_that_it_is_not_so(workspace):
     await begun(workspace)
-    await fill_in(workspace, "meeting.settle", {"outcome": "done", "note": "Nothing to declare."})
+    await console(workspace).next_item("Nothing to declare.")
     put = {"title": "Flu clinics", "text": "That we hold them.", "class": "ordinary", "consensus": "agreed"}
     await fill_in(workspace, "meeting.put", put)
     await workspace.said("Carried and final: Flu clinics")

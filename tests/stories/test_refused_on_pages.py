@@ -7,7 +7,9 @@ from datetime import datetime
 import pytest
 
 from bot.handlers.core.context import HandlerContext
-from tests.stories.meetings.running import LEAD, begun, fill_in, words
+from bot.views.components.blocks import button
+from tests.stories.forms import read_store
+from tests.stories.meetings.running import LEAD, begun, console, fill_in, words
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 
 WHY = "You’ve just said the spending rule doesn’t apply"
@@ -19,7 +21,7 @@ async def workspace(tmp_path):
     async with open_prepared_workspace(tmp_path) as open_one:
         open_one.now = datetime.fromisoformat((await open_one.move(seconds=1))["now"])
         await begun(open_one)
-        await fill_in(open_one, "meeting.settle", {"outcome": "done"})
+        await console(open_one).next_item()
         hub = {"title": "The hub", "text": "That we take the hub on.", "class": "ordinary", "consensus": "vote"}
         await fill_in(open_one, "meeting.put", hub)
         await open_one.slack.close(LEAD)
@@ -31,7 +33,7 @@ async def workspace(tmp_path):
 
 
 async def test_the_page_says_why_and_no_message_says_it_again(workspace):
-    await workspace.slack.press_view(LEAD, "meeting.close-vote")
+    await workspace.slack.submit(LEAD, {})
     assert WHY in words(workspace.slack.view(LEAD))
     card = await workspace.until(
         lambda: next((m for m in workspace.cards() if "The hub" in m["text"]), None), "the card"
@@ -45,6 +47,8 @@ async def test_a_message_says_why_where_the_page_was_closed_meanwhile(workspace,
     async def closed(*_given):
         return False
 
+    (vote,) = [d.id for d in await read_store(workspace, lambda tx: tx.decisions(limit=20)) if d.title == "The hub"]
+    console(workspace).show_earlier_page(button("meeting.close-vote", "Close vote", vote))
     monkeypatch.setattr(HandlerContext, "update_modal", closed)
     await workspace.slack.press_view(LEAD, "meeting.close-vote")
     await workspace.told(LEAD, WHY)

@@ -87,7 +87,13 @@ class Window:
 
     def field(self, name: str) -> Locator:
         """One question of the open form, with its label and what is said below it."""
-        return self.dialog.locator(f'[data-input-block="{name}"], [data-input-block^="{name}~"]')
+        ids = (
+            f'="{name}"',
+            f'^="{name}~"',
+            *(('^="present."',) if name == "present" else ()),
+            f'^="hands."][data-input-block$=".{name}"',
+        )
+        return self.dialog.locator(", ".join(f"[data-input-block{part}]" for part in ids))
 
     async def fill(self, **entries: str | tuple[str, ...]) -> None:
         """Enter words, dates and times, and choose from the lists (of some several), as the labels stand there."""
@@ -99,6 +105,9 @@ class Window:
                 await box.select_option(value=await option.get_attribute("value"))  # a redrawn form says it otherwise
             elif tag == "radio":
                 await self.field(name).get_by_text(entry, exact=True).click()
+            elif tag == "checkbox" and not isinstance(entry, str):
+                for label in entry:
+                    await self.field(name).get_by_text(label).first.click()
             elif tag == "button":
                 await box.click()
                 for name_of_one in (entry,) if isinstance(entry, str) else entry:

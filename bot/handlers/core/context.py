@@ -46,6 +46,11 @@ FROM_CHANNEL = "in."
 """The same for a modal that was opened in a conversation. The conversation's ID follows."""
 
 
+RUN_MEETING = "meeting.run"
+_OVER_MEETING = "@"
+"""In the external ID of a form that was opened on top of "Run meeting", the meeting's ID follows this."""
+
+
 class Handler(Protocol):
     """Reads an interaction, calls a service and returns the answer."""
 
@@ -123,7 +128,10 @@ class HandlerContext:
 
     def modal_is_stale(self, tap: Interaction) -> bool:
         """Return True if a button in a modal ran a service, and its handler has not updated that modal."""
-        return _stale.get() and self._changed_at.get(str(tap.view.get("id"))) != tap.act.action_ts
+        return _stale.get() and not self.has_updated_modal(tap)
+
+    def has_updated_modal(self, tap: Interaction) -> bool:
+        return self._changed_at.get(str(tap.view.get("id"))) == tap.act.action_ts
 
     async def run(self, service: Callable[[Transaction, C], R], command: C) -> R:
         """Run a service in a transaction. It has committed when this returns."""
@@ -150,10 +158,14 @@ class HandlerContext:
         self._languages.pop((tap.act.team, tap.act.person), None)
 
     async def open_modal(self, tap: Interaction, view: Mapping[str, Any]) -> None:
-        """Open a modal. Its trigger expires in three seconds, so this cannot go through the outbox."""
-        channel = find_origin(tap)
-        origin = FROM_HOME if _is_from_home(tap) else f"{FROM_CHANNEL}{channel}." if channel else ""
-        shown = {**view, "external_id": f"{origin}{secrets.token_hex(8)}"} if origin else dict(view)
+        """Open a modal. Its trigger expires in three seconds, so this cannot go through the outbox.
+
+        On top of "Run meeting" one form replaces another, so that closing it always leads back there.
+        """
+        if get_meeting_below(tap):
+            await self.update_modal(tap, view)
+            return
+        shown = mark_origin(tap, view)
         await self.call_with_deadline(
             self.client.views_push(trigger_id=tap.trigger, view=shown)
             if tap.view.get("type") == "modal"
@@ -212,10 +224,24 @@ class HandlerContext:
     whisper = send_ephemeral
 
 
+def mark_origin(tap: Interaction, view: Mapping[str, Any]) -> dict[str, Any]:
+    """Give a new modal an external ID that says where it was opened."""
+    channel = find_origin(tap)
+    origin = FROM_HOME if _is_from_home(tap) else f"{FROM_CHANNEL}{channel}." if channel else ""
+    below = f"{_OVER_MEETING}{tap.view['private_metadata']}" if tap.view.get("callback_id") == RUN_MEETING else ""
+    return {**view, "external_id": f"{origin}{secrets.token_hex(8)}{below}"} if origin or below else dict(view)
+
+
+def get_meeting_below(tap: Interaction) -> str:
+    """Return the meeting whose "Run meeting" screen is beneath this modal, or "" if there is none."""
+    return str(tap.view.get("external_id") or "").partition(_OVER_MEETING)[2]
+
+
 def _origin_marker(tap: Interaction) -> dict[str, str]:
     """Return the external ID to carry over to the next view, which says where the first one was opened."""
     external_id = str(tap.view.get("external_id") or "")
-    return {"external_id": external_id} if external_id.startswith((FROM_HOME, FROM_CHANNEL)) else {}
+    is_marked = external_id.startswith((FROM_HOME, FROM_CHANNEL)) or get_meeting_below(tap)
+    return {"external_id": external_id} if is_marked else {}
 
 
 def _is_from_home(tap: Interaction) -> bool:

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from bot.handlers.core.choices import strip_suffixes
+from bot.handlers.core.choices import MARK, strip_suffixes
 from bot.rules.parsing.commands import command_typed
 from bot.views.components.blocks import MENU
 from storage.facts import Act
@@ -104,7 +104,7 @@ def from_action(body: Payload, received: Payload) -> Interaction:
     trigger = str(body.get("trigger_id", ""))
     key = _request_key(team, "action", trigger, action["action_id"], stamp, person)
     view, marks = strip_suffixes(body.get("view") or {})
-    name, value = str(action["action_id"]), action.get("value")
+    name, value = str(action["action_id"]).partition(MARK)[0], action.get("value")
     if name == MENU:
         name, _, value = str(action["selected_option"]["value"]).partition("|")
     return Interaction(
@@ -124,7 +124,7 @@ def from_action(body: Payload, received: Payload) -> Interaction:
 
 
 def from_view(body: Payload, received: Payload) -> Interaction:
-    """Parse a submitted form (`view_submission`).
+    """Parse a submitted form (`view_submission`), or one that was closed (`view_closed`).
 
     Someone who submits again after a timeout gets a new trigger. So the idempotency key is made from the view and its
     values: the same values are the same request, and changed values are a new one.

@@ -9,7 +9,8 @@ from typing import Any
 from slack_sdk.errors import SlackApiError
 
 from bot.handlers.core.answers import render_refusal_page
-from bot.handlers.core.context import Answer, Handler, HandlerContext
+from bot.handlers.core.console_answers import render_current
+from bot.handlers.core.context import RUN_MEETING, Answer, Handler, HandlerContext, get_meeting_below
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral
 from bot.rules.facts.findings import Refusal
@@ -22,6 +23,7 @@ from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
 from bot.text import Words, own
 from bot.views.components import pages
 from bot.views.components.blocks import note
+from bot.views.console.forms import render_agenda
 from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.edit_agenda import PAGE as EDITOR
 from bot.views.meetings.edit_agenda import edit_agenda
@@ -32,10 +34,15 @@ from bot.views.votes.refused import knowing
 from storage.facts import SittingState
 
 _PAGE_BY_STATE = {SittingState.CALLED: meeting_pages.agenda, SittingState.CLOSED: drafted.minutes}
-_PAGE_BY_CALLBACK = {"page.agenda": meeting_pages.agenda, "page.minutes": drafted.minutes, EDITOR: edit_agenda}
+_PAGE_BY_CALLBACK = {
+    "page.agenda": meeting_pages.agenda,
+    "page.minutes": drafted.minutes,
+    EDITOR: edit_agenda,
+    "console.agenda": render_agenda,
+}
 Draw = Callable[[MeetingBrief, Words], Mapping[str, Any]]
 
-RUN = "meeting.run"
+RUN = RUN_MEETING
 """The callback ID of the "Run meeting" modal."""
 
 
@@ -138,9 +145,13 @@ async def refresh_parent_modal(desk: HandlerContext, tap: Interaction, text: str
     brief = await read_meeting_brief(desk, tap, meeting) if parent_view_id else None
     if parent_view_id is None or brief is None:
         return False
-    page = _PAGE_BY_STATE.get(brief.sitting.state, meeting_pages.run)(brief, await desk.words(tap), text)
     if brief.reader is None or not brief.reader.may_run:
         return False
+    is_starting = brief.sitting.state is SittingState.CALLED and get_meeting_below(tap)
+    if not is_starting and (render := _PAGE_BY_STATE.get(brief.sitting.state)):
+        page = render(brief, await desk.words(tap), text)
+    else:
+        page = await render_current(desk, tap, done=text, meeting=brief.meeting.id)
     try:
         await desk.call_with_deadline(desk.client.views_update(view_id=str(parent_view_id), view=dict(page)))
     except (SlackApiError, TimeoutError):
@@ -159,12 +170,8 @@ async def refresh_run_modal(
     """Refresh the "Run meeting" modal after a button in it was pressed, with a confirmation or a refusal."""
     if tap.view.get("type") != "modal":
         return
-    brief = await read_meeting_brief(desk, tap, meeting)
-    words = await desk.words(tap)
-    if brief is None:
-        return
-    text = knowing(words, brief).reason(result.finding, brief.terms) if isinstance(result, Refusal) else words.say(key)
-    await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, meeting_pages.run(brief, words, text)))
+    view = await render_current(desk, tap, result, done=(await desk.words(tap)).say(key), meeting=meeting or tap.value)
+    await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, view))
 
 
 async def refresh_current_modal(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:

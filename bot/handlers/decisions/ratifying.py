@@ -49,11 +49,11 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
         decision=tap.value,
         ratified=tap.name == "ratification.ratified",
         note=tap.entered("note"),
-        present=_seats(tap, "present"),
-        against=_seats(tap, "against"),
-        abstained=_seats(tap, "abstained"),
+        present=read_seats(tap, "present"),
+        against=read_seats(tap, "against"),
+        abstained=read_seats(tap, "abstained"),
         declared=tap.entered("declared"),
-        proxy_votes=_read_proxy_votes(tap),
+        proxy_votes=read_proxy_votes(tap),
     )
     result = await desk.run(ratify, command)
     if not isinstance(result, Ratified):
@@ -64,7 +64,7 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_form(desk, tap, result, key, ratified=answer)
 
 
-def _read_proxy_votes(tap: Interaction) -> tuple[tuple[str, Choice], ...]:
+def read_proxy_votes(tap: Interaction) -> tuple[tuple[str, Choice], ...]:
     names = (str(block.get("block_id", "")) for block in tap.view.get("blocks", ()))
     answered = (name for name in names if name.startswith(decision_forms.PROXY_FIELD) and tap.entered(name))
     return tuple((name.removeprefix(decision_forms.PROXY_FIELD), Choice(tap.entered(name))) for name in answered)
@@ -80,7 +80,7 @@ async def _run_from_here(desk: HandlerContext, tap: Interaction, meeting: str, t
     )
 
 
-def _seats(tap: Interaction, field: str) -> tuple[str, ...]:
+def read_seats(tap: Interaction, field: str) -> tuple[str, ...]:
     return tuple(seat for seat in tap.entered(field).split(",") if seat)
 
 
@@ -144,8 +144,8 @@ def _read_outcome(tap: Interaction, decision: str, fields: Sequence[str]) -> Ite
     return ItemOutcome(
         decision=decision,
         answer=OutcomeAnswer(tap.entered(name_field("outcome", decision))),
-        against=_seats(tap, name_field("against", decision)),
-        abstained=_seats(tap, name_field("abstained", decision)),
+        against=read_seats(tap, name_field("against", decision)),
+        abstained=read_seats(tap, name_field("abstained", decision)),
         proxy_votes=tuple((name[len(prefix) : -len(suffix)], Choice(tap.entered(name))) for name in proxies),
     )
 

@@ -2,18 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
-    RUN,
     append_meeting_name,
-    make_meeting_command,
     make_meeting_handler,
-    open_meeting_modal,
-    read_meeting_brief,
     refresh_run_modal,
     resolve_meeting,
     respond_to_meeting_form,
@@ -30,7 +23,6 @@ from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.petitions.meeting_requests import AskingQuery, where_to_ask
 from bot.services.read_models.meeting import MeetingBrief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
-from bot.text import Words
 from bot.views.components import pages
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import moving as views
@@ -149,21 +141,6 @@ async def type_me(desk: HandlerContext, tap: Interaction) -> Answer:
     return None if isinstance(result, Refusal) else append_meeting_name(found, said.say(f"noted-{state.value}"), said)
 
 
-async def run(desk: HandlerContext, tap: Interaction) -> Answer:
-    """The page from which a meeting is run, anew where it is open; for those who do not run it, its agenda."""
-    about = await read_meeting_brief(desk, tap) if tap.view.get("callback_id") == RUN else None
-    if about is None:
-        await open_meeting_modal(desk, tap, _run_page)
-    else:
-        await desk.update_modal(tap, _run_page(about, await desk.words(tap)))
-    return None
-
-
-def _run_page(brief: MeetingBrief, said: Words) -> Mapping[str, Any]:
-    may = brief.reader is not None and brief.reader.may_run
-    return meeting_pages.run(brief, said) if may else meeting_pages.agenda(brief, said)
-
-
 async def start(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(begin, Begin(act=tap.act_on_page, meeting=tap.value))
     await refresh_run_modal(desk, tap, result, "meeting-begun-done")
@@ -222,7 +199,6 @@ ACTIONS = {
     "meeting.stand-down": make_meeting_handler(meeting_forms.stand_down),
     "meeting.agree-stand-down": agree_stand_down,
     **dict.fromkeys(_SAID, note_me),
-    RUN: run,
     "meeting.begin": start,
     "meeting.take": take,
     "meeting.move": ask_move,
@@ -237,7 +213,6 @@ VIEWS = {
 VERBS = {
     "meeting": meetings,
     "meetings": meetings,
-    "run": make_meeting_command(_run_page, RUN),
     **dict.fromkeys(("here", "coming", "leaving"), type_me),
     "reschedule": ask_move_now,
 }

@@ -154,7 +154,9 @@ async def ask_settle(desk: HandlerContext, tap: Interaction) -> Answer:
     if found is None:
         await desk.open_modal(tap, pages.not_found(said))
     elif not await refuse_if_forbidden(desk, tap, found[0], "item"):
-        await desk.open_modal(tap, meeting_forms.settle(*found, said))
+        await desk.open_modal(
+            tap, meeting_forms.settle(*found, said, "deferred" if tap.name == "console.defer" else "done")
+        )
     return None
 
 
@@ -189,9 +191,11 @@ async def end_asked(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def action(desk: HandlerContext, tap: Interaction) -> Answer:
+    field = next(iter(tap.view["state"]["values"].get("words", ())), "")
     command = AddAction(
         act=tap.act,
         meeting=tap.value,
+        item=field.partition("~")[2],
         words=tap.entered("words"),
         owner=tap.entered("owner"),
         due=tap.entered("due"),
@@ -254,6 +258,7 @@ ACTIONS = {
     "meeting.put": ask_put,
     "put.more": show_put_options,
     "meeting.settle": ask_settle,
+    "console.defer": ask_settle,
     "meeting.close-vote": end_vote,
     "meeting.action": make_meeting_handler(meeting_forms.action, "action"),
     "action.done": finish,

@@ -50,7 +50,7 @@ Entry = DeclareInterest | ChangeInterest
 async def open_form(
     desk: HandlerContext, tap: Interaction, query: DeclarationQuery, entered: Mapping[str, str]
 ) -> None:
-    await desk.open_modal(tap, await _render(desk, tap, query, entered))
+    await desk.open_modal(tap, await render_declaration(desk, tap, query, entered))
 
 
 async def open_for_vote(desk: HandlerContext, tap: Interaction, entered: Mapping[str, str] | None = None) -> Answer:
@@ -171,7 +171,9 @@ async def read_open_votes(desk: HandlerContext, tap: Interaction) -> tuple[OpenV
     return await desk.read(list_open_votes, OpenVotesQuery(act=tap.act))
 
 
-async def _render(desk: HandlerContext, tap: Interaction, query: DeclarationQuery, entered: Mapping[str, str]) -> Block:
+async def render_declaration(
+    desk: HandlerContext, tap: Interaction, query: DeclarationQuery, entered: Mapping[str, str]
+) -> Block:
     options, words = await desk.read(read_declaration_options, query), await desk.words(tap)
     return interests.nobody(words) if options is None else render_form(options, words, entered)
 
@@ -182,7 +184,7 @@ async def _render_as_entered(desk: HandlerContext, tap: Interaction) -> Block:
         entered["about"] = ""
     scope, _, subject = entered.get("about", "").partition(":")
     query = DeclarationQuery(act=tap.act, body=body, vote=subject if scope == VOTE else "")
-    return await _render(desk, tap, query, entered)
+    return await render_declaration(desk, tap, query, entered)
 
 
 async def _declare(

@@ -368,6 +368,7 @@ CODES: Mapping[str, str] = {
     "not-sent": "The member says that they did not send this person. Facts: seat, person.",
     "not-the-member": "Only the member for whom somebody acted says whether they sent them.",
     "vote-still-open": "A vote at this meeting is still open. Facts: ref.",
+    "step-changed": "The meeting has moved on since the screen was drawn.",
     "item-settled": "The agenda item has been dealt with. Facts: title.",
     "agenda-already-set": "The agenda has been set, and nothing was added since.",
     "minutes-sent-already": "The members have the draft minutes, so their notes are no longer changed.",

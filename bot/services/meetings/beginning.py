@@ -40,8 +40,11 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Begin:
+    """If `attends` is False, the person who starts the meeting is neither recorded as present nor put in the chair."""
+
     act: Act
     meeting: str
+    attends: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,7 +71,7 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
     settle_answered_items(tx, house.meeting.id)
     complete_welcome(tx, house.meeting.id)
     mine = {*house.seats_of(command.act.person), *named_for(tx, house, command.act.person)}
-    chair = next((seat for seat in (*house.terms.may_preside, house.stand_in) if seat in mine), "")
+    chair = next((seat for seat in (*house.terms.may_preside, house.stand_in) if seat in mine and command.attends), "")
     items = unsettled(tx.items(house.meeting.id))
     for pending in items:  # an item from before revision 0063 lacks its matter's earlier rulings
         apply_to_item(tx, pending, announce=False)
@@ -85,7 +88,7 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
         state = PresenceState.PRESENT if chair in house.seats_of(command.act.person) else PresenceState.ACTING
         note(tx, house, chair, command.act.person, state, now)
         house = _in_the_chair(tx, house)
-    elif dispersed(house.terms, house.meeting, now) is None:
+    elif command.attends and dispersed(house.terms, house.meeting, now) is None:
         note(tx, house, *_as_whoever_writes(tx, house), now)
     for item in {one.item for one in tx.invitations(house.meeting.id)}:
         retell_invited(tx, house, item)

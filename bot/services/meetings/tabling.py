@@ -282,6 +282,7 @@ def _put(
         supported_by=",".join(dict.fromkeys(form.supported_by)) or None,
     )
     tx.add_tabled(tabled)
+    tx.update_item(item.id, progress="", motion_text=None, motion_cost=None)
     carry_over(tx, decision, house.meeting.id)
     data = {"meeting": house.meeting.id, "item": item.id, "agreed": agreed, "presiding": tabled.presiding}
     data |= {"supported_by": tabled.supported_by.split(",")} if tabled.supported_by else {}

@@ -29,7 +29,7 @@ MAX_FIELDS = 7
 MORE = "more"
 """The block ID of the button that reveals a form's rarely used fields, and of the heading that replaces it."""
 _ERROR = "error."
-_SENT = ("type", "callback_id", "title", "submit", "close", "private_metadata", "external_id")
+_SENT = ("type", "callback_id", "title", "submit", "close", "private_metadata", "external_id", "notify_on_close")
 _BEGINS = {"value": "initial_value", "selected_date": "initial_date", "selected_time": "initial_time"}
 
 
@@ -118,6 +118,15 @@ def several(
     element: Block = {"type": "multi_static_select", "action_id": _action(field), "options": options}
     if first := [option for option in options if all_ or option["value"] in entered]:
         element["initial_options"] = first
+    return _input(field, element)
+
+
+def ticked(field: Field, choices: Iterable[tuple[str, str, str]], *, entered: Collection[str] = ()) -> Block:
+    """Render up to ten checkboxes. `choices` are (value, label, description or "")."""
+    options = picked(field, choices)["element"]["options"]
+    element: Block = {"type": "checkboxes", "action_id": _action(field), "options": options}
+    if initial := [option for option in options if option["value"] in entered]:
+        element["initial_options"] = initial
     return _input(field, element)
 
 
@@ -215,9 +224,9 @@ def more_options(reveal: Block, fields: Sequence[Block], *, is_open: bool) -> li
     return [actions(MORE, reveal)]
 
 
-def render_error(text: str) -> Block:
+def render_error(text: str, field: str = "") -> Block:
     """Render an error to go below its field. Slack shows its own only in the answer to a submitted form."""
-    return rich(paragraph(text, bold=True))
+    return rich(paragraph(text, bold=True)) | ({"block_id": f"{_ERROR}{field}"} if field else {})
 
 
 def amend(view: Mapping[str, Any], errors: Mapping[str, str], more: Sequence[Block] = ()) -> Block:
@@ -232,7 +241,7 @@ def amend(view: Mapping[str, Any], errors: Mapping[str, str], more: Sequence[Blo
     for block in blocks:
         shown.append(block)
         if (name := block.get("block_id", "")) in errors:
-            shown.append({**render_error(errors[name]), "block_id": f"{_ERROR}{name}"})
+            shown.append(render_error(errors[name], name))
     return replace_blocks(view, shown)
 
 

@@ -52,7 +52,7 @@ def result(brief: DecisionBrief, words: Words) -> Message:
         words,
         headline,
         Quote(own_lines(brief.text, TEXT, words.say("cut-here-closed")) if has_no_card else ""),
-        *_list_notes(brief, outcome, words),
+        *list_notes(brief, outcome, words),
         *NextSteps(brief, outcome, words).list_lines(),
         *([] if is_declined(brief, outcome) else list_completed_steps(brief, words)),
         actions("explain", *row),
@@ -60,7 +60,7 @@ def result(brief: DecisionBrief, words: Words) -> Message:
     )
 
 
-def _list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]:
+def list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]:
     """Give the reason for a result that the headline and figures do not account for."""
     if has_casting_vote(outcome) and find_status(brief, outcome) != "casting-vote":
         return [words.say("result-on-casting-vote", **body_words(brief.terms))]

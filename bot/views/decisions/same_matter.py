@@ -37,7 +37,7 @@ def name_occasion(occasion: Mapping[str, object], words: Words) -> str:
 
 def add_questions(view: Mapping[str, Any], questions: Mapping[str, Finding], words: Words) -> Block:
     """Return a form as it was filled in, with the questions at the top."""
-    blocks = [block for name, finding in questions.items() for block in _render_question(name, finding, words)]
+    blocks = [block for name, finding in questions.items() for block in render_question(name, finding, words)]
     return form.replace_blocks(view, [*blocks, *form.list_filled_blocks(view)])
 
 
@@ -47,7 +47,7 @@ def keep_questions(before: Mapping[str, Any], view: Block) -> Block:
     return {**view, "blocks": [*kept, *view["blocks"]]} if "submit" in view else view
 
 
-def _render_question(name: str, finding: Finding, words: Words) -> list[Block]:
+def render_question(name: str, finding: Finding, words: Words) -> list[Block]:
     facts = finding.facts
     heading = rich(
         paragraph(f"{words.say('same-matter-earlier')}\n"), paragraph(name_occasion(facts, words), bold=True)

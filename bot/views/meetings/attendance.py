@@ -8,14 +8,12 @@ from bot.rules.conduct.meetings import may_take_chair
 from bot.services.meetings.attendance import guest_key
 from bot.text import Words, body_words, own, person, title_of
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, button, context, paragraph, primary, rich, spaced
+from bot.views.components.blocks import Block, Message, actions, button, paragraph, primary, rich
 from bot.views.components.fields import NAME, carrier
 from bot.views.components.form import Field
 from bot.views.components.message_data import Data, text_of
 from bot.views.components.pages import page
-from bot.views.meetings.declarations import silent_line
 from bot.views.meetings.meeting import heading, render_message, which
-from bot.views.meetings.who_is_there import presence
 
 if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
@@ -25,32 +23,6 @@ HERE, APOLOGIES = "present", "apologies"
 THERE = ("present", "acting", "attending")
 DEPUTY = "acting."
 """Before the seat, where the choice is not its member but whoever acts for them."""
-
-
-def room(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Who is there, as of when, and the buttons that change it: what comes first only until there is a quorum."""
-    lines = [*presence(brief, words, seats=False), silent_line(brief, words)]
-    return [
-        rich(*(paragraph(line) for line in spaced([line for line in lines if line]))),
-        context(words.say("run-as-of", time=words.clock(brief.now, brief.meeting.zone))),
-        actions(
-            "room",
-            *_everybody(brief, words),
-            button("meeting.attendance", words.say("title-attendance"), brief.meeting.id),
-            button("meeting.acting", words.say("button-acting", **body_words(brief.terms)), brief.meeting.id),
-            button("meeting.preside", words.say("title-preside"), brief.meeting.id),
-            *invite(brief, words),
-            button("meeting.run", words.say("button-look-again"), brief.meeting.id),
-        ),
-    ]
-
-
-def _everybody(brief: MeetingBrief, words: Words) -> list[Block]:
-    """One tap for all, while of some members nobody has said whether they came."""
-    known = {one.seat for one in brief.presences if one.state != "expected"}
-    if known.issuperset(seat for seat, person in brief.holders.items() if person):
-        return []
-    return [button("meeting.everybody", words.say("button-everybody"), brief.meeting.id)]
 
 
 def invite(brief: MeetingBrief, words: Words) -> list[Block]:
@@ -70,6 +42,7 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
     here = Field(name=HERE, label=words.say("attendance-present"), hint=hint, optional=True)
     away = Field(name=APOLOGIES, label=words.say("column-apologies"), optional=True)
     absent = [one for one in members if one[0] not in acting]
+    deputy = button("meeting.acting", words.say("button-acting", **body_words(call.brief.terms)), call.brief.meeting.id)
     lists = ((here, [*_deputies(call, words), *members], there), (away, absent, sorry))
     return form.sheet(
         "meeting.attendance",
@@ -77,6 +50,7 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
         [
             which(call.brief, words),
             rich(paragraph(words.say("attendance-intro"))),
+            *([actions("others", deputy, *invite(call.brief, words))] if members else []),
             *(form.several(field, choices, entered=ticked) for field, choices, ticked in lists if choices),
         ],
         words,

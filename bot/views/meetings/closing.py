@@ -29,19 +29,23 @@ def closing(brief: MeetingBrief, words: Words) -> Block:
     """The last questions: what became of the item in hand, and the financial log, where the terms ask for one."""
     left = [one for one in brief.items if one.item.state == "accepted" and not (one.decided or one.item.standing)]
     current = next((one for one in left if one.item.id == brief.sitting.item and one.item.kind.value in ASKED), None)
-    blocks: list[Block] = [which(brief, words)]
-    if ties := [put_line(put, words) for item in brief.items for put in item.put if _lapses_at_close(put)]:
-        blocks.append(rich(paragraph(words.say("closing-ties"), bold=True), bullets(ties)))
+    blocks = [which(brief, words), *render_ties(brief, words)]
     if current is not None:
         field = Field(name="taken", label=words.say("closing-taken", item=item_title(current, words)))
         choices = [(name, words.say(f"closing-taken-{name}"), "") for name in ("done", "later")]
         blocks.append(form.picked(field, choices, entered="later"))
     if brief.terms.meetings.closing.financial_log:
-        blocks += _log(brief, words)
+        blocks += render_log(brief, words)
     if left:
         titles = bullets(item_title(one, words) for one in left)
         blocks.append(rich(paragraph(words.say("closing-left"), bold=True), titles))
     return form.sheet("meeting.close", "closing", blocks, words, about=brief.meeting.id)
+
+
+def render_ties(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Warn of the ties whose casting vote lapses when the meeting closes."""
+    ties = [put_line(put, words) for item in brief.items for put in item.put if _lapses_at_close(put)]
+    return [rich(paragraph(words.say("closing-ties"), bold=True), bullets(ties))] if ties else []
 
 
 def _lapses_at_close(put: PutBrief) -> bool:
@@ -50,7 +54,7 @@ def _lapses_at_close(put: PutBrief) -> bool:
     return is_tie and put.decision.casting_until is not None and not is_overtaken
 
 
-def _log(brief: MeetingBrief, words: Words) -> list[Block]:
+def render_log(brief: MeetingBrief, words: Words) -> list[Block]:
     """The log as the record has it, whether it is complete, and what is to be added."""
     label = words.say("document-log")
     more = question("log", "closing-more", words, optional=True)

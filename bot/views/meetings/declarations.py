@@ -26,6 +26,10 @@ def declare_asked(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     if brief.sitting.state not in ("called", "sitting"):
         return note([meeting, words.say(f"meeting-state-{brief.sitting.state}")])
     show = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
+    if asker := _data.get("asked_by"):
+        asked = words.say("console-declare-request", who=person(str(asker)))
+        row = actions("declare", declare_on_item(brief, words))
+        return message([asked, meeting], [section(strong(asked), meeting), row])
     if not brief.around.mine:
         answered = words.say("declare-answered")
         row = actions("declare", declare_on_item(brief, words), show)
@@ -47,11 +51,3 @@ def asked_to_declare(brief: MeetingBrief, words: Words) -> list[Block]:
 
 def declare_on_item(brief: MeetingBrief, words: Words) -> Block:
     return button("item.conflict", words.say("button-declare-interest"), brief.meeting.id)
-
-
-def silent_line(brief: MeetingBrief, words: Words) -> str:
-    """Who is there and has not said whether there is anything to declare, until that item is dealt with."""
-    silent = [brief.holders.get(seat) or "" for seat in brief.around.undeclared]
-    if not silent:
-        return ""
-    return words.say("declare-silent", people=words.listing(map(person, silent)))

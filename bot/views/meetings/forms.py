@@ -115,19 +115,18 @@ def add_item(brief: MeetingBrief, words: Words) -> Block:
 def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
     """The words that are decided, what kind it is, and whether consensus was found."""
     terms, words = brief.terms, words.naming(brief.held)
-    kinds = [
-        (name, words.say("dash", first=own(kind.title, 40), second=class_needs(terms, kind, Channel.MEETING, words)))
-        for name, kind in terms.classes.items()
-    ]
+    kinds = list_classes(terms, words)
     fields = [
         form.typed(question("title", "open-title", words), entered=one.item.title, most=TITLE),
-        form.typed(question("text", "put-text", words), entered=_proposed(one), lines=True, most=TEXT),
+        form.typed(question("text", "put-text", words), entered=propose_text(one), lines=True, most=TEXT),
         form.chosen(
             Field(name="class", label=words.say("open-class")), kinds, entered=kinds[0][0] if len(kinds) == 1 else ""
         ),
-        *_ask_replaces(one, words),
+        *ask_replaces(one, words),
         *supporters_asked(brief, words),
-        form.typed(question("amount", "open-amount", words, optional=True), most=AMOUNT),
+        form.typed(
+            question("amount", "open-amount", words, optional=True), entered=one.item.motion_cost or "", most=AMOUNT
+        ),
     ]
     fields += funding.asked(one.budgets, words, {}, optional=True)
     fields += [block for block in consulted.asked(terms, words) if not block["optional"]]
@@ -144,6 +143,14 @@ def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
     return _form(brief, "meeting.put", "put", intro, blocks, words, about=one.item.id)
 
 
+def list_classes(terms: Terms, words: Words) -> list[tuple[str, str]]:
+    """List the types of decision as options, each with what it needs at a meeting."""
+    return [
+        (name, words.say("dash", first=own(kind.title, 40), second=class_needs(terms, kind, Channel.MEETING, words)))
+        for name, kind in terms.classes.items()
+    ]
+
+
 def render_put_options(brief: MeetingBrief, item: ItemBrief, words: Words, *, is_open: bool) -> list[Block]:
     """Render a motion's rarely used fields, or the button that reveals them."""
     papers = question("papers", "open-papers", words, optional=True)
@@ -157,7 +164,7 @@ def render_put_options(brief: MeetingBrief, item: ItemBrief, words: Words, *, is
     return form.more_options(button("put.more", words.say("open-more"), item.item.id), fields, is_open=is_open)
 
 
-def _ask_replaces(item: ItemBrief, words: Words) -> list[Block]:
+def ask_replaces(item: ItemBrief, words: Words) -> list[Block]:
     """Ask whether the motion replaces an earlier decision, if there is one in force."""
     choices = [
         (decision.id, words.say("colon", label=decision.ref, said=own(decision.title, 50)))
@@ -171,22 +178,22 @@ def _in_some_class(terms: Terms) -> ConsensusForm | None:
     return next((kind.consensus for kind in terms.classes.values() if kind.consensus is not None), None)
 
 
-def _proposed(one: ItemBrief) -> str:
+def propose_text(one: ItemBrief) -> str:
     """The words to begin with: those that were put before, or what the item says; its title is no decision."""
-    return one.put[-1].decision.text if one.put else one.item.words
+    return one.item.motion_text or (one.put[-1].decision.text if one.put else one.item.words)
 
 
-def settle(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
+def settle(brief: MeetingBrief, one: ItemBrief, words: Words, preset: str = "done") -> Block:
     """What became of an item, as it will stand in the minutes; asked unless the terms say it after the vote."""
     fields = [
-        _became(one, brief.terms, words),
+        _became(one, brief.terms, words, preset),
         *partners_away(brief, one.item.id, words),
         form.typed(question("note", "settle-note", words, optional=True), entered=one.item.note, lines=True, most=NOTE),
     ]
     return _form(brief, "meeting.settle", "settle", item_title(one, words), fields, words, about=one.item.id)
 
 
-def _became(one: ItemBrief, terms: Terms, words: Words) -> Block:
+def _became(one: ItemBrief, terms: Terms, words: Words, preset: str) -> Block:
     """The question what became of an item, or the answer that the terms give."""
     outcome = one.put[-1].outcome if one.put else None
     follows = {"referred": terms.failure or terms.tie, "deferred": terms.deferral or terms.failure}
@@ -197,16 +204,19 @@ def _became(one: ItemBrief, terms: Terms, words: Words) -> Block:
         return rich(paragraph(words.say(key, cited=words.cited("" if rule is None else rule.clause))))
     states = ("done", "deferred", "referred")
     choices = [(state, words.say(f"settle-{state}"), words.say(f"settle-{state}.gloss")) for state in states]
-    entered = one.item.state.value if one.item.state in states else "done"
+    entered = one.item.state.value if one.item.state in states else preset
     return form.picked(Field(name="outcome", label=words.say("settle-outcome")), choices, entered=entered)
 
 
 def action(brief: MeetingBrief, words: Words) -> Block:
-    """Who does what, by when; and whether it keeps to what an absent partner wrote, where one did."""
+    """Who does what, by when; and whether it keeps to what an absent partner wrote, where one did.
+
+    The first field's action ID carries the current item, in case the meeting moves on while the form is open.
+    """
     item = brief.sitting.item
     fields = [
         *partners_away(brief, item, words),
-        form.typed(question("words", "action-words", words), most=500),
+        form.typed(question("words", "action-words", words, action=f"words~{item}"), most=500),
         form.somebody(Field(name="owner", label=words.say("action-owner"))),
         form.day(Field(name="due", label=words.say("action-due"), optional=True)),
     ]

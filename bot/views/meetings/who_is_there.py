@@ -94,6 +94,19 @@ def quorum_line(
     return said
 
 
+def describe_shortfall(quorum: Quorum, words: Words) -> str:
+    return words.say("meeting-quorum", met="no", **_heads(quorum, words))
+
+
+def describe_quorum(quorum: Quorum, words: Words) -> str:
+    """Say in a few words whether the meeting is quorate."""
+    if quorum.met is None:
+        return words.say("meeting-quorum", met="unknown", **_heads(quorum, words))
+    if not quorum.met and quorum.present < (quorum.needed or 0):
+        return describe_shortfall(quorum, words).rstrip(".")
+    return words.say("console-quorum", met="yes" if quorum.met else "no", counted=_heads(quorum, words)["counted"])
+
+
 def _heads(quorum: Quorum, words: Words) -> dict[str, object]:
     """What a quorum counts, members or partners: how many there are, and how many are needed."""
     counts = {f.code for f in quorum.findings if f.facts.get("needed") == quorum.needed}

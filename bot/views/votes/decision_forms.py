@@ -79,22 +79,34 @@ def ratify(
 
 def _meeting(brief: DecisionBrief, words: Words, asked: MeetingAsked, *, ratified: bool) -> list[Block]:
     """Who was there, unless the record says so; and who of them did not agree."""
-    counted = asked.vote.counted if asked.noted else tuple(asked.people)
-    members = [
-        (seat, fields.carrier(asked.names.get(asked.people[seat], ""), title_of(asked.terms, seat), words))
-        for seat in counted
-    ]
+    members = _list_counted(asked, words)
     there = question("present", "ratify-present", words, own=body_words(brief.terms))
     everybody = (EVERYBODY, words.say("ratify-everybody"))
     said = [] if asked.noted else [form.several(there, [everybody, *members], entered=asked.vote.present)]
-    if ratified:
-        against, abstained = (question(name, f"ratify-{name}", words, optional=True) for name in NOT_AGREED)
-        against = replace(against, hint=_describe_proxies_against(asked, words) or against.hint)
-        said += [form.several(against, members), form.several(abstained, members)]
+    said += _ask_who_disagreed(asked, words) if ratified else []
     return said if members else []
 
 
-def _describe_proxies_against(asked: MeetingAsked, words: Words) -> str:
+def ask_how_ratified(asked: MeetingAsked, words: Words) -> list[Block]:
+    """Ask who voted against a ratification, who abstained, and how each free proxy was cast."""
+    return [*_ask_who_disagreed(asked, words), *_ask_free_proxies(asked, words)]
+
+
+def _list_counted(asked: MeetingAsked, words: Words) -> list[tuple[str, str]]:
+    return [
+        (seat, fields.carrier(asked.names.get(asked.people[seat], ""), title_of(asked.terms, seat), words))
+        for seat in (asked.vote.counted if asked.noted else asked.people)
+    ]
+
+
+def _ask_who_disagreed(asked: MeetingAsked, words: Words) -> list[Block]:
+    members = _list_counted(asked, words)
+    against, abstained = (question(name, f"ratify-{name}", words, optional=True) for name in NOT_AGREED)
+    against = replace(against, hint=describe_proxies_against(asked, words) or against.hint)
+    return [form.several(against, members), form.several(abstained, members)] if members else []
+
+
+def describe_proxies_against(asked: MeetingAsked, words: Words) -> str:
     """Say that a proxy is against, but not whose: instructions are secret until the vote is recorded."""
     choices = count_proxy_votes(asked.terms, asked.vote) if asked.noted else {}
     return words.say("ratify-proxy-against") if Choice.AGAINST in choices.values() else ""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from tests.clauses.cluster.held import NINE, SIX, there
+from tests.clauses.cluster.held import NINE, SIX, seats, there
 from tests.clauses.rows import clause
 
 
@@ -63,24 +63,21 @@ async def the_secretariat_is_reminded_of_agenda_and_papers(room):
 async def minutes_are_approved_at_the_next_meeting(room):
     """The minutes stand on the next agenda and are approved there by a quorum. Without one they cannot be."""
     await room.goes_to(room.at((date(2026, 12, 17) - room.day(0)).days, 14))
-    await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "meeting.begin")
-    await there(room, *SIX[:4])
-    await room.taps("LEAD", "meeting.settle")
-    await room.sends("LEAD", outcome="done")
-    assert "Nothing was recorded. Not quorate" in await room.taps("LEAD", "minutes.approve")
-    await room.leaves("LEAD")
+    console = room.console("LEAD")
+    await console.start(*seats(SIX[:4]))
+    assert "Not quorate: 4 present, 6 needed" in await console.open_business()
+    assert console.field("minutes") is None
     await there(room, *NINE)
-    await room.taps("LEAD", "minutes.approve")
+    await console.submit(minutes="approved")
     assert "approved" in room.window("LEAD")
 
 
 @clause("5.1")
 async def remote_decisions_are_ratified(room):
     """What was decided outside a meeting stands on the next agenda by itself, and is ratified there by a quorum."""
-    assert "For ratification: Flu posters" in await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "ratification.ratified")
-    assert "Recorded as ratified" in await room.sends("LEAD")
+    console = await room.runs("LEAD")
+    assert "For ratification: Flu posters" in console.title
+    assert "Recorded as ratified" in await console.submit(ratification="consensus")
     assert "Carried and final: Flu posters" in await room.said("Ratified on 17 Dec")
 
 

@@ -22,10 +22,8 @@ async def there(room, *people):
 
 async def put(room, title, *, kind="ordinary", consensus="vote", **more):
     """The Lead puts a decision under the item that is being taken."""
-    await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "meeting.put")
-    await room.sends(
-        "LEAD", title=title, text=f"That we agree to it: {title}.", consensus=consensus, **{"class": kind}, **more
+    await (await room.runs("LEAD")).put_in_full(
+        title=title, text=f"That we agree to it: {title}.", consensus=consensus, **{"class": kind}, **more
     )
 
 
@@ -38,8 +36,7 @@ async def voted(room, title, *, in_favour, against=()):
         await room.taps(who, "vote.against", on=title)
     everybody = len(in_favour) + len(against)
     await room.said(f"All {everybody} have voted")
-    await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "meeting.close-vote")
+    await room.console("LEAD").close_vote()
     return await room.explains("GP", f": {title}")
 
 
@@ -47,9 +44,8 @@ async def voted(room, title, *, in_favour, against=()):
 async def without_a_quorum_it_goes_on_and_decides_nothing(room):
     """Without a quorum the meeting may go on. No decision can be put, and everybody reads why."""
     await room.goes_to(room.at(8, 14))
-    await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "meeting.begin")
-    shown = await there(room, "LEAD", "GP", "PHARMACY")
+    await room.console("LEAD").start(*seats(["LEAD", "GP", "PHARMACY"]))
+    shown = await room.console("LEAD").open_business()
     assert "Not quorate: 3 present, 6 needed" in shown
     assert "You can discuss items but not decide them (clause 5.2)" in shown
 
@@ -58,16 +54,13 @@ async def without_a_quorum_it_goes_on_and_decides_nothing(room):
 async def half_of_the_members_and_the_lead_decide(room):
     """Half of the members must be there, and the Lead or a deputy among them. The page counts them as people come."""
     assert "5 present, 6 needed" in await there(room, *SIX[:5])
-    assert "Quorate: 6 present, 6 needed" in await there(room, *SIX)
-    assert "Quorate: 7 present, 6 needed" in await there(room, *SIX, "MEDICINES")
+    assert "Quorate, 6 present" in await there(room, *SIX)
+    assert "Quorate, 7 present" in await there(room, *SIX, "MEDICINES")
 
 
 @clause("3.2.4")
 async def a_majority_carries_what_costs_nothing(room):
     """Where no money is involved, more than half of the members carry a decision. The explanation names the sum."""
-    await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "meeting.settle")
-    await room.sends("LEAD", outcome="done")
     await put(room, "Winter rota")
     said = await voted(room, "Winter rota", in_favour=SIX, against=["MEDICINES"])
     assert "Not carried" in said
@@ -87,6 +80,7 @@ async def consensus_is_sought_first(room):
 async def whoever_presides_asks_a_member_to_abstain(room):
     """Whoever presides can ask a member to abstain who declared nothing, with a reason. It counts as a ruling, until taken back."""
     await room.types("LEAD", "/quorate run")
+    await room.taps("LEAD", "console.declare")
     await room.taps("LEAD", "abstain.ask")
     await room.sends("LEAD", seat="pharmacy", reason="Your shop prints the newsletter.")
     assert "Your shop prints the newsletter." in await room.told("PHARMACY", "has asked you to abstain")
@@ -106,20 +100,18 @@ async def money_needs_three_quarters_and_a_signatory(room):
 @clause("3.2.3")
 async def what_the_plan_has_names_its_line(room):
     """What the agreed plan has already can be agreed without a vote: it names its line of the plan. The signatory signs it."""
-    await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "meeting.put")
-    facts = {"title": "Falls classes", "text": "That they go on as planned.", "class": "planned", "consensus": "agreed"}
-    assert "line of the agreed plan (clause 3.2.3)" in await room.sends("LEAD", **facts, amount="4,000")
+    console = await room.runs("LEAD")
+    asked = await console.put("That the falls classes go on as planned.", "agreed", "4,000", **{"class": "planned"})
+    assert "line of the agreed plan (clause 3.2.3)" in asked
     await room.sends("LEAD", plan_line="3.4 Falls")
-    await room.said("Carried, not yet final: Falls classes")
+    await room.said("That the falls classes go on as planned.")
+    assert "Carried, not yet final" in console.text
 
 
 @clause("3.2.7")
 async def an_interest_stands_at_its_item(room):
     """An interest stands beside its item with the ruling: when it is opened, when a decision is put, and where the result is explained."""
-    await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "meeting.settle")
-    assert "Interests declared: Huw Bevan" in await room.sends("LEAD", outcome="done")
+    assert "Interests declared: Huw Bevan" in await (await room.runs("LEAD")).next_item()
     await room.taps("LEAD", "meeting.put")
     assert "Interests declared: Huw Bevan" in room.window("LEAD")
     await room.leaves("LEAD")

@@ -32,19 +32,12 @@ async def guests_come_to_a_whole_meeting(room):
 async def the_lead_or_a_deputy_who_is_a_member(room):
     """A member who stands in for the Lead counts once and is enough for “Cluster Lead or nominated deputy”."""
     await room.goes_to(room.at(9, 14))
-    await room.types("GP", "/quorate run")
-    await room.taps("GP", "meeting.begin")
-    await room.types("GP", "/quorate run")
-    await room.taps("GP", "meeting.attendance")
-    ann = room.choice("GP", "Ann Lee")
     members = ["gp", "pharmacy", "optometry", "ahp", "medicines"]
-    shown = await room.sends("GP", present=[*members, ann])
-    assert "5 present, 6 needed" in shown
+    assert "5 present, 6 needed" in await room.console("GP").start(*members, "Ann Lee")
     await room.taps("GP", "meeting.attendance")
-    shown = await room.sends("GP", present=[*members, "nursing", ann])
-    assert "Quorate: 6 present, 6 needed" in shown
+    assert "Quorate, 6 present" in await room.sends("GP", present=[*members, "nursing", room.choice("GP", "Ann Lee")])
+    shown = await room.said("In attendance: Ann Lee, Age Cymru")
     assert ", for the Lead" in shown
-    assert "In attendance: Ann Lee, Age Cymru" in shown
 
 
 @clause("2.2")

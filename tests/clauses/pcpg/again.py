@@ -15,14 +15,10 @@ DRIVERS = "CVCCHIEFOFFICER"
 async def minutes_are_approved_at_the_next_meeting(room):
     """The draft is on the next agenda by itself. Once the meeting has approved it, the secretariat makes it available to all members."""
     await room.goes_to(datetime(2027, 2, 18, 10, tzinfo=LONDON))
-    await room.types(CHAIR, "/quorate run")
-    await room.taps(CHAIR, "meeting.begin")
-    await room.taps(CHAIR, "meeting.attendance")
-    there = ("Boateng", "Ashdown", "Parry", "Castell", "Llewellyn", "Samuel", "Mostyn", "Eady")
-    await room.sends(CHAIR, present=[room.choice(CHAIR, name) for name in there])
-    await room.taps(CHAIR, "meeting.settle")
-    assert "Now: Minutes of the meeting on 17 December 2026" in await room.sends(CHAIR, outcome="done")
-    await room.taps(CHAIR, "minutes.approve")
+    console = room.console(CHAIR)
+    await console.start("Boateng", "Ashdown", "Parry", "Castell", "Llewellyn", "Samuel", "Mostyn", "Eady")
+    assert "Minutes of the meeting on 17 December 2026" in await console.open_business()
+    await console.submit(minutes="approved")
     await room.types("SECRETARY", "/quorate duties")
     await room.opens_task("SECRETARY", "minutes to members")
     await room.taps("SECRETARY", "minutes.release")
@@ -46,11 +42,8 @@ async def the_chair_rules_on_an_interest(room):
     await room.sends(DRIVERS, item=item, kind="professional", nature="The drivers work for us")
     await room.taps(CHAIR, "item.rule.speak", on="The drivers work for us")
     assert "Volunteer drivers" in await room.told(DRIVERS, "ruled that you can speak on this item but not vote")
-    page = await room.types(CHAIR, "/quorate run")
-    if "Now: Volunteer drivers" not in page:
-        page = await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Volunteer drivers"))
-    assert "Not voting on this item because of an interest: Dewi Samuel" in page
-    await room.taps(CHAIR, "meeting.put")
-    await room.sends(CHAIR, title="Drivers", text="That the drivers are paid by the mile.", consensus="vote")
+    console = await room.runs(CHAIR)
+    assert "Dewi Samuel (can speak but not vote)" in await console.go_to("Volunteer drivers")
+    await console.put_in_full(title="Drivers", text="That the drivers are paid by the mile.", consensus="vote")
     await room.taps(DRIVERS, "vote.for", on="the drivers are paid by the mile")
     assert "Your vote was not recorded" in await room.told(DRIVERS, "“Drivers”")

@@ -13,19 +13,13 @@ from tests.clauses.rows import clause
 async def seven_members_make_the_quorum(room):
     """Nothing can be decided before as many members are there as the terms say. Those in attendance do not count."""
     await room.goes_to(datetime(2026, 12, 17, 10, tzinfo=LONDON))
-    await room.types(CHAIR, "/quorate run")
-    await room.taps(CHAIR, "meeting.begin")
-    await room.taps(CHAIR, "meeting.attendance")
     there = ["Dr Kwame Boateng", "Robert Ashdown", "Gwenllian Parry", "Simon Castell", "Carys Llewellyn", "Dewi Samuel"]
-    seats = [room.choice(CHAIR, name) for name in (*there, "Housing Representative")]
-    assert "6 present, 7 needed" in await room.sends(CHAIR, present=seats)
-    await room.taps(CHAIR, "meeting.settle")
-    await room.sends(CHAIR, outcome="done")
-    await room.taps(CHAIR, "meeting.put")
-    beds = {"title": "Ten beds", "text": "That ten more beds open in January.", "consensus": "agreed"}
-    assert "Not quorate, so no decision could be made (clause 6)" in await room.sends(CHAIR, **beds)
+    console = room.console(CHAIR)
+    assert "6 present, 7 needed" in await console.start(*there, "housing-representative")
+    assert "You can discuss items but not decide them (clause 6)" in await console.open_business()
+    assert console.submit_label == "Next item"
     await room.types("TEAMLEADER", "/quorate here")
-    assert "Quorate: 7 present, 7 needed" in await _page(room)
+    assert "Quorate, 7 present" in await _page(room)
 
 
 async def _page(room):
@@ -34,7 +28,7 @@ async def _page(room):
 
 
 async def puts(room, **facts):
-    await _page(room)
+    await (await room.runs(CHAIR)).discuss()
     await room.taps(CHAIR, "meeting.put")
     if "consulted" in facts:
         await room.taps(CHAIR, "put.more")
@@ -76,8 +70,7 @@ async def _vote(room, words, votes):
     """Everybody votes, and the chair closes the vote."""
     for who, choice in votes.items():
         await room.taps(who, f"vote.{choice}", on=words)
-    await _page(room)
-    await room.taps(CHAIR, "meeting.close-vote")
+    await room.console(CHAIR).close_vote()
 
 
 @clause("6")

@@ -28,6 +28,7 @@ async def confidential_matters_stay_among_the_members(room):
     """An item can be confidential, with the reason. Members read it whole; the channel, guests and those in attendance only that there is one."""
     reason = {"reason": "It is being tendered."}
     await room.types(CHAIR, "/quorate run")
+    await room.taps(CHAIR, "console.agenda")
     await room.taps(CHAIR, "agenda.confidential")
     await room.sends(CHAIR, item=room.choice(CHAIR, "Winter beds"), **reason)
     await puts(room, title="Jones Ltd", text="That Jones Ltd is asked.", amount="50,000", consensus="agreed")
@@ -37,6 +38,7 @@ async def confidential_matters_stay_among_the_members(room):
     assert "50,000" not in result
     assert "That Jones Ltd is asked." in await room.told("SENIORNURSE", "Jones Ltd")
     await room.types(CHAIR, "/quorate run")
+    await room.taps(CHAIR, "console.agenda")
     await room.taps(CHAIR, "agenda.confidential")
     await room.sends(CHAIR, item=room.choice(CHAIR, "Winter beds"), reason="")
     await room.said("Carried, not yet final: Jones Ltd")

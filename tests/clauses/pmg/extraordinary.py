@@ -33,20 +33,16 @@ async def the_chair_invites_others_for_an_item(room):
 async def each_partner_needs_a_vote_there(room):
     """Without a voting member of each partner nothing can be decided, however many are there. The page names the partner that is missing."""
     await room.goes_to(room.at(4, 10))
-    await room.types(CHAIR, "/quorate run")
-    await room.taps(CHAIR, "meeting.begin")
+    await room.console(CHAIR).start("chief-operating-officer")
     await room.types(COUNCIL, "/quorate here")
-    page = await room.types(CHAIR, "/quorate run")
+    page = await (await room.runs(CHAIR)).open_business()
     assert "1 partner present, 2 needed" in page
     assert "This is not met for Clinical Commissioning Group (clause 4.2)" in page
-    await room.taps(CHAIR, "meeting.settle")
-    await room.sends(CHAIR, outcome="done")
-    assert "Not quorate, so no decision could be made (clause 4.2)" in await _puts(room, "Day care")
+    assert "You can discuss items but not decide them (clause 4.2)" in page
 
 
 async def _puts(room, title, **facts):
-    await room.leaves(CHAIR)
-    await room.types(CHAIR, "/quorate run")
+    await (await room.runs(CHAIR)).discuss()
     await room.taps(CHAIR, "meeting.put")
     return await room.sends(CHAIR, title=title, text=f"That we agree to this: {title}.", **facts)
 
@@ -56,9 +52,10 @@ async def a_notified_deputy_counts(room):
     """A deputy who was named beforehand counts to the quorum in the member's place. Each vote reaches them as a message, for they may not be in the channel."""
     await room.leaves(CHAIR)
     await room.types(CHAIR, "/quorate run")
+    await room.taps(CHAIR, "meeting.attendance")
     await room.taps(CHAIR, "meeting.acting")
     seat = room.choice(CHAIR, "CCG Chief Finance Officer")
-    assert "Quorate: 2 partners present" in await room.sends(CHAIR, seat=seat, person=f"U0{DEPUTY}")
+    assert "Quorate, 2 partners present" in await room.sends(CHAIR, seat=seat, person=f"U0{DEPUTY}")
     await _puts(room, "Day care")
     await room.told(DEPUTY, "You’re voting on behalf of")
 
@@ -75,7 +72,7 @@ async def who_lacks_authority_has_it_deferred(room):
     """Whoever may not agree to a matter on behalf of their organisation says so by one tap. It is deferred to the next meeting, and they are reminded to seek approval."""
     await room.taps(COUNCIL, "authority.lack", on="That we agree to this: Day care")
     await room.taps(DEPUTY, "vote.for", on="You’re voting on behalf of")
-    await _closes_the_vote(room)
+    await room.console(CHAIR).close_vote()
     why = await room.explains("COUNCILS151OFFICER", "Deferred: Day care")
     assert "Deferred to the next meeting, because" in why
     assert "did not have authority to decide (clause 5.2)" in why
@@ -85,26 +82,17 @@ async def who_lacks_authority_has_it_deferred(room):
     await room.sends(COUNCIL, duty=room.choice(COUNCIL, "Get your organisation’s approval"), note="Cabinet")
 
 
-async def _closes_the_vote(room):
-    await room.leaves(CHAIR)
-    await room.types(CHAIR, "/quorate run")
-    await room.taps(CHAIR, "meeting.close-vote")
-    if "yet to vote" in room.window(CHAIR):
-        await room.sends(CHAIR)
-
-
 @clause("5.1")
 async def both_partners_authorise_within_their_authority(room):
     """Contracts, contributions and timescales are decided as one kind of decision, which needs both partners. A sum can be named with it."""
-    if "Now: Schedule 3" not in await room.types(CHAIR, "/quorate run"):
-        await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Schedule 3"))
+    await (await room.runs(CHAIR)).go_to("Schedule 3")
     await _puts(room, "Schedule 3 as revised", amount="80,000")
     card = await room.said("That we agree to this: Schedule 3")
     assert "Needs both partners in favour to carry" in card
     assert "£80,000" in card
     await room.taps(COUNCIL, "vote.for", on="That we agree to this: Schedule 3")
     await room.taps(DEPUTY, "vote.for", on="That we agree to this: Schedule 3")
-    await _closes_the_vote(room)
+    await room.console(CHAIR).close_vote()
     await room.said("Carried and final: Schedule 3 as revised")
 
 

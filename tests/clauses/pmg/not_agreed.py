@@ -11,28 +11,21 @@ CHAIR, COUNCIL, CCG = "CHIEFOPERATINGOFFICER", "COUNCILCHIEFEXECUTIVE", "CCGCHIE
 async def begun(room, moment):
     """Both partners are there."""
     await room.goes_to(moment)
-    await room.types(CHAIR, "/quorate run")
-    await room.taps(CHAIR, "meeting.begin")
-    await room.taps(CHAIR, "meeting.attendance")
-    seats = ["chief-operating-officer", "council-chief-executive", "ccg-chief-finance-officer"]
-    await room.sends(CHAIR, present=seats)
+    await room.console(CHAIR).start("chief-operating-officer", "council-chief-executive", "ccg-chief-finance-officer")
 
 
 async def voted(room, title, *, ccg="against"):
     """The item of this name is put to the vote; the council is for it."""
-    await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, title))
+    await room.console(CHAIR).go_to(title)
     await room.taps(CHAIR, "meeting.put")
     await room.sends(CHAIR, title=title, text=f"That we agree to the {title.lower()}.", **{"class": "ordinary"})
     await room.taps(COUNCIL, "vote.for", on=title)
     await room.taps(CCG, f"vote.{ccg}", on=title)
-    return await room.taps(CHAIR, "meeting.close-vote")
+    return await room.console(CHAIR).close_vote()
 
 
 async def closed(room):
-    await room.leaves(CHAIR)
-    await room.types(CHAIR, "/quorate run")
-    await room.taps(CHAIR, "meeting.close")
-    await room.sends(CHAIR)
+    await room.console(CHAIR).close_meeting()
     await room.leaves(CHAIR)
 
 
@@ -51,9 +44,8 @@ async def what_is_not_agreed_goes_to_the_next_meeting(room):
     await room.sends(COUNCIL, title="Falls pilot")
     await begun(room, room.at(30, 10))
     assert "next meeting" in await voted(room, "Falls pilot")
-    await room.taps(CHAIR, "meeting.settle")
-    assert "moves to the next meeting (clause 4.3)" in room.window(CHAIR)
-    await room.sends(CHAIR, note="The CCG wants to see the costs.")
+    assert "(clause 4.3)" in room.window(CHAIR)
+    await room.console(CHAIR).next_item("The CCG wants to see the costs.")
     await closed(room)
 
 
@@ -70,7 +62,7 @@ async def the_second_time_it_follows_the_dispute_procedure(room):
     await room.sends(CCG, title="Falls pilot")
     await answer(room, CCG, "Yes")
     await room.types(CHAIR, "/quorate run")
-    await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Falls pilot"))
+    await room.console(CHAIR).go_to("Falls pilot")
     assert "No further vote until the dispute procedure ends" in room.window(CHAIR)
     await room.taps(CHAIR, "duty.done")
     await room.sends(CHAIR, note="Letter to both Authorised Officers")
@@ -101,7 +93,7 @@ async def an_extraordinary_meeting_decides_what_its_notice_named(room):
     await room.types(COUNCIL, "/quorate agenda")
     await room.taps(COUNCIL, "agenda.agree")
     await begun(room, room.at(5, 10))
-    await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Redistribute contributions"))
+    await room.console(CHAIR).go_to("Redistribute contributions")
     assert "wasn’t in the notice of this meeting" in room.window(CHAIR)
     assert "Carried" in await voted(room, "Home care overspend", ccg="for")
     await closed(room)

@@ -9,10 +9,11 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.meetings.running import TakeItem, take_item
 from bot.text import words
-from bot.views.meetings import forms, pages
+from bot.views.meetings import forms
 from bot.views.minutes.drafted import minutes
 from tests.services.conflicts.test_item_conflicts import declare, item_of, rule
 from tests.services.meeting_world import LEAD, gathered, look
+from tests.views.meetings.consoles import read_screen
 
 SAID = "Interests declared: Person U03 (ruling awaited)."
 RULED = "Interests declared: Person U03 (can speak only)."
@@ -36,7 +37,7 @@ async def taken(world):
 async def pages_of(world, meeting, reader=LEAD):
     brief = await look(world, meeting, reader)
     return (
-        shown(pages.run(brief, SAY)),
+        shown(await read_screen(world, meeting, reader)),
         shown(forms.put(brief, brief.current, SAY)),
         shown(minutes(brief, SAY)),
     )
@@ -44,8 +45,9 @@ async def pages_of(world, meeting, reader=LEAD):
 
 async def test_it_stands_where_the_item_is_taken_decided_and_minuted(world, taken):
     meeting, declared = taken
-    *screens, minuted = await pages_of(world, meeting)
-    assert all(SAID in page for page in screens)
+    screen, form, minuted = await pages_of(world, meeting)
+    assert "has declared a financial interest" in screen
+    assert SAID in form
     assert "No ruling was given." in minuted
     await rule(world, declared, Ruling.SPEAK)
     *screens, minuted = await pages_of(world, meeting)

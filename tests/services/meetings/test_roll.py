@@ -21,7 +21,7 @@ from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.text import plainly, words
 from bot.views.decisions.card import card
 from bot.views.decisions.conflicts import declared_line
-from bot.views.meetings import before_vote, pages
+from bot.views.meetings import before_vote
 from bot.views.meetings.items import declared_on, item_line
 from storage.facts import ItemState
 from tests.services.alternates.naming import answer, appoint, lodge, name
@@ -31,6 +31,7 @@ from tests.services.duties.conftest import PMG_FILL
 from tests.services.meeting_world import HELD, LEAD, SEVEN, add, called, close, here, look, matters, put
 from tests.services.meetings.test_everybody_heard import CHAIR, GROUP, GROUP_FILL, gives_proxy, sits
 from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.views.meetings.consoles import read_screen
 
 EN = words("en")
 VICE = GROUP["county-director"]
@@ -75,7 +76,7 @@ async def hand_over(world, meeting, seat, by=LEAD):
 
 
 async def run_screen(world, meeting, reader=LEAD):
-    return json.dumps(pages.run(await look(world, meeting, reader), EN), ensure_ascii=False)
+    return json.dumps(await read_screen(world, meeting, reader), ensure_ascii=False)
 
 
 async def assert_verifies(world):
@@ -164,7 +165,7 @@ async def test_a_ruled_out_lead_hands_over_for_one_item(either, by):
     await rule_out(either, item, "lead")
     refused(await put(either, meeting), "chair-ruled-out", "3.2.7")
     screen = await run_screen(either, meeting)
-    assert ("Hand over the chair" in screen, '"meeting.put"' in screen) == (True, False)
+    assert ("Who will take the chair?" in screen, '"meeting.put"' in screen) == (True, False)
 
     await hand_over(either, meeting, "gp", by)
     assert '"meeting.put"' in await run_screen(either, meeting, PEOPLE["gp"])
@@ -235,7 +236,7 @@ async def test_a_lead_who_is_ruled_out_on_the_card_hands_over_before_the_vote_cl
     await world.do(rule_on_conflict, RuleOnConflict, SECRETARY, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
     refused(await close(world, decision), "chair-ruled-out")
     screen = await run_screen(world, meeting)
-    assert ("Hand over the chair" in screen, '"meeting.close-vote"' in screen) == (True, False)
+    assert ("Who will take the chair?" in screen, "Close vote" in screen) == (True, False)
     await hand_over(world, meeting, "gp")
     refused(await hand_over(world, meeting, "dental"), "vote-still-open")
     assert (await close(world, decision, "gp")).result == "carried"  # 6 of 11

@@ -10,11 +10,11 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import words
 from bot.views.decisions.presence import so_far
 from bot.views.decisions.wording import quorum_so_far
-from bot.views.meetings import pages
 from bot.views.minutes.drafted import minutes
 from storage.facts import PresenceState
 from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, look, put
 from tests.services.meetings.test_chairing import CHAIR, planning_group, tied
+from tests.views.meetings.consoles import read_screen
 
 SAY = words()
 
@@ -44,11 +44,10 @@ async def test_a_decision_keeps_its_own_quorum_though_some_have_left_since(world
 async def test_what_the_casting_vote_carried_is_carried_in_the_minutes(world):
     meeting = await planning_group(world)
     decision = await tied(world, meeting)
-    before = await look(world, meeting, CHAIR)
-    assert "Tied" in shown(pages.run(before, SAY))
+    assert "Tied" in shown(await read_screen(world, meeting, CHAIR))
     await world.do(give_casting_vote, GiveCastingVote, CHAIR, decision=decision, choice=Choice.FOR)
     after = await look(world, meeting, CHAIR)
-    for page in (pages.run(after, SAY), minutes(after, SAY)):
+    for page in (await read_screen(world, meeting, CHAIR), minutes(after, SAY)):
         assert "Carried" in shown(page)
         assert "Tied" not in shown(page)
     assert "RESOLVED, on the Chair’s casting vote (2 for, 2 against):" in shown(minutes(after, SAY))

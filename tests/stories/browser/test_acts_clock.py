@@ -51,11 +51,10 @@ def before_meetings(day: str, later: str) -> tuple[Step, ...]:
 def at_the_partners() -> tuple[Step, ...]:
     """The partners meet, and their minutes are copied to those whom the terms name; then a duty is done."""
     where = {"at": "pmg"}
-    there, copied = {"present": ("Frances Oakley",)}, {"recipients": ("Director of Finance",)}
+    there, copied = {"present": (PARTNER, "Frances Oakley")}, {"recipients": ("Director of Finance",)}
     return (
-        Step(who=PARTNER, **where, types="/quorate run", keeps=True, shows=("has not started",)),
-        Step(who=PARTNER, at=OPEN, taps="meeting.begin", keeps=True, shows=("Meeting started",)),
-        Step(who=PARTNER, at=OPEN, taps="meeting.attendance", fills=there, keeps=True, shows=("Saved",)),
+        Step(who=PARTNER, **where, types="/quorate run", keeps=True, shows=("Who is present?",)),
+        Step(who=PARTNER, at=OPEN, fills=there, keeps=True, shows=("Any interests to declare?",)),
         Step(who=PARTNER, at=OPEN, taps="meeting.close", sends=True, shows=("Meeting closed.",)),
         Step(who=SECRETARY, **where, types="/quorate minutes", keeps=True, shows=("First draft",)),
         Step(who=SECRETARY, at=OPEN, taps="minutes.copy", fills=copied, shows=("Copies recorded as sent",)),

@@ -252,15 +252,17 @@ def among_partners(day: str) -> tuple[Step, ...]:
     """At a meeting of the partners: one lacks the authority and is given it, one states a position."""
     chair, partner = "Linda Marsh", "Frances Oakley"
     where = {"at": "pmg"}
-    here = {"present": ("Imran Sheikh", "Frances Oakley")}
+    here = {"present": (chair, "Imran Sheikh", "Frances Oakley")}
     put = {"title": "The fund", "text": "That we pool it."}
     card = ("The fund", "in favour to carry")  # its year is that of the meeting
     return (
-        Step(who=chair, **where, types="/quorate run", keeps=True, shows=("has not started",)),
-        Step(who=chair, at=OPEN, taps="meeting.begin", keeps=True, shows=("Meeting started",)),
-        Step(who=chair, at=OPEN, taps="meeting.attendance", fills=here, keeps=True, shows=("Saved",)),
-        Step(who=chair, at=OPEN, taps="agenda.add", fills={"title": "The fund"}, keeps=True, shows=("fund",)),
-        Step(who=chair, at=OPEN, taps="meeting.take", picks="The fund", keeps=True, shows=("Now: The fund",)),
+        Step(who=chair, **where, types="/quorate run", keeps=True, shows=("Who is present?",)),
+        Step(who=chair, at=OPEN, fills=here, keeps=True, shows=("Any interests to declare?",)),
+        Step(who=chair, at=OPEN, taps="console.agenda", keeps=True, shows=("Add item",)),
+        Step(who=chair, at=OPEN, taps="agenda.add", keeps=True, shows=("Title",)),
+        Step(who=chair, at=OPEN, fills={"title": "The fund"}, keeps=True, shows=("Any interests to declare?",)),
+        Step(who=chair, at=OPEN, taps="console.agenda", keeps=True, shows=("Add item",)),
+        Step(who=chair, at=OPEN, fills={"item": "The fund"}, keeps=True, shows=("Next step",)),
         Step(who=chair, at=OPEN, taps="meeting.put", fills=put, shows=("Voting is open",)),
         Step(who=partner, **where, on=card, taps="decision.needed", keeps=True, shows=("Vote details",)),
         Step(who=partner, at=OPEN, taps="authority.lack"),

@@ -95,7 +95,7 @@ def before_it(day: str) -> tuple[Step, ...]:
 
 def at_it(after: str) -> tuple[Step, ...]:
     """Begun, presided over, taken item by item, with a vote, an action and the close."""
-    there = {"present": tuple(name for name in THERE if name != OPTICIAN)}
+    there = {"present": (LEAD, *(name for name in THERE if name != OPTICIAN))}
     put = {
         "title": "Flu clinics",
         "text": "That we hold flu clinics on Saturdays.",
@@ -107,25 +107,20 @@ def at_it(after: str) -> tuple[Step, ...]:
     voters = (LEAD, GP, "Anita Desai", "Margaret Osei", "Tomos Vaughan", "Siân Maddocks")
     votes = tuple(Step(who=name, on=("Flu clinics", "in favour to carry"), taps="vote.for") for name in voters)
     return (
-        Step(who=LEAD, types="/quorate run", keeps=True, shows=("has not started",)),
-        Step(who=LEAD, at=OPEN, taps="meeting.begin", shows=("Meeting started",), keeps=True),
-        Step(who=LEAD, at=OPEN, taps="meeting.attendance", fills=there, shows=("7 present",), keeps=True),
-        Step(
-            who=LEAD,
-            at=OPEN,
-            taps="meeting.acting",
-            fills={"seat": "Optometry", "person": STAND_IN},
-            shows=("Present as deputy",),
-        ),
+        Step(who=LEAD, types="/quorate run", keeps=True, shows=("Who is present?",)),
+        Step(who=LEAD, at=OPEN, taps="console.others", keeps=True, shows=("Absent member",)),
+        Step(who=LEAD, at=OPEN, fills={**there, "deputy": STAND_IN, "absent": "Optometry"}, shows=("8 present",)),
         Step(who=OPTICIAN, types="/quorate acting", sees=("Cover for members",)),
         Step(who=OPTICIAN, on=("Cover for members",), taps="return.ask"),
         Step(who=LEAD, at=MESSAGES, on=(f"Can {OPTICIAN} take over from",), taps="return.agree"),
         Step(who=OPTICIAN, types="/quorate here", sees=("You’re marked as present",)),
         Step(who=LEAD, types="/quorate run", keeps=True, shows=("8 present",)),
+        Step(who=LEAD, at=OPEN, taps="meeting.attendance", sends=True, keeps=True, shows=("Attendance saved",)),
+        Step(who=LEAD, at=OPEN, taps="meeting.attendance", keeps=True, shows=("Add people as they arrive",)),
+        Step(who=LEAD, at=OPEN, taps="meeting.acting", keeps=True, shows=("Absent member",)),
         Step(
             who=LEAD,
             at=OPEN,
-            taps="meeting.acting",
             fills={"seat": "Third Sector", "person": STAND_IN},
             shows=("Not yet confirmed by the member",),
         ),
@@ -149,16 +144,24 @@ def at_it(after: str) -> tuple[Step, ...]:
             shows=("shows who is in the chair",),
             keeps=True,
         ),
-        Step(who=LEAD, at=OPEN, taps="meeting.take", picks="Flu clinics", shows=("Now: Flu",), keeps=True),
-        Step(who=LEAD, at=OPEN, taps="abstain.ask", fills=abstains, shows=("has been asked to abstain",)),
+        Step(who=LEAD, at=OPEN, taps="console.agenda", keeps=True, shows=("Add item",)),
+        Step(who=LEAD, at=OPEN, fills={"item": "Flu clinics"}, shows=("Next step",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="console.declare", keeps=True, shows=("declare their own",)),
+        Step(who=LEAD, at=OPEN, fills={"member": GP}, shows=("has been sent the form",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="console.declare", keeps=True, shows=("declare their own",)),
+        Step(who=LEAD, at=OPEN, taps="abstain.ask", keeps=True, shows=("Reason",)),
+        Step(who=LEAD, at=OPEN, fills=abstains, shows=("has been asked to abstain",)),
         Step(who="Nia Cadwaladr", at=MESSAGES, sees=("has asked you to abstain", "Your shop sells the vaccine.")),
         Step(who=LEAD, at=MESSAGES, on=("You asked", "to abstain"), taps="item.rule.take-part"),
         Step(who="Nia Cadwaladr", at=MESSAGES, sees=("You can vote after all",)),
-        Step(who=LEAD, types="/quorate run", keeps=True, shows=("Now: Flu",)),
-        Step(who=LEAD, at=OPEN, taps="meeting.put", fills=put, shows=("Voting is open",)),
+        Step(who=LEAD, types="/quorate run", keeps=True, shows=("Next step",)),
+        Step(who=LEAD, at=OPEN, taps="meeting.put", keeps=True, shows=("Title",)),
+        Step(who=LEAD, at=OPEN, fills=put, shows=("Voting is open",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="console.hands", shows=("Most voted",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="console.slack", shows=("have voted",)),
         *votes,
-        Step(who=LEAD, on=("In the chair: ",), taps="meeting.run", shows=("6 votes",), keeps=True),
-        Step(who=LEAD, at=OPEN, taps="meeting.close-vote", sure=True, sends=True, shows=("Carried",), keeps=True),
+        Step(who=LEAD, on=("In the chair: ",), taps="meeting.run", shows=("6 of",), keeps=True),
+        Step(who=LEAD, at=OPEN, sends=True, shows=("Carried",), keeps=True),
         Step(
             who=LEAD,
             at=OPEN,
@@ -167,11 +170,15 @@ def at_it(after: str) -> tuple[Step, ...]:
             shows=("has been told",),
             keeps=True,
         ),
-        Step(who=LEAD, at=OPEN, taps="meeting.settle", sends=True, shows=("Saved for the minutes",), keeps=True),
+        Step(who=LEAD, at=OPEN, sends=True, shows=("Any other business",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="console.agenda", keeps=True, shows=("Add item",)),
+        Step(who=LEAD, at=OPEN, fills={"item": "Winter pressures"}, shows=("Next step",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="console.defer", keeps=True, shows=("Deferred",)),
+        Step(who=LEAD, at=OPEN, sends=True, shows=("Saved for the minutes",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="meeting.close", keeps=True, shows=("Is the financial log complete?",)),
         Step(
             who=LEAD,
             at=OPEN,
-            taps="meeting.close",
             fills={"confirmed": "Yes, it’s complete"},
             shows=("Meeting closed.",),
         ),
@@ -239,11 +246,13 @@ AFTER_IT = (
 )
 
 AT_THE_NEXT = (
-    Step(who=LEAD, types="/quorate run", keeps=True, shows=("has not started",)),
-    Step(who=LEAD, at=OPEN, taps="meeting.begin", shows=("Meeting started",), keeps=True),
-    Step(who=LEAD, at=OPEN, taps="meeting.everybody", shows=("12 present",), keeps=True),
-    Step(who=LEAD, at=OPEN, taps="meeting.nobody-declares", shows=("no one present", "Now: Minutes"), keeps=True),
-    Step(who=LEAD, at=OPEN, taps="minutes.approve", sure=True, shows=("Minutes approved",)),
+    Step(who=LEAD, types="/quorate run", keeps=True, shows=("Who is present?",)),
+    Step(who=LEAD, at=OPEN, taps="console.everyone", keeps=True),
+    Step(who=LEAD, at=OPEN, sends=True, shows=("12 present",), keeps=True),
+    Step(who=LEAD, at=OPEN, fills={"interests": "None"}, shows=("Approved as an accurate record",)),
+    Step(who=LEAD, types="/quorate duties", sees=("Your tasks",)),
+    Step(who=LEAD, on=("Your tasks",), row="pprove", taps="task.open", keeps=True, shows=("minutes",)),
+    Step(who=LEAD, at=OPEN, taps="minutes.approve", sure=True),
     Step(who=GP, sees=("Minutes approved", "Rhydfelin Cluster meeting")),
     Step(who=SECRETARY, on=("Minutes approved",), taps="minutes.show", shows=("Approved on",), keeps=True),
     Step(who=SECRETARY, at=OPEN, taps="minutes.release", shows=("Minutes released",)),

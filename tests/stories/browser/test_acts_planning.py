@@ -17,11 +17,10 @@ BEFORE = (
     Step(who=VICE, at=OPEN, taps="agenda.add", fills={"title": "One team"}, shows=("One team",)),
 )
 MEETING = (
-    Step(who=CHAIR, at="pcpg", types="/quorate run", keeps=True, shows=("has not started",)),
-    Step(who=CHAIR, at=OPEN, taps="meeting.begin", keeps=True, shows=("Meeting started",)),
-    Step(who=CHAIR, at=OPEN, taps="meeting.attendance", fills={"present": THERE}, keeps=True, shows=("present",)),
-    Step(who=CHAIR, at=OPEN, taps="meeting.settle", sends=True, keeps=True, shows=("Now: One team",)),
-    Step(who=CHAIR, at=OPEN, taps="meeting.put", keeps=True, shows=("More options",)),
+    Step(who=CHAIR, at="pcpg", types="/quorate run", keeps=True, shows=("Who is present?",)),
+    Step(who=CHAIR, at=OPEN, fills={"present": (CHAIR, *THERE)}, keeps=True, shows=("8 present",)),
+    Step(who=CHAIR, at=OPEN, fills={"interests": "None"}, keeps=True, shows=("Next step",)),
+    Step(who=CHAIR, at=OPEN, taps="meeting.put", keeps=True, shows=("Title",)),
     Step(who=CHAIR, at=OPEN, taps="put.more", keeps=True, shows=("Evidence considered",)),
     Step(who=CHAIR, at=OPEN, fills=PUT, shows=("One team",)),
     Step(who=VICE, at="pcpg", on=("Carried, not yet final",), taps="decision.explain", keeps=True, shows=("One team",)),

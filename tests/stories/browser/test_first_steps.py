@@ -33,7 +33,7 @@ async def test_the_first_steps_lead_to_a_decision_that_is_carried_signed_and_rat
     await page.locator("[data-role=confirm]").click()
     await act.get_by_text("Act as Carys Llewellyn").click()
     await act.get_by_text("Start the meeting").click()
-    await page.locator('[data-action-id="ratification.ratified"]').click()
+    await page.locator("dialog").get_by_text("Ratified by consensus").click()
     await page.locator("dialog [data-role=submit]").click()
     await expect(guide).to_contain_text("The decision is carried, signed and ratified")
     await expect(page.locator("#messages")).to_contain_text("Carried and final")

@@ -16,8 +16,7 @@ from tests.stories.workspace import open_workspace
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
 THERE = (VICE, PLANNER, "Robert Ashdown", "Carys Llewellyn", "Dewi Samuel", "Mostyn", "Eady")
 PUT = {
-    "text": "That we work as one team.",
-    "consensus": "Agreed by consensus",
+    "how": "Agreed by consensus",
     "proposed_by": PLANNER,
     "seconded_by": (PLANNER,),
 }
@@ -41,12 +40,12 @@ async def test_a_motion_is_proposed_and_seconded(demo, visit):
         Step(who=CHAIR, at=OPEN, taps="agenda.add", fills={"title": "One team"}, shows=("One team",)),
     )
     meeting = (
-        Step(who=CHAIR, at="pcpg", types="/quorate run", keeps=True, shows=("has not started",)),
-        Step(**here, taps="meeting.begin", shows=("Meeting started",)),
-        Step(**here, taps="meeting.attendance", fills={"present": THERE}, shows=("present",)),
-        Step(**here, taps="meeting.settle", sends=True, shows=("Now: One team",)),
-        Step(**here, taps="meeting.put", fills=PUT, wrong=True, shows=("1 of the 2 members needed (clause 9)",)),
-        Step(**here, fills={"proposed_by": VICE}, shows=("One team",)),
+        Step(who=CHAIR, at="pcpg", types="/quorate run", keeps=True, shows=("Who is present?",)),
+        Step(**here, fills={"present": (CHAIR, *THERE)}, shows=("8 present",)),
+        Step(**here, fills={"interests": "None"}, shows=("Next step",)),
+        Step(**here, fills={"text": "That we work as one team."}, shows=("How is it being decided?",)),
+        Step(**here, fills=PUT, wrong=True, shows=("1 of the 2 members needed (clause 9)",)),
+        Step(**here, fills={"proposed_by": VICE}, shows=("Carried",)),
         Step(who=CHAIR, at=OPEN, taps="meeting.close", sends=True, shows=("Meeting closed.",)),
         Step(who=CHAIR, at="pcpg", types="/quorate minutes", shows=(f"Proposed by {VICE}, seconded by {PLANNER}.",)),
     )

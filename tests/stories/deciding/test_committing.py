@@ -7,7 +7,7 @@ from datetime import datetime
 import pytest
 
 from tests.stories.forms import list_fields, wait_for_confirmation
-from tests.stories.meetings.running import THERE, begun, fill_in
+from tests.stories.meetings.running import THERE, begun, console, fill_in
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 NAMED = "You mentioned “£3,000”. Does this involve spending?"
@@ -64,7 +64,7 @@ async def test_a_chairs_action_without_a_cost_is_not_taken_until_the_chair_says_
 async def test_at_a_meeting_whoever_closes_the_vote_reads_who_took_back_that_it_commits_money(workspace):
     workspace.now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
     await begun(workspace)
-    await fill_in(workspace, "meeting.settle", {"outcome": "done"})
+    await console(workspace).next_item()
     hub = {"title": "The hub", "text": "That we take the hub on.", "class": "ordinary", "consensus": "vote"}
     await fill_in(workspace, "meeting.put", hub)
     card = await workspace.until(
@@ -79,7 +79,7 @@ async def test_at_a_meeting_whoever_closes_the_vote_reads_who_took_back_that_it_
     await workspace.slack.command("U0DENTAL", CHANNEL, "/quorate money")
     await workspace.fill_in("U0DENTAL")
     await workspace.said("involves no spending")
-    await workspace.slack.press_view("U0LEAD", "meeting.close-vote")
+    await console(workspace).open()
     assert "now says this involves no spending" in page(workspace)
     (asked,) = [one for one in workspace.slack.view("U0LEAD")["blocks"] if one.get("block_id") == "money"]
     await workspace.fill_in("U0LEAD", money=asked["element"]["options"][0]["value"])

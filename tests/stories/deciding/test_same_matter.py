@@ -60,8 +60,7 @@ async def test_a_members_no_on_an_agenda_item_reaches_the_chair(room):
 async def test_a_motion_under_another_item_is_asked_about(room):
     await rule_out(room, "DENTAL", "LEAD")
     await begun(room.workspace)
-    await room.taps("LEAD", "meeting.settle")
-    await room.sends("LEAD")
+    await room.console("LEAD").next_item()
     await room.taps("LEAD", "meeting.put")
     assert QUESTION in await room.sends("LEAD", **REVISED, consensus="vote")
     await answer(room, "LEAD", "Yes")

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
+from tests.stories.console import Console
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 
 LEAD, SECRETARY, GP, MANAGER = "U0LEAD", "U0SECRETARY", "U0GP", "U0DEVELOPMENTMANAGER"
@@ -65,10 +66,12 @@ async def begun(workspace):
     await called(workspace)
     moment = f"{day(workspace, 10)}T14:00:00+00:00"
     await workspace.move(seconds=int((datetime.fromisoformat(moment) - workspace.now).total_seconds()))
-    await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
-    await workspace.slack.press_view(LEAD, "meeting.begin")
+    await console(workspace).start("lead", *THERE)
     await workspace.said("In the chair: ")
-    await fill_in(workspace, "meeting.attendance", {"present": ["lead", *THERE]})
+
+
+def console(workspace, user=LEAD, channel=CHANNEL):
+    return Console(workspace.slack, user, channel)
 
 
 async def fill_in(workspace, action, values, user=LEAD):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from tests.stories.meetings.running import GP, LEAD, SECRETARY, called, day, fill_in, words, workspace
+from tests.stories.meetings.running import GP, LEAD, SECRETARY, called, console, day, words, workspace
 from tests.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
@@ -57,12 +57,11 @@ async def test_a_guest_is_let_in_when_their_item_is_taken_and_out_after_it_thoug
     assert CHAIR not in members(workspace)
     for method in ("conversations.invite", "conversations.kick"):
         workspace.slack.weather.add(kind="answer_lost", method=method, count=1)
-    await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
-    await workspace.slack.press_view(LEAD, "meeting.begin")
+    await console(workspace).start("lead")
     await workspace.advance(timedelta(minutes=2))
-    await fill_in(workspace, "meeting.settle", {"outcome": "done"})
+    await console(workspace).next_item()
     await workspace.until(lambda: CHAIR in members(workspace), "the guest in the channel")
-    await fill_in(workspace, "meeting.settle", {"outcome": "done"})
+    await console(workspace).next_item()
     await workspace.until(lambda: CHAIR not in members(workspace), "the guest out of the channel")
     await workspace.slack.settled()
     assert not [said for said in workspace.slack.dms(LEAD) if "Slack’s reason" in said["text"]]
@@ -70,8 +69,7 @@ async def test_a_guest_is_let_in_when_their_item_is_taken_and_out_after_it_thoug
 
 async def test_minutes_are_copied_to_those_outside_whom_the_terms_name(workspace):
     await workspace.move(to=(await workspace.moments("label"))["To the next meeting (pmg)"])
-    await workspace.slack.command(CHAIR, PMG, "/quorate run")
-    await workspace.slack.press_view(CHAIR, "meeting.begin")
+    await console(workspace, CHAIR, PMG).start("Chief Operating Officer")
     await workspace.slack.press_view(CHAIR, "meeting.close")
     assert (await workspace.slack.submit(CHAIR, {})).errors == {}
     await workspace.advance(timedelta(days=9))

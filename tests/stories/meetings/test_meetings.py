@@ -14,13 +14,13 @@ from tests.stories.meetings.running import (
     begun,
     called,
     confirmed,
+    console,
     day,
     fill_in,
     words,
     workspace,
 )
 from tests.stories.workspace import CHANNEL
-from tests.views.reading import controls
 
 __all__ = ["workspace"]
 
@@ -68,8 +68,8 @@ async def test_the_agenda_is_set_by_two_and_a_late_item_waits_for_them(workspace
 
 async def test_a_meeting_is_run_from_one_page_and_everybody_sees_the_panel(workspace):
     await begun(workspace)
-    assert "Quorate: 7 present, 6 needed" in words(workspace.slack.view(LEAD))
-    await fill_in(workspace, "meeting.settle", {"outcome": "done", "note": "Nothing to declare."})
+    assert "Quorate, 7 present" in words(workspace.slack.view(LEAD))
+    await console(workspace).next_item("Nothing to declare.")
     said = await fill_in(
         workspace,
         "meeting.put",
@@ -84,9 +84,9 @@ async def test_a_meeting_is_run_from_one_page_and_everybody_sees_the_panel(works
     await workspace.slack.press("U0MEDICINES", CHANNEL, card["ts"], "vote.for")
     await workspace.told("U0MEDICINES", "Only members recorded as present can vote at the meeting")
     await workspace.said("7 votes so far")
-    await workspace.slack.press_view(LEAD, "meeting.close-vote")
+    await console(workspace).close_vote()
     await workspace.said("Carried")
-    await fill_in(workspace, "meeting.settle", {"outcome": "done", "note": "Carried by all."})
+    await console(workspace).next_item("Carried by all.")
     await fill_in(workspace, "meeting.action", {"words": "Book the hall", "owner": GP, "due": day(workspace, 12)})
     await workspace.told(GP, "Book the hall")
     await workspace.slack.press_view(LEAD, "meeting.close")
@@ -147,7 +147,8 @@ async def test_the_page_says_as_of_when_it_stands_and_is_drawn_anew_by_a_tap(wor
     await workspace.slack.command("U0MEDICINES", CHANNEL, "/quorate here")
     assert "7 present" in words(workspace.slack.view(LEAD))
     assert "Updated 2pm" in words(workspace.slack.view(LEAD))
-    await workspace.slack.press_view(LEAD, "meeting.run")
+    await workspace.slack.press_view(LEAD, "meeting.attendance")
+    await workspace.slack.submit(LEAD, {})
     assert "8 present" in words(workspace.slack.view(LEAD))
 
 
@@ -163,7 +164,7 @@ async def test_of_two_who_must_agree_the_second_stands_the_meeting_down(workspac
 
 async def test_a_sum_put_to_a_meeting_as_an_ordinary_matter_is_asked_about_and_nothing_typed_is_lost(workspace):
     await begun(workspace)
-    await fill_in(workspace, "meeting.settle", {"outcome": "done"})
+    await console(workspace).next_item()
     await workspace.slack.press_view(LEAD, "meeting.put")
     facts = {"title": "A fridge", "text": "That we buy a fridge for £2,400.", "class": "ordinary"}
     await workspace.slack.submit(LEAD, {**facts, "consensus": "agreed"})
@@ -175,34 +176,24 @@ async def test_a_sum_put_to_a_meeting_as_an_ordinary_matter_is_asked_about_and_n
     assert not any("A fridge" in card["text"] for card in workspace.cards())
 
 
-def option(view, label):
-    """The value of the choice on a page that says so."""
-    lists = [part for block in view["blocks"] for part in block.get("elements", []) if "options" in part]
-    return next(one["value"] for part in lists for one in part["options"] if label in one["text"]["text"])
-
-
 async def test_after_a_ratification_the_page_is_there_again_and_does_not_ask_for_it_twice(workspace):
     for user in ("U0PHARMACY", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MENTALHEALTH", "U0MEDICINES", "U0THIRDSECTOR"):
         await workspace.tap(user, "vote.for")
     await begun(workspace)
-    await workspace.slack.press_view(LEAD, "meeting.take", option(workspace.slack.view(LEAD), "For ratification"))
-    await workspace.until(lambda: "ratification.ratified" in str(workspace.slack.view(LEAD)), "the item")
-    said = await fill_in(workspace, "ratification.ratified", {"declared": "asked"})
-    assert "Recorded as ratified." in said
-    assert "ratification.ratified" not in said
+    await console(workspace).go_to("For ratification")
+    assert "Recorded as ratified." in await console(workspace).submit(ratification="consensus", declared="asked")
+    assert console(workspace).field("ratification") is None
 
 
 async def test_a_motion_keeps_its_items_papers_while_more_options_is_closed(workspace):
     link = "https://example.org/parking"
     await begun(workspace)
-    await fill_in(workspace, "meeting.settle", {"outcome": "done", "note": "Nothing to declare."})
+    await console(workspace).next_item("Nothing to declare.")
     await workspace.slack.command(LEAD, CHANNEL, "/quorate agenda")
     await workspace.slack.press_view(LEAD, "agenda.add")
     await workspace.slack.submit(LEAD, {"title": "Parking", "papers": link})
     await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
-    options = (element.get("options", ()) for element in controls(workspace.slack.view(LEAD)["blocks"]))
-    parking = next(option for listed in options for option in listed if "Parking" in option["text"]["text"])
-    await workspace.slack.press_view(LEAD, "meeting.take", parking["value"])
+    await console(workspace).go_to("Parking")
     await fill_in(workspace, "meeting.put", {"text": "That it is free.", "class": "ordinary", "consensus": "vote"})
     decisions = await read_store(workspace, lambda tx: tx.decisions(limit=20))
     assert [decision.papers for decision in decisions if decision.title == "Parking"] == [link]

@@ -11,6 +11,7 @@ from tests.stories.meetings.running import (
     begun,
     called,
     confirmed,
+    console,
     fill_in,
     words,
     workspace,
@@ -32,19 +33,16 @@ async def test_only_what_was_changed_in_the_list_of_who_is_here_is_noted(workspa
     assert outcome.errors == {}
     said = words(workspace.slack.view(LEAD))
     assert "7 present" in said  # the Lead, five who stayed, and the one who came while the form was open
-    assert "Left: " in said
-    assert "Apologies: " in said
+    assert "Apologies: " in (await workspace.said("Left: "))["text"]
 
 
 async def test_a_deputy_counts_and_somebody_else_presides(workspace):
     await begun(workspace)
+    await workspace.slack.press_view(LEAD, "meeting.attendance")
     said = await fill_in(workspace, "meeting.acting", {"seat": "medicines", "person": "U0ALTERNATE1"})
     assert "8 present" in said
-    options = [
-        e["options"] for b in workspace.slack.view(LEAD)["blocks"] for e in b.get("elements", ()) if "options" in e
-    ]
-    await workspace.slack.press_view(LEAD, "meeting.take", options[0][-1]["value"])
-    assert "Now: Flu clinics" in words(workspace.slack.view(LEAD))
+    await console(workspace).go_to("Flu clinics")
+    assert console(workspace).title.endswith(". Flu clinics")
     said = await fill_in(workspace, "meeting.preside", {"seat": "gp"})
     assert "shows who is in the chair" in said
     assert "In the chair: " in (await workspace.said("Present as deputy"))["text"]
@@ -91,12 +89,14 @@ async def test_the_chair_agrees_to_a_late_item_and_sends_the_minutes_from_the_pa
     while workspace.slack.view(LEAD):
         await workspace.slack.close(LEAD)
     await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
-    await workspace.slack.press_view(LEAD, "agenda.add")
-    assert (await workspace.slack.submit(LEAD, {"title": "Parking"})).errors == {}
+    await workspace.slack.press_view(LEAD, "console.agenda")
+    assert "Late items to agree: 1" in await fill_in(workspace, "agenda.add", {"title": "Parking"})
+    await workspace.slack.press_view(LEAD, "console.agenda")
     assert "Late, awaiting agreement from " in words(workspace.slack.view(LEAD))
     await workspace.slack.press_view(LEAD, "agenda.agree")
     await workspace.until(lambda: "have been asked" in words(workspace.slack.view(LEAD)), "the answer on the page")
     assert "Late, awaiting agreement from Bethan Rowlands: Parking" in words(workspace.slack.view(LEAD))
+    await workspace.slack.close(LEAD)
     await fill_in(workspace, "meeting.close", {"confirmed": "yes"})
     said = await fill_in(workspace, "minutes.notes", {})
     assert "Notes saved." in said

@@ -12,7 +12,7 @@ import pytest
 
 from bot.delivery import outbox as delivery
 from bot.delivery import rate_limit
-from tests.clauses.cluster.held import NINE, there
+from tests.clauses.cluster.held import NINE, seats
 from tests.clauses.room import Room
 from tests.stories.workspace import open_prepared_workspace, shown
 
@@ -57,9 +57,7 @@ async def meets(room, day):
     await room.leaves()
     await room.days_go_by(day)
     await room.goes_to(room.at(0, 14))
-    await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "meeting.begin")
-    await there(room, *NINE)
+    await room.console("LEAD").start(*seats(NINE))
     await room.taps("LEAD", "meeting.close")
     await room.sends("LEAD", confirmed="yes", taken="done")
     await room.types("SECRETARY", "/quorate minutes")

@@ -6,6 +6,7 @@ import dataclasses
 
 import pytest
 
+from bot.services.console.steps import Stage
 from bot.services.read_models.meetings import NamedMeeting
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
@@ -19,6 +20,7 @@ from bot.views.minutes import drafted as minutes
 from storage.facts import MinutesState, PresenceState
 from storage.facts.around_meetings import Sending
 from tests.views.meetings.around_briefs import around, copies, items_with_recusal, move, with_around
+from tests.views.meetings.consoles import screen
 from tests.views.meetings.meeting_briefs import HELD, brief, called, closed, correction, presences, reader
 from tests.views.meetings.test_meetings import NO
 from tests.views.reading import buttons, read
@@ -43,7 +45,9 @@ NEW = ("meeting-moved", "invitation-ended", "guest-by-hand", "declare-asked", "a
 def views(own):
     for state, made in (("called", called(own)), ("sitting", brief(own)), ("closed", closed(own))):
         full = dataclasses.replace(made, around=around(own), items=(*made.items[:1], *items_with_recusal(own)))
-        for page in (meeting_pages.run, meeting_pages.agenda, minutes.minutes):
+        if state == "sitting":
+            yield "discussion with interests and views", screen(full, Stage.DISCUSSION)
+        for page in (meeting_pages.agenda, minutes.minutes):
             yield f"{page.__name__} {state}", page(full, SAY)
         yield f"invite {state}", inviting.inviting(full, SAY, "Recorded.")
         about = NamedMeeting(brief=full, names={"U0DENTAL": own, "U0AHP": own})
@@ -139,23 +143,24 @@ def test_each_invitation_can_be_taken_back_where_guests_are_invited():
     assert "@U0OPTOMETRY, for: Winter pressures" in " ".join(read(page["blocks"]))
 
 
-def test_whoever_runs_the_meeting_sees_who_is_silent_who_is_recused_and_what_absent_members_say():
+def test_whoever_runs_the_meeting_sees_who_is_recused_and_what_absent_members_say():
     full = dataclasses.replace(with_around(brief()), items=items_with_recusal("Winter pressures"))
-    said = " ".join(read(meeting_pages.run(full, SAY)["blocks"]))
-    assert "No declaration received from @U0GP." in said
-    done = dataclasses.replace(full, around=dataclasses.replace(full.around, undeclared=()))
-    assert "No declaration received" not in " ".join(read(meeting_pages.run(done, SAY)["blocks"]))
+    said = " ".join(read(screen(full, Stage.DISCUSSION)["blocks"]))
     assert "Not voting on this item because of an interest: General Practice Collaborative Lead" in said
-    assert "For this item: Not quorate: 2 present, 6 needed." in said
+    assert "Not quorate: 2 present, 6 needed" in said
     assert "@U0DENTAL’s views on the whole agenda:" in said
     assert "Chair’s action, for noting" in said
 
 
 def test_what_is_to_be_noted_can_be_read_and_finished_and_needs_no_vote():
     full = dataclasses.replace(with_around(brief()), items=items_with_recusal("Winter pressures"))
-    page = meeting_pages.run(dataclasses.replace(full, sitting=dataclasses.replace(full.sitting, item="I7")), SAY)
-    (row,) = [one for one in page["blocks"] if one.get("block_id") == "item"]
-    assert [one["action_id"] for one in row["elements"]] == ["decision.explain", "meeting.settle", "meeting.action"]
+    page = screen(full, Stage.NOTING, item="I7")
+    assert [one["action_id"] for one in buttons(page["blocks"])][:3] == [
+        "decision.explain",
+        "meeting.action",
+        "meeting.attendance",
+    ]
+    assert page["submit"]["text"] == "Next item"
 
 
 def test_the_form_that_puts_a_decision_says_who_is_recused_and_what_that_leaves_of_the_quorum():

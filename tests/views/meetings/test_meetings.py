@@ -11,6 +11,7 @@ from bot.services.minutes.actions import ActionLine
 from bot.services.read_models.items import ItemBrief
 from bot.services.read_models.meetings import NamedMeeting
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
+from bot.views.console.forms import render_agenda
 from bot.views.meetings import attendance, closing
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import invitations as inviting
@@ -21,11 +22,11 @@ from bot.views.minutes import drafted as minutes
 from bot.views.votes import decision_forms
 from storage.facts import ItemState, MinutesState
 from tests.views import briefs as b
+from tests.views.meetings import consoles
 from tests.views.meetings.meeting_briefs import (
     DATA,
     NAMES,
     SAY,
-    SITTING,
     action,
     brief,
     called,
@@ -48,7 +49,7 @@ def views(own):
         for name in ("stand_down", "add_item", "action", "correct"):
             yield f"{name} {state}", getattr(meeting_forms, name)(made, SAY)
         yield f"closing {state}", closing.closing(made, SAY)
-        for page in (meeting_pages.run, meeting_pages.agenda, minutes.minutes):
+        for page in (meeting_pages.not_in_progress, meeting_pages.agenda, minutes.minutes):
             yield f"{page.__name__} {state}", page(made, SAY)
         yield f"invite {state}", inviting.inviting(made, SAY)
         yield f"put {state}", meeting_forms.put(made, made.items[1], SAY)
@@ -56,9 +57,7 @@ def views(own):
         options = meeting_forms.render_put_options(made, made.items[1], SAY, is_open=True)
         yield f"put {state}, more options", {**put, "blocks": [*put["blocks"][:-1], *options]}
         yield f"settle {state}", meeting_forms.settle(made, made.items[1], SAY)
-    for at, one in enumerate(brief(own).items):
-        sitting = dataclasses.replace(SITTING, item=one.item.id)
-        yield f"item {at}", meeting_pages.run(brief(own, sitting=sitting), SAY, "Recorded.")
+    yield from consoles.views(own)
     yield (
         "call",
         meeting_forms.calling(calling(own), SAY, {"matters": own, "place": own, "date": "2026-12-03", "time": "14:00"}),
@@ -141,7 +140,7 @@ def test_an_item_that_was_left_off_the_agenda_is_shown_as_that_and_by_whom():
     off = ItemBrief(item=item("I7", own="Parking", state=ItemState.NOT_TAKEN, left_off_by="U0LEAD", late=True), put=())
     moved = ItemBrief(item=item("I8", own="Signs", state=ItemState.NOT_TAKEN), put=())
     held, over = (dataclasses.replace(at, items=(*at.items, off, moved)) for at in (brief(), closed()))
-    for shown in (AT_MEETINGS["meeting-panel"](held, {}, SAY).blocks, meeting_pages.run(held, SAY)["blocks"]):
+    for shown in (AT_MEETINGS["meeting-panel"](held, {}, SAY).blocks, render_agenda(held, SAY)["blocks"]):
         said = read(shown)
         assert "- Parking – left off the agenda by @U0LEAD" in said
         assert "- Signs – left off the agenda" in said

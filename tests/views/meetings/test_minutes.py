@@ -14,7 +14,6 @@ from bot.slack_simulator.blocks.surfaces import check_view
 from bot.text import words
 from bot.views.duties.buttons import duty_buttons
 from bot.views.meetings import forms as meeting_forms
-from bot.views.meetings import pages as meeting_pages
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import drafted as minutes
 from bot.views.minutes import notes as minutes_acts
@@ -26,7 +25,6 @@ from tests.views.reading import buttons, read
 from tests.views.test_safe import HOSTILE, _no_harm
 
 SAY = words()
-MINUTES_ITEM = dataclasses.replace(at.SITTING, item="I4")
 
 
 def duty(act):
@@ -37,7 +35,6 @@ def duty(act):
     ("action", "shown"),
     [
         ("minutes.approve", lambda: duty("minutes-approval")),
-        ("minutes.approve", lambda: buttons(meeting_pages.run(at.brief(sitting=MINUTES_ITEM), SAY)["blocks"])),
         ("minutes.send", lambda: duty("meeting-minutes")),
         ("minutes.send", lambda: buttons(minutes.minutes(at.closed(state=MinutesState.NONE), SAY)["blocks"])),
         (

@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.services.console.steps import Stage
 from bot.services.read_models.items import ItemBrief
 from bot.services.read_models.meetings import NamedMeeting
 from bot.slack_simulator.blocks.surfaces import check_view
@@ -16,12 +17,13 @@ from bot.views.meetings.items import item_line
 from bot.views.messages import AT_MEETINGS
 from storage.facts import ItemKind, ItemState
 from tests.views import briefs as b
+from tests.views.meetings.consoles import screen
 from tests.views.meetings.meeting_briefs import HELD, HOLDERS, NAMES, SAY, TERMS, THERE, brief, called, item, reader
 from tests.views.reading import buttons, read
 
 
 def test_who_is_here_is_one_list_by_name_in_the_order_of_the_terms_with_those_noted_ticked():
-    _, _, here, away = attendance(NamedMeeting(brief=brief(), names=NAMES), SAY)["blocks"]
+    *_, here, away = attendance(NamedMeeting(brief=brief(), names=NAMES), SAY)["blocks"]
     deputy, *members = [(one["value"], one["text"]["text"]) for one in here["element"]["options"]]
     assert deputy == ("acting.medicines", "Ffion Morris (deputy), Medicines Management representative")
     assert members[:2] == [
@@ -36,26 +38,23 @@ def test_who_is_here_is_one_list_by_name_in_the_order_of_the_terms_with_those_no
 
 def test_of_a_meeting_whose_day_has_passed_nobody_says_that_it_has_not_begun_yet():
     later = dataclasses.replace(called(), presences=(), now=HELD + timedelta(days=7))
-    for shown in (meeting_pages.run(later, SAY)["blocks"], meeting_pages.meetings((later,), SAY).blocks):
+    for shown in (screen(later, Stage.START)["blocks"], meeting_pages.meetings((later,), SAY).blocks):
         said = " ".join(read(shown))
         assert "Did the meeting go ahead?" in said
         assert SAY.say("meeting-state-called") not in said
         assert "away.open" not in {one["action_id"] for one in buttons(shown)}
-    assert [one["action_id"] for one in buttons(meeting_pages.run(later, SAY)["blocks"])] == [
-        "meeting.begin",
-        "meeting.stand-down",
-    ]
+    assert "meeting.stand-down" in [one["action_id"] for one in buttons(screen(later, Stage.START)["blocks"])]
     same_day = dataclasses.replace(later, now=HELD + timedelta(hours=3))
-    assert SAY.say("meeting-state-called") in read(meeting_pages.run(same_day, SAY)["blocks"])
+    assert "Did the meeting go ahead?" not in " ".join(read(screen(same_day, Stage.START)["blocks"]))
 
 
 def test_a_meeting_is_offered_to_be_begun_and_run_only_once_it_can_begin():
     ahead, near = (dataclasses.replace(called(), now=HELD - timedelta(hours=early)) for early in (2, 1))
-    view = meeting_pages.run(ahead, SAY)
+    view = screen(ahead, Stage.START)
     check_view(view, kind="modal")
     assert "You can start the meeting from Thu 3 Dec 2026, 1pm." in read(view["blocks"])
     assert [one["action_id"] for one in buttons(view["blocks"])] == ["agenda.show"]
-    assert [one["action_id"] for one in buttons(meeting_pages.run(near, SAY)["blocks"])] == ["meeting.begin"]
+    assert screen(near, Stage.START)["submit"]["text"] == "Start meeting"
     for shown in (
         lambda at: meeting_pages.agenda(at, SAY)["blocks"],
         lambda at: meeting_pages.meetings((at,), SAY).blocks,
@@ -66,9 +65,8 @@ def test_a_meeting_is_offered_to_be_begun_and_run_only_once_it_can_begin():
 
 def test_whoever_begins_early_reads_from_when_on_anything_is_dealt_with():
     early = "Nothing can be decided until 2pm."
-    for minutes, said in ((5, True), (0, False)):
-        shown = dataclasses.replace(brief(), now=HELD - timedelta(minutes=minutes))
-        assert (early in " ".join(read(meeting_pages.run(shown, SAY)["blocks"]))) is said
+    for is_early in (True, False):
+        assert (early in " ".join(read(screen(brief(), Stage.DISCUSSION, is_early=is_early)["blocks"]))) is is_early
 
 
 def test_where_no_seat_is_taken_there_is_no_empty_list_which_slack_would_refuse():
@@ -79,10 +77,10 @@ def test_where_no_seat_is_taken_there_is_no_empty_list_which_slack_would_refuse(
 
 
 def test_only_whoever_presides_is_offered_to_close_a_vote():
-    for presiding in (True, False):
-        shown = meeting_pages.run(brief(reader=reader(presides=presiding)), SAY)["blocks"]
-        assert ("meeting.close-vote" in {one["action_id"] for one in buttons(shown)}) is presiding
-        assert ("The person in the chair closes the vote." in read(shown)) is not presiding
+    for chair, label in (("U0LEAD", "Close vote"), ("U0GP", "Save notes")):
+        shown = screen(brief(), Stage.VOTE, actor=chair)
+        assert shown["submit"]["text"] == label
+        assert ("closes the vote." in " ".join(read(shown["blocks"]))) is (chair != "U0LEAD")
 
 
 def test_whoever_takes_the_chair_is_led_to_the_page_of_the_meeting_and_whoever_had_it_reads_who_did():

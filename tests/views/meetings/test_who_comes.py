@@ -8,11 +8,13 @@ import pytest
 
 from bot.rules.decision.quorum import Quorum
 from bot.rules.facts.findings import Finding
+from bot.services.console.steps import Stage
 from bot.text import words
 from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.who_is_there import quorum_line
 from bot.views.messages import AT_MEETINGS
 from storage.facts import PresenceState
+from tests.views.meetings.consoles import screen
 from tests.views.meetings.meeting_briefs import HOLDERS, SAY, brief, called, presences, reader
 from tests.views.reading import buttons, read
 
@@ -61,18 +63,10 @@ def test_a_quorum_is_said_in_what_it_counts(code, language, said):
     assert quorum_line(brief(), Quorum(met=True, present=2, needed=2, findings=(found,)), words(language)) == said
 
 
-@pytest.mark.parametrize("noted", [True, False])
-def test_everybody_is_offered_while_of_somebody_nothing_is_known(noted):
-    all_there = [dataclasses.replace(presences()[0], seat=seat, person=who) for seat, who in HOLDERS.items() if who]
-    shown = brief(presences=tuple(all_there) if noted else presences())
-    acts = [one["action_id"] for one in buttons(meeting_pages.run(shown, SAY)["blocks"])]
-    assert ("meeting.everybody" in acts) is not noted
-
-
 def test_a_late_item_stands_on_the_page_of_the_meeting_with_whose_agreement_it_waits_for():
     """The reader is one of those who agree; whoever is not finds no button."""
     for may, acts in ((True, ["agenda.agree", "agenda.leave-out"]), (False, [])):
-        page = meeting_pages.run(brief(reader=reader(sets_agenda=may)), SAY)
+        page = screen(brief(reader=reader(sets_agenda=may)), Stage.END)
         (late,) = [one for one in read(page["blocks"]) if one.startswith("Late, ")]
         assert late == "Late, awaiting agreement from Cluster Development Manager: Winter pressures"
         rows = [one for one in page["blocks"] if one.get("block_id") == "late"]
@@ -80,29 +74,19 @@ def test_a_late_item_stands_on_the_page_of_the_meeting_with_whose_agreement_it_w
 
 
 def test_after_the_last_item_an_action_can_still_be_noted():
-    over = brief()
-    over = dataclasses.replace(over, sitting=dataclasses.replace(over.sitting, item=""))
-    acts = [one["action_id"] for one in buttons(meeting_pages.run(over, SAY)["blocks"])]
-    assert acts.count("meeting.action") == 1
-    assert "meeting.close" in acts
-
-
-def test_one_tap_says_that_nobody_has_anything_to_declare_while_somebody_is_silent():
-    for silent, offered in ((("gp",), True), ((), False)):
-        asked = brief(around=dataclasses.replace(brief().around, silent=silent))
-        asked = dataclasses.replace(asked, sitting=dataclasses.replace(asked.sitting, item="I1"))
-        acts = {one["action_id"] for one in buttons(meeting_pages.run(asked, SAY)["blocks"])}
-        assert ("meeting.nobody-declares" in acts) is offered
+    page = screen(brief(), Stage.END)
+    assert [one["action_id"] for one in buttons(page["blocks"])].count("meeting.action") == 1
+    assert page["submit"]["text"] == "Close meeting"
 
 
 def test_minutes_that_the_members_do_not_have_yet_are_sent_before_they_can_be_approved():
     at = brief()
-    at = dataclasses.replace(at, sitting=dataclasses.replace(at.sitting, item="I4"))
-    for sent, act in ((True, "minutes.approve"), (False, "minutes.send")):
+    for sent, choice in ((True, "approved"), (False, "send")):
         items = tuple(dataclasses.replace(one, minutes_sent=sent) for one in at.items)
-        page = meeting_pages.run(dataclasses.replace(at, items=items), SAY)
-        acts = {one["action_id"] for one in buttons(page["blocks"])}
-        assert acts & {"minutes.approve", "minutes.send"} == {act}
+        page = screen(dataclasses.replace(at, items=items), Stage.MINUTES)
+        (field,) = [block["element"] for block in page["blocks"] if block.get("block_id") == "minutes"]
+        assert [option["value"] for option in field["options"]] == [choice, "deferred"]
+        assert "initial_option" not in field
 
 
 def test_which_meeting_is_meant_is_asked_with_a_button_for_each():

@@ -1,0 +1,53 @@
+"""Draw the "Run meeting" screen from the current facts, in answer to any request."""
+
+from __future__ import annotations
+
+import secrets
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Refusal
+from bot.services.console.reading import read_console
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.views.components import pages
+from bot.views.console.parts import Entered
+from bot.views.console.screen import read_step, render_console
+from bot.views.meetings.show_of_hands import read_show_of_hands
+from bot.views.votes.refused import knowing
+
+if TYPE_CHECKING:
+    from bot.handlers.core.context import HandlerContext
+    from bot.handlers.core.interactions import Interaction
+    from bot.views.components.blocks import Block
+
+
+def read_entered(tap: Interaction) -> Entered:
+    return Entered(values=tap.all_entered, hands=read_show_of_hands(tap.view), nonce=read_step(tap.view)[1])
+
+
+async def render_current(
+    desk: HandlerContext,
+    tap: Interaction,
+    result: object = None,
+    *,
+    done: str = "",
+    meeting: str = "",
+    entered: Entered | None = None,
+) -> Block:
+    """Render the meeting's current step, below the reason if `result` is a refusal, and otherwise below `done`.
+
+    What the reader had entered is kept only if the step is still the one that they entered it for.
+    """
+    query = MeetingQuery(act=tap.act, meeting=meeting or tap.view.get("private_metadata", ""), channel=tap.channel)
+    console, words = await desk.read(read_console, query), await desk.words(tap)
+    if console is None:
+        return pages.not_found(words)
+    if isinstance(result, Refusal):
+        done = knowing(words, console.meeting).reason(result.finding, console.meeting.terms)
+    entered = (entered or read_entered(tap)) if read_step(tap.view)[0] == console.step.key else Entered()
+    return render_console(console, words, replace(entered, nonce=entered.nonce or secrets.token_hex(4)), done)
+
+
+async def redraw_console(desk: HandlerContext, tap: Interaction, result: object = None, *, done: str = "") -> bool:
+    """Replace the open modal with the current step. Return False if it could not be shown."""
+    return await desk.update_modal(tap, await render_current(desk, tap, result, done=done))

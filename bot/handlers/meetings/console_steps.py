@@ -1,0 +1,354 @@
+"""What the submit button of "Run meeting" does at each step."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Any
+
+from bot.handlers.core.answers import read_matter_answers
+from bot.handlers.core.console_answers import read_entered, render_current
+from bot.handlers.core.context import mark_origin
+from bot.handlers.core.slack_people import fetch_person_if_unknown
+from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
+from bot.handlers.decisions.ratifying import read_proxy_votes, read_seats
+from bot.rules.facts.findings import Refusal, Result
+from bot.rules.facts.record import Choice, Ruling
+from bot.rules.terms.by_class import as_for
+from bot.services.common.fields import FieldErrors
+from bot.services.common.refusals import refuse_unknown
+from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
+from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
+from bot.services.console import commands
+from bot.services.console.commands import FinishItem, SetProgress, TakeStep, finish_item, set_progress, take_step
+from bot.services.console.reading import read_console
+from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.console.steps import Stage
+from bot.services.decisions.casting_vote import (
+    ConfirmResult,
+    DeclineCastingVote,
+    GiveCastingVote,
+    confirm_result,
+    decline_casting_vote,
+    give_casting_vote,
+)
+from bot.services.meetings.attendance import NoteActing, note_acting
+from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.ending_votes import CloseVote, close_vote
+from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
+from bot.services.meetings.guests_invited import InviteGuest, invite_guest
+from bot.services.meetings.ratification import Ratified, Ratify, ratify
+from bot.services.meetings.running import CloseMeeting, MeetingClosed, close_meeting
+from bot.services.meetings.tabling import AGREED, VOTE, PutDecision, put_decision
+from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import meeting_brief
+from bot.services.votes.show_of_hands import RecordHands, allows_show_of_hands
+from bot.text import body_words, own, plainly
+from bot.views.components import form
+from bot.views.console import forms, motions
+from bot.views.console.business import PRESENT, list_ticked
+from bot.views.console.parts import get_item, get_motion
+from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_step
+from bot.views.decisions.money import MONEY
+from bot.views.minutes import drafted
+from bot.views.votes.decision_forms import describe_proxies_against, field_errors
+from bot.views.votes.refused import knowing
+from storage.facts import Conflict, ItemState
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from bot.handlers.core.context import Answer, HandlerContext
+    from bot.handlers.core.interactions import Interaction
+    from bot.services.console.reading import Console
+    from bot.text import Words
+    from bot.views.components.blocks import Block
+    from storage.store import Command
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True)
+class Call:
+    """The service that takes a step. `done` is the message key that confirms it, unless the next step shows that."""
+
+    service: Callable[[Transaction, Any], object]
+    command: Command
+    done: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Mistake:
+    """An error in a field that is found before any service runs."""
+
+    field: str
+    text: str
+
+
+Plan = Call | Mistake | None
+"""None means that there is nothing to record, and the screen is only redrawn."""
+
+
+async def submit_step(desk: HandlerContext, tap: Interaction, *, has_saved_notes: bool) -> Answer:
+    """Take the step that the screen showed, if it is still the current one, and show the next."""
+    console, words = await desk.read(read_console, MeetingQuery(act=tap.act, meeting=tap.value)), await desk.words(tap)
+    shown = read_step(tap.view)[0]
+    if console is None or is_only_saving(tap.view):
+        return _update(
+            await render_current(desk, tap, done=words.say("console-notes-saved") if has_saved_notes else "")
+        )
+    plan: Plan = Call(_refuse_stale, _query(tap))
+    if console.step.key == shown and is_readers_step(console) and console.step.stage in _PLANNERS:
+        if tap.entered("interests") == "yes":
+            return {"response_action": "push", "view": mark_origin(tap, forms.render_declarer(console.meeting, words))}
+        plan = _PLANNERS[console.step.stage](console, tap, words)
+    if plan is None:
+        return _update(await render_current(desk, tap))
+    if isinstance(plan, Mistake):
+        return _show_errors(tap, {plan.field: plan.text}, has_saved_notes=has_saved_notes)
+    step = TakeStep(act=tap.act, meeting=tap.value, shown=shown, service=plan.service, command=plan.command)
+    result = await desk.run(take_step, step)
+    if isinstance(result, FieldErrors):
+        return _show_field_errors(tap, console, result, words, has_saved_notes=has_saved_notes)
+    if plan.service is start_meeting and not isinstance(result, Refusal):
+        result = await _add_others(desk, tap)
+    return _update(await _render_next(desk, tap, result, plan.done))
+
+
+def _query(tap: Interaction) -> MeetingQuery:
+    return MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person)
+
+
+def _refuse_stale(_tx: Transaction, _command: Command) -> Refusal:
+    """Refuse as a service, so that a submission that Slack delivers twice gets its first result instead."""
+    return refuse_unknown("step-changed")
+
+
+def _update(view: Block) -> Answer:
+    return {"response_action": "update", "view": view}
+
+
+async def _render_next(desk: HandlerContext, tap: Interaction, result: object, done: str) -> Block:
+    words = await desk.words(tap)
+    if isinstance(result, MeetingClosed) and (closed := await desk.read(meeting_brief, _query(tap))) is not None:
+        return drafted.minutes(closed, words, words.say("meeting-closed-done"))
+    if isinstance(result, Ratified):
+        key = "ratification-waits-done" if result.waits else "ratification-recorded-done"
+        return await render_current(desk, tap, done=words.say(key, ratified="yes" if result.ratified else "no"))
+    return await render_current(desk, tap, result, done=words.say(done) if done else "")
+
+
+def _show_errors(tap: Interaction, errors: Mapping[str, str], *, has_saved_notes: bool) -> Answer:
+    """Once the notes have been saved the view is replaced, so that their field starts from what is stored."""
+    return _update(form.amend(tap.view, errors)) if has_saved_notes else {"response_action": "errors", "errors": errors}
+
+
+def _show_field_errors(
+    tap: Interaction, console: Console, result: FieldErrors, words: Words, *, has_saved_notes: bool
+) -> Answer:
+    """Show each error on its field. A motion gains the fields that it lacks, above the notes."""
+    words, terms = knowing(words, console.meeting), console.meeting.terms
+    lacking = {name: finding for name, finding in result.errors.items() if name not in tap.all_entered}
+    added = list(motions.ask_further(console, lacking, words)) if console.step.stage is Stage.MOTION else []
+    names = {block.get("block_id") for block in added}
+    others = {name: finding for name, finding in result.errors.items() if name not in names}
+    errors = field_errors(others, tap.view, words, terms)
+    if not added:
+        return _show_errors(tap, errors, has_saved_notes=has_saved_notes)
+    view = form.amend(tap.view, errors)
+    blocks = [block for block in view["blocks"] if block.get("block_id") != NOTICE]
+    at = next(at for at, block in enumerate(blocks) if block.get("block_id", "").startswith(NOTES))
+    return _update({**view, "blocks": [*blocks[:at], *added, *blocks[at:]]})
+
+
+def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:
+    ticked, own_words = list_ticked(read_entered(tap)), body_words(console.meeting.terms)
+    if not ticked:
+        return Mistake(f"{PRESENT}.0", words.say("console-tick-someone"))
+    if bool(tap.entered("deputy")) != bool(tap.entered("absent")):
+        field = "absent" if tap.entered("deputy") else "deputy"
+        return Mistake(field, words.say("console-deputy-and-member", **own_words))
+    came = [entry for entry in console.expected if entry.key in ticked]
+    covered = {tap.entered("absent"), *(entry.seat for entry in came if entry.is_deputy)} - {""}
+    if (both := next((entry for entry in came if not entry.is_deputy and entry.seat in covered), None)) is not None:
+        field = next(name for name, value in tap.all_entered.items() if both.key in value.split(","))
+        return Mistake(field, plainly(words.say("console-member-and-deputy", name=own(both.name), **own_words)))
+    return Call(start_meeting, StartMeeting(act=tap.act, meeting=tap.value, present=tuple(ticked)))
+
+
+async def _add_others(desk: HandlerContext, tap: Interaction) -> object:
+    """Add the deputy and the guest who were not on the list, now that the meeting has started. Return any refusal."""
+    results: list[object] = []
+    if deputy := tap.entered("deputy"):
+        await fetch_person_if_unknown(desk, tap, deputy)
+        act = replace(tap.act, request=f"{tap.act.request}:deputy")
+        command = NoteActing(act=act, meeting=tap.value, seat=tap.entered("absent"), person=deputy)
+        results.append(await desk.run(note_acting, command))
+    if guest := tap.entered("guest").strip():
+        act = replace(tap.act, request=f"{tap.act.request}:guest")
+        results.append(await desk.run(invite_guest, InviteGuest(act=act, meeting=tap.value, name=guest)))
+    return next((result for result in results if isinstance(result, Refusal)), None)
+
+
+def _plan_chair(_console: Console, tap: Interaction, _words: Words) -> Plan:
+    return Call(preside, Preside(act=tap.act, meeting=tap.value, seat=tap.entered("chair")))
+
+
+def _plan_declarations(_console: Console, tap: Interaction, _words: Words) -> Plan:
+    is_answered = tap.entered("interests") == "none"
+    return Call(nobody_declares, NobodyDeclares(act=tap.act, meeting=tap.value)) if is_answered else None
+
+
+def _plan_ruling(console: Console, tap: Interaction, _words: Words) -> Plan:
+    conflict, choice = console.step.conflict, tap.entered("ruling")
+    if conflict is None or choice not in tuple(Ruling):
+        return None
+    if isinstance(conflict, Conflict):
+        command = RuleOnConflict(act=tap.act, conflict=conflict.id, ruling=Ruling(choice))
+        return Call(rule_on_conflict, command, "run-ruling-done")
+    return Call(rule_on_item, RuleOnItem(act=tap.act, conflict=conflict.id, ruling=Ruling(choice)), "run-ruling-done")
+
+
+def _finish(console: Console, tap: Interaction, *, is_deferred: bool = False) -> Plan:
+    item = get_item(console).item
+    outcome = ItemState.DONE if item.state is ItemState.ACCEPTED else item.state
+    return Call(
+        finish_item, FinishItem(act=tap.act, item=item.id, outcome=ItemState.DEFERRED if is_deferred else outcome)
+    )
+
+
+def _plan_noting(console: Console, tap: Interaction, _words: Words) -> Plan:
+    return _finish(console, tap)
+
+
+def _plan_not_quorate(console: Console, tap: Interaction, _words: Words) -> Plan:
+    return _finish(console, tap, is_deferred=tap.entered("unfinished") != "done")
+
+
+def _plan_result(console: Console, tap: Interaction, _words: Words) -> Plan:
+    outcome = get_motion(console).outcome
+    return _finish(console, tap, is_deferred=outcome is not None and outcome.result is Result.INQUORATE)
+
+
+def _plan_minutes(console: Console, tap: Interaction, _words: Words) -> Plan:
+    earlier = get_item(console).item.decision
+    return {
+        "approved": Call(approve_and_store, ApproveMinutes(act=tap.act, meeting=earlier), "minutes-approved-done"),
+        "send": Call(send_and_store, SendMinutes(act=tap.act, meeting=earlier), "minutes-sent-done"),
+        "deferred": _finish(console, tap, is_deferred=True),
+    }.get(tap.entered("minutes"))
+
+
+def _plan_ratification(console: Console, tap: Interaction, words: Words) -> Plan:
+    answer, asked = tap.entered("ratification"), console.ratification
+    is_vote = answer == "vote"
+    if answer not in ("consensus", "vote", "refused") or (is_vote and "against" not in tap.all_entered):
+        return None  # It was submitted before the fields for a vote could be drawn.
+    if answer == "consensus" and asked is not None and describe_proxies_against(asked, words):
+        return Mistake("ratification", words.say("console-ratify-proxy"))
+    command = Ratify(
+        act=tap.act,
+        decision=console.step.decision,
+        ratified=answer != "refused",
+        against=read_seats(tap, "against") if is_vote else (),
+        abstained=read_seats(tap, "abstained") if is_vote else (),
+        proxy_votes=read_proxy_votes(tap) if is_vote else (),
+        declared=tap.entered("declared"),
+    )
+    return Call(ratify, command)
+
+
+def _plan_discussion(console: Console, tap: Interaction, _words: Words) -> Plan:
+    if tap.entered("next") == motions.NOTE:
+        return _finish(console, tap)
+    if "text" not in tap.all_entered:
+        return None  # It was submitted before the motion's fields could be drawn.
+    text, cost = tap.entered("text"), tap.entered("amount")
+    return Call(
+        set_progress, SetProgress(act=tap.act, item=console.step.item, stage=Stage.MOTION, text=text, cost=cost)
+    )
+
+
+def _plan_motion(console: Console, tap: Interaction, words: Words) -> Plan:
+    entry, terms, values, how = get_item(console), console.meeting.terms, tap.all_entered, tap.entered("how")
+    decision_class = values.get("class", next(iter(terms.classes)))
+    if how not in (motions.AGREED, motions.HANDS, motions.SLACK) or decision_class not in terms.classes:
+        return None
+    rules = as_for(terms, decision_class)
+    if (how == motions.AGREED and rules.consensus is None) or (
+        how == motions.HANDS and not allows_show_of_hands(rules)
+    ):
+        return Mistake("how", words.say("console-how-not-allowed"))
+    command = PutDecision(
+        act=tap.act,
+        item=entry.item.id,
+        title=values.get("title", entry.item.title),
+        text=values.get("text", entry.item.motion_text or ""),
+        amount=values.get("amount", entry.item.motion_cost or ""),
+        decision_class=decision_class,
+        consensus=AGREED if how == motions.AGREED else VOTE,
+        papers=entry.item.papers,
+        supported_by=(tap.entered("proposed_by"), *read_seats(tap, "seconded_by")),
+        plan_line=tap.entered("plan_line"),
+        budget=tap.entered("budget"),
+        consulted=tap.entered("consulted"),
+        money=tap.entered(MONEY),
+        declared=tap.entered("declared"),
+        replaces=tap.entered("replaces"),
+        same_matter=read_matter_answers(tap),
+        can_ask=True,
+    )
+    return Call(commands.put_for_show_of_hands if how == motions.HANDS else put_decision, command)
+
+
+def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:
+    entered = read_entered(tap).hands
+    if entered.most and not entered.names_shown:
+        return None  # It was submitted before the names on each side could be drawn.
+    return Call(commands.record_hands, RecordHands(act=tap.act, decision=console.step.decision, entered=entered))
+
+
+def _plan_vote(console: Console, tap: Interaction, _words: Words) -> Plan:
+    asked = any(block.get("block_id") == motions.WAITING_FOR for block in tap.view["blocks"])
+    return Call(
+        close_vote, CloseVote(act=tap.act, decision=console.step.decision, asked=asked, money=tap.entered(MONEY))
+    )
+
+
+def _plan_tie(console: Console, tap: Interaction, _words: Words) -> Plan:
+    choice, decision = tap.entered("casting"), console.step.decision
+    if choice == motions.NO_CASTING_VOTE:
+        return Call(decline_casting_vote, DeclineCastingVote(act=tap.act, decision=decision))
+    if choice not in (Choice.FOR, Choice.AGAINST):
+        return None
+    return Call(give_casting_vote, GiveCastingVote(act=tap.act, decision=decision, choice=Choice(choice)))
+
+
+def _plan_confirmation(console: Console, tap: Interaction, _words: Words) -> Plan:
+    return Call(confirm_result, ConfirmResult(act=tap.act, decision=console.step.decision), "confirmation-settled")
+
+
+def _plan_end(_console: Console, tap: Interaction, _words: Words) -> Plan:
+    confirmed = tap.entered("confirmed") == "yes"
+    return Call(
+        close_meeting, CloseMeeting(act=tap.act, meeting=tap.value, confirmed=confirmed, log=tap.entered("log"))
+    )
+
+
+_PLANNERS: Mapping[Stage, Callable[[Console, Interaction, Words], Plan]] = {
+    Stage.START: _plan_start,
+    Stage.CHAIR: _plan_chair,
+    Stage.DECLARATIONS: _plan_declarations,
+    Stage.RULING: _plan_ruling,
+    Stage.MINUTES: _plan_minutes,
+    Stage.RATIFICATION: _plan_ratification,
+    Stage.NOTING: _plan_noting,
+    Stage.NOT_QUORATE: _plan_not_quorate,
+    Stage.DISCUSSION: _plan_discussion,
+    Stage.MOTION: _plan_motion,
+    Stage.HANDS: _plan_hands,
+    Stage.VOTE: _plan_vote,
+    Stage.TIE: _plan_tie,
+    Stage.CONFIRMATION: _plan_confirmation,
+    Stage.RESULT: _plan_result,
+    Stage.END: _plan_end,
+}

@@ -1,0 +1,141 @@
+"""Commands of "Run meeting": the guard against an out-of-date screen, and the steps that have no other service."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.services.agenda.declarations import seat_at
+from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, clean_text, parse_amount
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse_unknown
+from bot.services.console.steps import Stage, find_step
+from bot.services.meetings.running import ItemSettled, SettleItem, settle_item
+from bot.services.meetings.show_of_hands import record_show_of_hands
+from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
+from bot.services.people.at_meeting import load_meeting, refuse_at, tell_at, unfit_at
+from bot.services.people.confidence import is_item_hidden
+from bot.services.votes.show_of_hands import HandsRecorded, RecordHands
+from storage.facts import Act, ItemState
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from storage.store import Command
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TakeStep:
+    """Run `service` with `command`, provided that the meeting is still at the step whose key is `shown`."""
+
+    act: Act
+    meeting: str
+    shown: str
+    service: Callable[[Transaction, Any], object]
+    command: Command
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetProgress:
+    """Move an item to `stage`: DISCUSSION, MOTION with its `text` and `cost`, HANDS or VOTE."""
+
+    act: Act
+    item: str
+    stage: Stage
+    text: str = ""
+    cost: str = ""
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProgressSet:
+    item: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FinishItem:
+    act: Act
+    item: str
+    outcome: ItemState = ItemState.DONE
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AskToDeclare:
+    act: Act
+    meeting: str
+    person: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AskedToDeclare:
+    person: str
+
+
+def take_step(tx: Transaction, command: TakeStep) -> object:
+    """The meeting is locked first, so no one else can move it on between the check and the act."""
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    if find_step(tx, meeting).key != command.shown:
+        return refuse_unknown("step-changed")
+    return command.service(tx, command.command)
+
+
+def set_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refusal | FieldErrors:
+    """Record where an item has got to. This decides nothing, so it is not in the audit log."""
+    item = tx.item(command.item)
+    meeting = load_meeting(tx, item.meeting) if item else None
+    if item is None or meeting is None or is_item_hidden(tx, item.id, command.act.person):
+        return refuse_unknown("no-such-meeting-here")
+    if (finding := unfit_at(tx, "tabling", meeting, command.act.person)) is not None:
+        return refuse_at(tx, "decision", finding, meeting)
+    if command.stage is Stage.MOTION:
+        text, cost = clean_text(command.text, lines=True), clean_text(command.cost)
+        checks = {"text": check_words(text, name="text", limit=TEXT_LIMIT), "amount": cost and parse_amount(cost)}
+        if errors := {name: check for name, check in checks.items() if isinstance(check, Finding)}:
+            return FieldErrors(errors=errors)
+        tx.update_item(item.id, motion_text=text, motion_cost=cost)
+    tx.update_item(item.id, progress="" if command.stage is Stage.VOTE else command.stage.value)
+    return ProgressSet(item=item.id)
+
+
+def put_for_show_of_hands(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal | FieldErrors:
+    result = put_decision(tx, command)
+    if isinstance(result, DecisionPut) and not result.result:
+        tx.update_item(command.item, progress=Stage.HANDS.value)
+    return result
+
+
+def record_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusal | FieldErrors:
+    """Record a show of hands. If that leaves the vote open, the next step is to close it."""
+    result = record_show_of_hands(tx, command)
+    if isinstance(result, HandsRecorded) and (tabled := tx.tabled(command.decision)) is not None:
+        tx.update_item(tabled.item, progress="")
+    return result
+
+
+def finish_item(tx: Transaction, command: FinishItem) -> ItemSettled | Refusal | FieldErrors:
+    """Settle an item with the notes that have been saved for it."""
+    item = tx.item(command.item)
+    note = item.note if item else ""
+    return settle_item(tx, SettleItem(act=command.act, item=command.item, outcome=command.outcome, note=note))
+
+
+def ask_to_declare(tx: Transaction, command: AskToDeclare) -> AskedToDeclare | Refusal:
+    """Send a member the button to declare an interest. Only they can declare it."""
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    finding = unfit_at(tx, "item", meeting, command.act.person)
+    if finding is None and seat_at(tx, meeting, command.person) is None:
+        finding = not_met(meeting.terms, "no-seat-to-declare-for", "conflicts")
+    if finding is not None:
+        return refuse_at(tx, "item", finding, meeting)
+    tell_at(
+        tx, "declare-asked", meeting, command.person, f"{meeting.meeting.id}:{tx.new_id()}", asked_by=command.act.person
+    )
+    return AskedToDeclare(person=command.person)

@@ -1,0 +1,111 @@
+"""The read model of "Run meeting": the step, and what one reader needs in order to take it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.services.console.starting import Expected, list_expected
+from bot.services.console.steps import MeetingStep, Stage, find_step
+from bot.services.meetings.closing_checks import Unheard, still_to_ask
+from bot.services.meetings.quorum import out_of_reach
+from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
+from bot.services.meetings.replacing import list_replaceable
+from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.meeting_facts import ItemQuery
+from bot.services.people.meeting_hours import before_its_time
+from bot.services.read_models.meeting import brief_of_house, meeting_known_to
+from bot.services.read_models.register import BriefQuery, brief
+from bot.services.record.budgets import budgets_now
+from bot.services.record.owing_votes import list_outstanding_votes
+from bot.services.record.rules_input import load_facts
+from bot.services.votes.show_of_hands import HandsQuery, ShowOfHands, find_show_of_hands
+
+if TYPE_CHECKING:
+    from bot.services.people.meeting_facts import MeetingFacts, MeetingQuery
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.record.ratification_votes import MeetingAsked
+    from storage.transaction import Transaction
+
+_SHOWS_DECISION = frozenset({Stage.VOTE, Stage.TIE, Stage.CONFIRMATION, Stage.RESULT})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Console:
+    meeting: MeetingBrief
+    step: MeetingStep
+    reader: str
+    actor_name: str = ""
+    item: ItemBrief | None = None
+    is_hidden: bool = False
+    """The reader may not read the item, because it is confidential and they must withdraw."""
+    is_early: bool = False
+    """The meeting has started before its time, so nothing can be decided yet."""
+    decision: DecisionBrief | None = None
+    expected: tuple[Expected, ...] = ()
+    """The people to tick at the start."""
+    outstanding: tuple[str, ...] = ()
+    """The seats that can still vote on the open motion."""
+    unheard: Unheard | None = None
+    ratification: MeetingAsked | None = None
+    hands: ShowOfHands | None = None
+    """The list for a show of hands, if the reader can record one on the open motion."""
+
+    @property
+    def is_waiting(self) -> bool:
+        """Whether the step is someone else's to take."""
+        return self.step.actor not in ("", self.reader)
+
+
+def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
+    """Return None if the reader cannot know of this meeting."""
+    reader = query.act.person
+    meeting = meeting_known_to(tx, query.meeting, reader, query.channel)
+    if meeting is None:
+        return None
+    shown, step = brief_of_house(tx, meeting, reader, query.channel), find_step(tx, meeting)
+    actor = tx.person(step.actor) if step.actor else None
+    console = Console(
+        meeting=shown,
+        step=step,
+        reader=reader,
+        actor_name=actor.name if actor else "",
+        item=next((entry for entry in shown.items if entry.item.id == step.item), None),
+        is_hidden=is_item_hidden(tx, step.item, reader),
+        is_early=before_its_time(meeting, tx.now()) is not None,
+    )
+    if shown.reader is None or not shown.reader.may_run or console.is_hidden:
+        return console
+    return _add_details(tx, query, meeting, console)
+
+
+def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, console: Console) -> Console:
+    step, reader, entry = console.step, console.reader, console.item
+    if step.stage is Stage.START:
+        return replace(console, expected=list_expected(tx, meeting, reader))
+    if step.stage is Stage.RATIFICATION:
+        asked = find_ratifying_meeting(tx, AskedToRatify(act=query.act, decision=step.decision))
+        return replace(console, ratification=asked)
+    if step.stage is Stage.MOTION and entry is not None:
+        entry = replace(
+            entry,
+            out_of_reach=out_of_reach(tx, meeting, entry.item),
+            budgets=budgets_now(tx, meeting.body),
+            replaceable=tuple(decision_told(tx, earlier, reader) for earlier in list_replaceable(tx, entry.item)),
+        )
+        return replace(console, item=entry)
+    if step.stage in _SHOWS_DECISION:
+        about = BriefQuery(act=query.act, decision=step.decision, reader=reader, outlook=False, names=True)
+        console = replace(console, decision=brief(tx, about))
+    if step.stage in (Stage.HANDS, Stage.VOTE):
+        listed = find_show_of_hands(tx, HandsQuery(act=query.act, decision=step.decision))
+        console = replace(console, hands=listed if isinstance(listed, ShowOfHands) and listed.hands else None)
+    if step.stage is Stage.VOTE and (vote := tx.decision(step.decision)) is not None:
+        return replace(
+            console,
+            outstanding=list_outstanding_votes(tx.terms_on(vote), load_facts(tx, vote)),
+            unheard=still_to_ask(tx, ItemQuery(act=query.act, about=vote.id)),
+        )
+    return console

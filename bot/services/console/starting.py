@@ -1,0 +1,121 @@
+"""Start a meeting and record who has come, in one transaction."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Refusal
+from bot.services.common.refusals import refuse_unknown
+from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting, note_others
+from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.people.at_meeting import load_meeting, named_for
+from bot.services.people.room import THERE
+from bot.services.record.roll import list_mandates
+from storage.facts import Act, MandateKind, PresenceState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Expected:
+    """A member, deputy, attendee or guest who may have come. `key` stands for them in the form."""
+
+    key: str
+    person: str
+    name: str
+    seat: str = ""
+    is_deputy: bool = False
+    is_away: bool = False
+    """They have sent apologies or a deputy."""
+    is_recorded: bool = False
+    """They were already reported to have been present."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StartMeeting:
+    """`present` holds the keys of those who have come."""
+
+    act: Act
+    meeting: str
+    present: tuple[str, ...]
+
+
+def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[Expected, ...]:
+    """List the members in the order of the terms, each followed by their deputy, and then attendees and guests."""
+    states = {presence.seat or presence.person: presence for presence in tx.presences(meeting.meeting.id)}
+    away = {key for key, presence in states.items() if presence.state is PresenceState.APOLOGIES}
+    there = {(presence.seat, presence.person) for presence in states.values() if presence.state in THERE}
+    deputies = dict.fromkeys(_list_deputies(tx, meeting, away, reader))
+    sent = {seat for seat, person in deputies if person != reader}
+    rows: list[tuple[str, str, str, bool]] = []
+    for seat in meeting.terms.seats:
+        rows += [(seat.id, person, seat.id, False) for person in [meeting.holders.get(seat.id)] if person]
+        rows += [(f"{seat.id}:{person}", person, seat.id, True) for covered, person in deputies if covered == seat.id]
+    rows += [(place, person, place, False) for place, person in tx.attendees(meeting.body.id).items()]
+    rows += [(guest_key(guest), guest, "", False) for guest in tx.guests(meeting.meeting.id)]
+    people = tx.people([person for _, person, _, _ in rows])
+    return tuple(
+        Expected(
+            key=key,
+            person=person,
+            name=people[person].name if person in people else "" if seat else person,
+            seat=seat,
+            is_deputy=is_deputy,
+            is_away=not is_deputy and (seat or person) in away | sent,
+            is_recorded=(seat, person) in there,
+        )
+        for key, person, seat, is_deputy in rows
+    )
+
+
+def _list_deputies(tx: Transaction, meeting: MeetingFacts, away: set[str], reader: str) -> Iterator[tuple[str, str]]:
+    """Yield (seat, person). A standing deputy is expected only if their member is away, or they start the meeting."""
+    for mandate in list_mandates(tx, meeting):
+        is_sent = mandate.meeting or mandate.ends_at or mandate.seat in away or mandate.person == reader
+        if mandate.kind is MandateKind.ALTERNATE and is_sent and mandate.seat in named_for(tx, meeting, mandate.person):
+            yield mandate.seat, mandate.person
+
+
+def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:
+    """Start the meeting with exactly the people who were ticked, and put the senior office holder in the chair.
+
+    The person who starts it is not recorded as present if they are listed and were not ticked. If a deputy is refused,
+    the meeting has still started with everyone else.
+    """
+    meeting, act = load_meeting(tx, command.meeting), command.act
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    expected = list_expected(tx, meeting, act.person)
+    came = [entry for entry in expected if entry.key in command.present]
+    own = [entry for entry in expected if entry.person == act.person]
+    result = begin(tx, Begin(act=act, meeting=command.meeting, attends=not own or any(entry in came for entry in own)))
+    if isinstance(result, Refusal):
+        return result
+    wrongly_recorded = (entry for entry in expected if entry.is_recorded and entry not in came)
+    seats = {entry.seat or entry.key: PresenceState.EXPECTED.value for entry in wrongly_recorded}
+    there = tx.present_seats(command.meeting)
+    came = [entry for entry in came if there.get(entry.seat) != entry.person]
+    seats |= {entry.key: PresenceState.PRESENT.value for entry in came if not entry.is_deputy}
+    results = [note_others(tx, NoteOthers(act=act, meeting=command.meeting, seats=seats))]
+    results += [
+        note_acting(tx, NoteActing(act=act, meeting=command.meeting, seat=entry.seat, person=entry.person))
+        for entry in came
+        if entry.is_deputy
+    ]
+    _fill_chair(tx, command)
+    return next((result for result in results if isinstance(result, Refusal)), results[-1])
+
+
+def _fill_chair(tx: Transaction, command: StartMeeting) -> None:
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return
+    seat = next((seat for seat in meeting.terms.may_preside if seat in meeting.there), "")
+    is_chair_here = seat == meeting.terms.chair and meeting.there[seat] == meeting.holders.get(seat)
+    if seat and seat != meeting.chair_seat and (meeting.presider is None or is_chair_here):
+        preside(tx, Preside(act=command.act, meeting=command.meeting, seat=seat))

@@ -1,0 +1,212 @@
+"""Work out a meeting's next step from stored facts. It is the same for everyone who runs the meeting."""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import dataclass, replace
+from enum import StrEnum
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.meetings import may_take_chair
+from bot.rules.facts.findings import Waiting
+from bot.services.agenda.items import not_in_notice
+from bot.services.decisions.casting_vote import confirmation_of, wants_confirmation
+from bot.services.meetings.quorum import inquorate, inquorate_there, without_unsent
+from bot.services.meetings.ratification import is_awaiting_ratification
+from bot.services.people.at_meeting import open_at
+from bot.services.people.item_rulings import asked_to_rule
+from bot.services.people.presiding import presider, presiding_over
+from bot.services.record.dispute_stage import still_in_dispute
+from bot.services.record.outcomes import ended, opened_again, put_before
+from bot.services.record.owing_votes import list_outstanding_votes
+from bot.services.record.ratification_roll import asked_at
+from bot.services.record.ratification_votes import too_few
+from bot.services.record.roll import take_roll
+from bot.services.record.rules_input import load_facts
+from bot.services.record.ties import find_casting_voter, is_waiting_tie
+from storage.facts import DecisionState, ItemKind, ItemState, MinutesState, SittingState
+
+if TYPE_CHECKING:
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem, Conflict, Decision, ItemConflict
+    from storage.transaction import Transaction
+
+
+class Stage(StrEnum):
+    START = "start"
+    CHAIR = "chair"
+    """Someone has to take the chair: no one is in it, or that person is ruled out of the item."""
+    DECLARATIONS = "declarations"
+    MINUTES = "minutes"
+    RATIFICATION = "ratification"
+    RULING = "ruling"
+    DISCUSSION = "discussion"
+    NOTING = "noting"
+    """An item under which no motion can be put."""
+    MOTION = "motion"
+    HANDS = "hands"
+    VOTE = "vote"
+    TIE = "tie"
+    CONFIRMATION = "confirmation"
+    RESULT = "result"
+    NOT_QUORATE = "not-quorate"
+    END = "end"
+    OVER = "over"
+
+
+_COUNTS_THOSE_PRESENT = frozenset({Stage.DECLARATIONS, Stage.RATIFICATION, Stage.MOTION, Stage.VOTE})
+"""A show of hands is not among these, because it checks its own list of voters."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingStep:
+    stage: Stage
+    item: str = ""
+    decision: str = ""
+    conflict: Conflict | ItemConflict | None = None
+    actor: str = ""
+    """The only person who can take this step. Empty if anyone who runs the meeting can."""
+    chairs: tuple[str, ...] = ()
+    """The seats that can take the chair."""
+    key: str = ""
+    """Identifies the step and the facts that it rests on. A screen with another key is out of date."""
+
+
+def find_step(tx: Transaction, meeting: MeetingFacts) -> MeetingStep:
+    item = tx.item(meeting.sitting.item) if meeting.sitting.item else None
+    step = _choose_step(tx, meeting, item)
+    facts = (
+        meeting.meeting.id,
+        step.stage.value,
+        step.item,
+        step.decision,
+        step.conflict.id if step.conflict else "",
+        len(tx.tabled_at(meeting.meeting.id)),
+        (item.motion_text, item.motion_cost) if item and step.stage is Stage.MOTION else None,
+        sorted(meeting.there.items()) if step.stage in _COUNTS_THOSE_PRESENT else None,
+    )
+    return replace(step, key=hashlib.sha256(repr(facts).encode()).hexdigest()[:16])
+
+
+def _choose_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem | None) -> MeetingStep:
+    if meeting.sitting.state is not SittingState.SITTING:
+        return MeetingStep(stage=Stage.START if meeting.sitting.state is SittingState.CALLED else Stage.OVER)
+    if (vote := next(iter(open_at(tx, meeting.meeting.id)), None)) is not None:
+        tabled = tx.tabled(vote.id)
+        item = tx.item(tabled.item) if tabled else item
+    if item is None:
+        return MeetingStep(stage=Stage.END)
+    if vote is not None:
+        step = _find_vote_step(tx, meeting, item, vote)
+    elif item.progress not in (Stage.DISCUSSION, Stage.MOTION) and (motion := _find_last_motion(tx, item)) is not None:
+        step = _find_result_step(tx, motion)
+    else:
+        step = _find_item_step(tx, meeting, item)
+    return replace(step, item=item.id)
+
+
+def _find_last_motion(tx: Transaction, item: AgendaItem) -> Decision | None:
+    """Return the item's latest motion, unless it was withdrawn."""
+    motions = (tx.decision(tabled.decision) for tabled in tx.tabled_at(item.meeting) if tabled.item == item.id)
+    last = max(filter(None, motions), key=lambda motion: (motion.opened_at, len(motion.ref), motion.ref), default=None)
+    return last if last is not None and last.state is DecisionState.CLOSED else None
+
+
+def _find_vote_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, vote: Decision) -> MeetingStep:
+    if item.progress == Stage.HANDS and list_outstanding_votes(tx.terms_on(vote), load_facts(tx, vote)):
+        step = MeetingStep(stage=Stage.HANDS)
+    else:
+        step = MeetingStep(stage=Stage.VOTE, actor=meeting.presider or "")
+    step = _find_motion_ruling(tx, vote, meeting) or _find_chair_step(tx, meeting, item) or step
+    return replace(step, decision=vote.id)
+
+
+def _find_motion_ruling(tx: Transaction, motion: Decision, meeting: MeetingFacts | None = None) -> MeetingStep | None:
+    """Return the first ruling that is awaited on a motion. With `meeting`, skip those that no one present can give."""
+    for conflict in tx.conflicts(motion.id):
+        ruler = None if conflict.ruling else presiding_over(tx, motion, tx.terms_on(motion), conflict).person
+        if ruler and (meeting is None or _is_present(tx, meeting, ruler)):
+            return MeetingStep(stage=Stage.RULING, decision=motion.id, conflict=conflict, actor=ruler)
+    return None
+
+
+def _is_present(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
+    """Someone with no seat, such as the secretary, is taken to be present."""
+    return person in meeting.there.values() or person not in tx.holders(meeting.body.id).values()
+
+
+def _find_result_step(tx: Transaction, motion: Decision) -> MeetingStep:
+    facts, terms, outcome = load_facts(tx, motion), tx.terms_on(motion), ended(tx, motion)
+    awaits_ruling = outcome is not None and Waiting.RULING in outcome.waiting_for
+    if awaits_ruling and (ruling := _find_motion_ruling(tx, motion)) is not None:
+        return ruling
+    if is_waiting_tie(outcome):
+        if not opened_again(tx, motion) and (voter := find_casting_voter(tx, facts)) is not None:
+            return MeetingStep(stage=Stage.TIE, decision=motion.id, actor=voter.person)
+    elif wants_confirmation(terms, motion.outcome) and confirmation_of(facts) is None:
+        chair = presider(tx, motion, terms)
+        if chair is not None:
+            return MeetingStep(stage=Stage.CONFIRMATION, decision=motion.id, actor=chair.person)
+    return MeetingStep(stage=Stage.RESULT, decision=motion.id)
+
+
+def _find_item_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> MeetingStep:
+    if item.kind is ItemKind.DECLARATIONS:
+        return MeetingStep(stage=Stage.DECLARATIONS)
+    stage = _find_business(tx, meeting, item)
+    if stage is Stage.NOTING:
+        return _find_item_ruling(tx, meeting, item) or MeetingStep(stage=stage)
+    return (
+        _find_item_ruling(tx, meeting, item)
+        or _find_chair_step(tx, meeting, item)
+        or MeetingStep(stage=stage if _is_quorate(tx, meeting, item) else Stage.NOT_QUORATE, decision=item.decision)
+    )
+
+
+def _find_business(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Stage:
+    """Return the step that decides an item, or NOTING if there is nothing that the meeting can decide."""
+    if item.state is not ItemState.ACCEPTED:
+        return Stage.NOTING
+    if item.kind is ItemKind.MINUTES:
+        earlier = tx.sitting(item.decision)
+        return Stage.MINUTES if earlier and earlier.minutes is not MinutesState.APPROVED else Stage.NOTING
+    if item.kind is ItemKind.RATIFICATION:
+        decision = tx.decision(item.decision)
+        return (
+            Stage.RATIFICATION if decision and is_awaiting_ratification(tx, load_facts(tx, decision)) else Stage.NOTING
+        )
+    if item.kind is not ItemKind.MATTER or not_in_notice(meeting, item) or still_in_dispute(tx, put_before(tx, item)):
+        return Stage.NOTING
+    return Stage.MOTION if item.progress == Stage.MOTION else Stage.DISCUSSION
+
+
+def _find_item_ruling(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> MeetingStep | None:
+    for conflict in tx.item_conflicts(meeting.meeting.id, item.id) if item.state is ItemState.ACCEPTED else ():
+        ruler = None if conflict.ruling else asked_to_rule(tx, meeting, conflict)
+        if ruler and _is_present(tx, meeting, ruler):
+            return MeetingStep(stage=Stage.RULING, conflict=conflict, actor=ruler)
+    return None
+
+
+def _find_chair_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> MeetingStep | None:
+    roll = take_roll(tx, meeting, item)
+    if meeting.presider is not None and not roll.needs_hand_over:
+        return None
+    seats = roll.possible_chairs if meeting.sitting.presiding in roll.ruled_out else list_chairs(meeting)
+    return MeetingStep(stage=Stage.CHAIR, chairs=tuple(seats)) if seats else None
+
+
+def list_chairs(meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return the seats that are present and can take the chair, with the office holders first."""
+    seats = dict.fromkeys((*meeting.terms.may_preside, *(seat.id for seat in meeting.terms.seats)))
+    return tuple(seat for seat in seats if seat in meeting.there and may_take_chair(meeting.terms, seat))
+
+
+def _is_quorate(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> bool:
+    """Apply the same test as the service that would decide the item. For a motion, one type of decision is enough."""
+    if item.kind is ItemKind.MINUTES:
+        return inquorate_there(without_unsent(tx, meeting)) is None
+    if item.kind is ItemKind.RATIFICATION and (decision := tx.decision(item.decision)) is not None:
+        facts = load_facts(tx, decision)
+        return too_few(tx, facts, asked_at(tx, facts, meeting.meeting)) is None
+    return any(inquorate(tx, meeting, item, name) is None for name in meeting.terms.classes)

@@ -1,0 +1,111 @@
+## The frame
+
+console-hide = Cuddio
+console-continue = Parhau
+console-next-item = Yr eitem nesaf
+console-save-notes = Cadw’r nodiadau
+console-record-outcome = Cofnodi’r canlyniad
+console-final = Ni allwch newid hyn wedyn.
+console-quorum = { $met ->
+    [yes] Mae cworwm, { $counted } yn bresennol
+   *[no] Nid oes cworwm, { $counted } yn bresennol
+ }
+console-part-two = Rhan II (cyfrinachol)
+console-following = Nesaf: { $item }
+console-late-items = Eitemau hwyr i’w cytuno: { $count }
+console-defer = Gohirio’r eitem hon
+console-go-to-item = Mynd i’r eitem
+console-notes-saved = Mae’r nodiadau wedi’u cadw.
+console-notes-unsaved = Ni chafodd eich nodiadau ar gyfer y cofnodion eu cadw. Copïwch nhw o’r fan hon.
+console-withdrawn = Ni allwch gymryd rhan yn yr eitem gyfrinachol hon.
+console-handed-over = Rydych wedi trosglwyddo’r gadair ar gyfer yr eitem hon.
+console-waiting = { $step ->
+    [tie] Yn aros am bleidlais fwrw { $who }.
+    [ruling] Yn aros i { $who } ddyfarnu ar fuddiant.
+   *[confirmation] Yn aros i { $who } gadarnhau’r canlyniad.
+ }
+
+## Start
+
+console-present = Pwy sy’n bresennol?
+console-present-more = Pwy arall sy’n bresennol?
+console-add-others = Dirprwy neu westai
+console-deputy-for = { CAP($alternate) } ar ran { $member }
+console-away = Wedi anfon ymddiheuriadau neu drefnu rhywun yn ei le
+console-guest = Enw a sefydliad y gwestai
+console-tick-someone = Ticiwch bawb sy’n bresennol.
+console-member-and-deputy = Dewiswch naill ai { $name } neu’r sawl sy’n dirprwyo ({ $alternate }).
+console-deputy-and-member = Dewiswch { Y($alternate) } a’r aelod sy’n absennol.
+
+## The chair, declarations and rulings
+
+console-chair = Pwy fydd yn cadeirio?
+console-chair-ruled-out = Ni chaiff cadeirydd y cyfarfod gymryd rhan yn yr eitem hon.
+console-interests = Unrhyw fuddiannau i’w datgan?
+console-interests-more = Unrhyw fuddiannau eraill i’w datgan?
+console-interests-none = Dim
+console-interests-yes = Oes
+console-declarer = Aelod
+    .hint = Mae aelodau’n datgan eu buddiannau eu hunain. Bydd unrhyw un arall a ddewiswch yn cael neges gyda’r ffurflen.
+console-declare-request = Mae { $who } wedi gofyn i chi ddatgan eich buddiant.
+console-declare-asked = Mae { $who } wedi cael y ffurflen i ddatgan buddiant.
+console-ruling = Eich dyfarniad
+
+## Minutes and ratification
+
+console-read-minutes = Darllen y cofnodion
+console-minutes-unsent = Nid yw’r drafft wedi’i anfon at yr aelodau, felly ni ellir ei gymeradwyo eto.
+console-minutes-approved = Cymeradwywyd fel cofnod cywir
+    .gloss = Ni allwch ddadwneud hyn
+console-minutes-send = Anfon y drafft at yr aelodau nawr
+    .gloss = Ni allwch olygu ei nodiadau wedyn
+console-minutes-deferred = Gohiriwyd
+    .gloss = Yn symud i’r cyfarfod nesaf
+console-ratify-consensus = Cadarnhawyd drwy gonsensws
+console-ratify-vote = Cynnal pleidlais
+    .gloss = Mae pawb nad ydych yn eu dewis yn cyfrif o blaid
+console-ratify-refused = Heb ei gadarnhau
+console-ratify-proxy = Dewiswch Cynnal pleidlais, am fod procsi yn erbyn.
+console-not-quorate = Nid oes cworwm ar gyfer yr eitem hon.
+console-add-to-decide = I benderfynu rhywbeth, ychwanegwch ef fel eitem.
+console-moves-on = Bydd yr eitem hon yn symud i’r cyfarfod nesaf.
+
+## Motions
+
+console-next = Y cam nesaf
+console-next-put = Rhoi cynnig
+console-next-note = Nodi’r eitem a symud ymlaen
+console-change-motion = Newid y cynnig
+console-another-motion = Rhoi cynnig arall
+console-how-agreed = Cytunwyd drwy gonsensws
+console-how-hands = Codi dwylo
+console-how-vote = Pleidlais yn Slack
+console-how-consensus = Mae dewis pleidlais yn cofnodi y ceisiwyd consensws yn gyntaf.
+console-how-not-allowed = Dewiswch ffordd arall. Nid yw eich rheolau’n caniatáu hon ar gyfer y math hwn o benderfyniad.
+console-record-votes = Cofnodi pleidleisiau
+console-waiting-hands = Yn aros i’r bleidlais codi dwylo gael ei chofnodi.
+console-waiting-for = Yn aros am { $names }
+console-proxy-of = procsi { $member }
+console-others = { $count } arall
+console-waiting-vote = { $who } sy’n cau’r bleidlais.
+console-close-anyway = Cau beth bynnag
+    .hint = Mae cau nawr yn cofnodi y gofynnwyd i bawb bleidleisio.
+console-tied = Cyfartal, { $ayes }–{ $noes }. Chi sydd â’r bleidlais fwrw.
+console-casting = Sut ydych chi’n pleidleisio?
+console-falls = Mae’r cynnig yn methu
+console-confirm = Cadarnhau
+console-confirm-result = Cadarnhau canlyniad
+
+## End
+
+console-all-taken = Mae pob eitem wedi’i thrafod
+console-items-left = Mae rhai eitemau heb eu trafod
+console-counts = { $decisions ->
+    [0] Dim penderfyniadau
+    [one] 1 penderfyniad
+   *[other] { $decisions } penderfyniad
+ }{ $actions ->
+    [0] { "" }
+    [one] , 1 cam gweithredu
+   *[other] , { $actions } cam gweithredu
+ }

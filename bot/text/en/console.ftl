@@ -1,0 +1,111 @@
+## The frame
+
+console-hide = Hide
+console-continue = Continue
+console-next-item = Next item
+console-save-notes = Save notes
+console-record-outcome = Record outcome
+console-final = You can’t change this afterwards.
+console-quorum = { $met ->
+    [yes] Quorate, { $counted } present
+   *[no] Not quorate, { $counted } present
+ }
+console-part-two = Part II (confidential)
+console-following = Next: { $item }
+console-late-items = Late items to agree: { $count }
+console-defer = Defer this item
+console-go-to-item = Go to item
+console-notes-saved = Notes saved.
+console-notes-unsaved = Your notes for the minutes were not saved. Copy them from here.
+console-withdrawn = You can’t take part in this confidential item.
+console-handed-over = You’ve handed over the chair for this item.
+console-waiting = { $step ->
+    [tie] Waiting for { $who }’s casting vote.
+    [ruling] Waiting for { $who }’s ruling on an interest.
+   *[confirmation] Waiting for { $who } to confirm the result.
+ }
+
+## Start
+
+console-present = Who is present?
+console-present-more = Who else is present?
+console-add-others = Add deputy or guest
+console-deputy-for = { CAP($alternate) } for { $member }
+console-away = Sent apologies or arranged cover
+console-guest = Guest’s name and organisation
+console-tick-someone = Tick everyone who is present.
+console-member-and-deputy = Choose either { $name } or their { $alternate }.
+console-deputy-and-member = Choose both the { $alternate } and the absent member.
+
+## The chair, declarations and rulings
+
+console-chair = Who will take the chair?
+console-chair-ruled-out = The person in the chair is ruled out of this item.
+console-interests = Any interests to declare?
+console-interests-more = Any other interests to declare?
+console-interests-none = None
+console-interests-yes = Yes
+console-declarer = Member
+    .hint = Members declare their own interests. Anyone else you choose gets a message with the form.
+console-declare-request = { $who } has asked you to declare your interest.
+console-declare-asked = { $who } has been sent the form to declare an interest.
+console-ruling = Your ruling
+
+## Minutes and ratification
+
+console-read-minutes = Read minutes
+console-minutes-unsent = The draft has not been sent to the members, so it can’t be approved yet.
+console-minutes-approved = Approved as an accurate record
+    .gloss = You can’t undo this
+console-minutes-send = Send the draft to the members now
+    .gloss = You can’t edit its notes afterwards
+console-minutes-deferred = Deferred
+    .gloss = Moves to the next meeting
+console-ratify-consensus = Ratified by consensus
+console-ratify-vote = Take a vote
+    .gloss = Anyone you don’t pick counts as For
+console-ratify-refused = Not ratified
+console-ratify-proxy = Choose Take a vote, because a proxy is against.
+console-not-quorate = Not quorate for this item.
+console-add-to-decide = To decide something, add it as an item.
+console-moves-on = This item will move to the next meeting.
+
+## Motions
+
+console-next = Next step
+console-next-put = Put a motion
+console-next-note = Note the item and move on
+console-change-motion = Change motion
+console-another-motion = Put another motion
+console-how-agreed = Agreed by consensus
+console-how-hands = Show of hands
+console-how-vote = Vote in Slack
+console-how-consensus = Choosing a vote records that consensus was sought first.
+console-how-not-allowed = Choose another way. Your rules don’t allow this one for this type of decision.
+console-record-votes = Record votes
+console-waiting-hands = Waiting for the show of hands to be recorded.
+console-waiting-for = Waiting for { $names }
+console-proxy-of = { $member }’s proxy
+console-others = { $count } others
+console-waiting-vote = { $who } closes the vote.
+console-close-anyway = Close vote anyway
+    .hint = Closing now records that everyone was asked to vote.
+console-tied = Tied { $ayes }–{ $noes }. You have the casting vote.
+console-casting = How do you vote?
+console-falls = The motion falls
+console-confirm = Confirm
+console-confirm-result = Confirm result
+
+## End
+
+console-all-taken = All items taken
+console-items-left = Some items have not been taken
+console-counts = { $decisions ->
+    [0] No decisions
+    [one] 1 decision
+   *[other] { $decisions } decisions
+ }{ $actions ->
+    [0] { "" }
+    [one] , 1 action
+   *[other] , { $actions } actions
+ }

@@ -1,0 +1,1 @@
+"""The "Run meeting" screen, and the forms that only it opens."""

@@ -1,0 +1,252 @@
+"""The steps of "Run meeting" that involve no motion: start, chair, declarations, minutes, ratification and end."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Ruling
+from bot.services.record.dispute_stage import END, NOTICE
+from bot.services.record.outcomes import settled_by
+from bot.text import body_words, holder_of, own, plainly, strong, title_of
+from bot.views.components import form
+from bot.views.components.blocks import Block, actions, bullets, button, paragraph, rich, section
+from bot.views.components.fields import asked_how, carrier
+from bot.views.components.form import Field, question
+from bot.views.console.parts import MAX_NAME, Entered, Middle, ask, get_item, list_choices, name_person, render_quote
+from bot.views.decisions.hindrances import way_out
+from bot.views.meetings.before_vote import dispute_line
+from bot.views.meetings.closing import render_log, render_ties
+from bot.views.meetings.items import declared_on, item_title
+from bot.views.meetings.meeting import state_of
+from bot.views.meetings.pages import waiting
+from bot.views.meetings.recalled import mark_line, missing_lines
+from bot.views.meetings.who_is_there import describe_shortfall, presence, who
+from bot.views.votes.decision_forms import ask_how_ratified, describe_proxies_against
+from storage.facts import Conflict, StandingItem
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from bot.services.console.reading import Console
+    from bot.services.console.starting import Expected
+    from bot.text import Words
+
+PRESENT = "present"
+"""The checkboxes at the start are named `present.0`, `present.1` and so on."""
+GROUP_SIZE, MAX_MARKS = 10, 5
+_RULING_LABELS = {
+    Ruling.TAKE_PART: "button-take-part",
+    Ruling.SPEAK: "button-speak",
+    Ruling.WITHDRAW: "button-withdraw-member",
+}
+_LATE_RULING_LABELS = {Ruling.TAKE_PART: "button-count-in", Ruling.SPEAK: "button-count-out"}
+
+
+def list_ticked(entered: Entered) -> list[str]:
+    groups = (value for name, value in entered.values.items() if name.startswith(f"{PRESENT}."))
+    return [key for group in groups for key in group.split(",") if key]
+
+
+def render_start(console: Console, entered: Entered, words: Words) -> Middle:
+    brief, expected = console.meeting, console.expected
+    ticked = list_ticked(entered) if entered.values else [entry.key for entry in expected if entry.is_recorded]
+    blocks, row = [], [button("console.everyone", words.say("button-everybody"), brief.meeting.id)]
+    if "deputy" not in entered.values:
+        row.append(button("console.others", words.say("console-add-others"), brief.meeting.id))
+    if brief.missed and not brief.was_reported:
+        blocks.append(section(state_of(brief, words), words.say("meeting-missed-how")))
+        if brief.reader is not None and brief.reader.stands_down:
+            row.append(button("meeting.stand-down", words.say("title-stand-down"), brief.meeting.id))
+    blocks.append(actions("start", *row))
+    for number, start in enumerate(range(0, len(expected), GROUP_SIZE)):
+        label = words.say("console-present-more" if number else "console-present")
+        choices = [_describe_expected(entry, console, words) for entry in expected[start : start + GROUP_SIZE]]
+        blocks.append(
+            form.ticked(Field(name=f"{PRESENT}.{number}", label=label, optional=True), choices, entered=ticked)
+        )
+    if "deputy" in entered.values:
+        blocks += _ask_about_others(console, entered, words)
+    return Middle(blocks=blocks, submit="button-begin")
+
+
+def _describe_expected(entry: Expected, console: Console, words: Words) -> tuple[str, str, str]:
+    terms = console.meeting.terms
+    role = words.called(title_of(terms, entry.seat)) if entry.seat else words.say("invite-person")
+    if entry.is_deputy:
+        role = words.say("console-deputy-for", member=holder_of(terms, entry.seat, words), **body_words(terms))
+    name = own(entry.name, MAX_NAME)
+    return entry.key, name or role, words.say("console-away") if entry.is_away else role if name else ""
+
+
+def _ask_about_others(console: Console, entered: Entered, words: Words) -> Iterator[Block]:
+    terms, values, reader = console.meeting.terms, entered.values, console.meeting.reader
+    members = [
+        (entry.seat, carrier(entry.name, title_of(terms, entry.seat), words))
+        for entry in console.expected
+        if entry.seat in terms.seat_ids and not entry.is_deputy
+    ]
+    deputy = question("deputy", "acting-person", words, optional=True, own=body_words(terms))
+    yield form.somebody(deputy, entered=values.get("deputy", ""))
+    absent = Field(name="absent", label=words.say("acting-seat"), optional=True)
+    yield form.chosen(absent, members, entered=values.get("absent", ""))
+    if reader is not None and reader.invites:
+        guest = question("guest", "console-guest", words, optional=True)
+        yield form.typed(guest, entered=values.get("guest", ""), most=MAX_NAME)
+
+
+def render_chair(console: Console, _entered: Entered, words: Words) -> Middle:
+    brief, item = console.meeting, get_item(console)
+    people = {entry.seat: entry.person for entry in brief.presences}
+    choices = [
+        (seat, carrier(brief.names.get(people.get(seat, ""), ""), title_of(brief.terms, seat), words))
+        for seat in console.step.chairs
+    ]
+    officer = next((seat for seat in brief.terms.may_preside if seat in console.step.chairs), "")
+    hint = words.say("preside-item-intro") if item.possible_chairs else ""
+    blocks = [
+        section(strong(words.say("console-chair-ruled-out" if item.needs_hand_over else "meeting-nobody-presides"))),
+        form.chosen(Field(name="chair", label=words.say("console-chair"), hint=hint), choices, entered=officer),
+    ]
+    return Middle(blocks=blocks, submit="title-preside" if item.needs_hand_over else "console-continue")
+
+
+def render_declarations(console: Console, _entered: Entered, words: Words) -> Middle:
+    brief = console.meeting
+    declared = [
+        words.say("colon", label=item_title(item, words), said=line)
+        for item in brief.items
+        if (line := declared_on(item, brief, words))
+    ]
+    field = Field(name="interests", label=words.say("console-interests-more" if declared else "console-interests"))
+    blocks = [form.picked(field, list_choices("console-interests", ("none", "yes"), words))]
+    blocks += [rich(bullets(declared))] if declared else []
+    return Middle(blocks=blocks, submit="console-continue", details=_list_reminders(console, words))
+
+
+def _list_reminders(console: Console, words: Words) -> list[str]:
+    """List the missing reports and open risks, which are shown once, as the meeting opens."""
+    brief = console.meeting
+    marks = brief.around.marks[:MAX_MARKS]
+    risks = [mark_line(mark, brief.meeting.zone, words, whom=who(brief, mark.person)) for mark in marks]
+    return [*missing_lines(brief.around.reports, brief.terms, words), *risks]
+
+
+def render_ruling(console: Console, _entered: Entered, words: Words) -> Middle:
+    conflict, terms = console.step.conflict, console.meeting.terms
+    if conflict is None:
+        raise LookupError(console.step.key)
+    is_open = not isinstance(conflict, Conflict) or bool(console.meeting.open_votes)
+    labels = _RULING_LABELS if is_open else _LATE_RULING_LABELS
+    can_deputise = terms.alternates is not None and terms.alternates.votes
+    if is_open and can_deputise and (not isinstance(conflict, Conflict) or conflict.bars_seat):
+        labels = labels | {Ruling.SEND_ALTERNATE: "ruling-let-alternate"}
+    choices = [(ruling.value, words.say(key, **body_words(terms)), "") for ruling, key in labels.items()]
+    name = name_person(console, conflict.declared_by, words)
+    hint = "" if is_open else words.say("console-final")
+    blocks = [
+        section(strong(words.say("item-ruling-asked", who=name, kind=conflict.kind))),
+        render_quote(conflict.nature),
+        form.picked(Field(name="ruling", label=words.say("console-ruling"), hint=hint), choices),
+    ]
+    return Middle(blocks=blocks, submit="button-task-rule")
+
+
+def render_noting(console: Console, _entered: Entered, words: Words) -> Middle:
+    brief, item = console.meeting, get_item(console)
+    lines, buttons = [dispute_line(item, brief.terms, words)], []
+    if item.unnamed is not None:
+        lines += [words.finding(item.unnamed, brief.terms, marked=True), words.bare(item.unnamed, brief.terms, "next")]
+    if item.in_dispute is not None and item.in_dispute.ended is None:
+        due = END if item.in_dispute.noticed else NOTICE
+        buttons.append(
+            button("duty.done", words.say(f"button-{due}"), f"{brief.body.id}:{due}:{item.in_dispute.decision.id}")
+        )
+    elif item.about is not None:
+        buttons.append(button("decision.explain", words.say("button-how-decided"), item.about.id))
+    elif item.minutes_of is not None:
+        buttons.append(button("minutes.show", words.say("title-minutes"), item.minutes_of.id))
+    blocks = [section(*lines)] if any(lines) else []
+    if item.item.standing == StandingItem.OTHER_BUSINESS:
+        late = waiting(brief, words)
+        buttons = [] if late else [button("agenda.add", words.say("submit-item"), brief.meeting.id)]
+        return Middle(
+            blocks=late, submit="console-next-item", buttons=buttons, details=[words.say("console-add-to-decide")]
+        )
+    details = presence(brief, words, seats=False) if item.item.standing == StandingItem.WELCOME else []
+    return Middle(blocks=blocks, submit="console-next-item", buttons=buttons, details=details)
+
+
+def render_not_quorate(console: Console, _entered: Entered, words: Words) -> Middle:
+    brief, item = console.meeting, get_item(console)
+    quorum = item.quorum or brief.quorum
+    lacking = [finding for finding in quorum.findings if finding.met is False]
+    reasons = [finding for finding in lacking if finding.code not in ("inquorate", "quorum-heads")]
+    is_short = quorum.needed is not None and quorum.present < quorum.needed
+    lead = describe_shortfall(quorum, words) if is_short else words.say("console-not-quorate")
+    clause = next((finding.clause for finding in lacking if finding.code == "inquorate"), "")
+    blocks = [section(strong(lead), words.say("meeting-inquorate", cited=words.cited(clause)))]
+    if item.item.kind == "matter":
+        field = Field(name="unfinished", label=words.say("settle-outcome"))
+        blocks.append(form.picked(field, list_choices("settle", ("deferred", "done"), words), entered="deferred"))
+    else:
+        blocks.append(section(words.say("console-moves-on")))
+    details = [words.finding(finding, brief.terms) for finding in reasons]
+    return Middle(blocks=blocks, submit="console-next-item", details=details)
+
+
+def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
+    item = get_item(console)
+    lines = [] if item.minutes_sent else [words.say("console-minutes-unsent")]
+    lines += [words.say("approve-minutes-open", count=item.open_corrections)] if item.open_corrections else []
+    choices = list_choices("console-minutes", ("approved" if item.minutes_sent else "send", "deferred"), words)
+    blocks = [section(*lines)] if lines else []
+    blocks.append(form.picked(Field(name="minutes", label=words.say("settle-outcome")), choices))
+    read = button("minutes.show", words.say("console-read-minutes"), item.item.decision)
+    return Middle(
+        blocks=blocks, submit="console-record-outcome" if item.minutes_sent else "console-continue", buttons=[read]
+    )
+
+
+def render_ratification(console: Console, entered: Entered, words: Words) -> Middle:
+    brief, item, asked = console.meeting, get_item(console), console.ratification
+    decision, answer = item.about, entered.values.get("ratification", "")
+    if decision is None:
+        raise LookupError(item.item.decision)
+    carried = words.say(
+        "ratification-carried", date=words.past(decision.closed_at or decision.opened_at, decision.zone)
+    )
+    lead = " · ".join([strong(carried), *([words.money(decision.amount_pence)] if decision.amount_pence else [])])
+    can_ratify = item.dispute is None or item.dispute.stands
+    choices = list_choices("console-ratify", ("consensus", "vote", "refused") if can_ratify else ("refused",), words)
+    blocks = [
+        render_quote(decision.text),
+        section(lead),
+        ask("ratification", words.say("settle-outcome"), choices, answer),
+    ]
+    if answer == "vote" and asked is not None:
+        blocks += ask_how_ratified(asked, words)
+    details = [
+        way_out(item.dispute, words),
+        describe_proxies_against(asked, words) if asked and answer != "vote" else "",
+    ]
+    explain = button("decision.explain", words.say("button-how-decided"), decision.id)
+    return Middle(
+        blocks=[*blocks, *asked_how(brief, words)], submit="console-record-outcome", buttons=[explain], details=details
+    )
+
+
+def render_end(console: Console, _entered: Entered, words: Words) -> Middle:
+    brief = console.meeting
+    left = [item for item in brief.items if item.item.state == "accepted" and not item.decided]
+    left = [item for item in left if not item.item.standing]
+    decisions = sum(item.answer is not None for item in brief.items)
+    decisions += sum(settled_by([motion.outcome]) for item in brief.items for motion in item.put)
+    counts = words.say("console-counts", decisions=decisions, actions=len(brief.actions))
+    blocks = [section(strong(words.say("console-items-left" if left else "console-all-taken")), plainly(counts))]
+    if brief.terms.meetings.closing.financial_log:
+        blocks += render_log(brief, words)
+    blocks += [*render_ties(brief, words), *waiting(brief, words)]
+    if left:
+        titles = bullets(item_title(item, words) for item in left)
+        blocks.append(rich(paragraph(words.say("closing-left"), bold=True), titles))
+    return Middle(blocks=blocks, submit="title-closing")

@@ -1,0 +1,68 @@
+"""The forms that open on top of "Run meeting": another item, and whose interest is being declared."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.text import title_of
+from bot.views.components import form
+from bot.views.components.blocks import Block, Message, actions, bullets, button, message, rich, section
+from bot.views.components.fields import carrier
+from bot.views.components.form import Field, question
+from bot.views.console.parts import render_quote
+from bot.views.console.screen import number_item
+from bot.views.meetings.agenda_rows import number_items
+from bot.views.meetings.confidences import mark
+from bot.views.meetings.items import item_line
+from bot.views.meetings.pages import waiting
+from bot.views.meetings.recalled import recalled
+
+if TYPE_CHECKING:
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+
+def render_agenda(brief: MeetingBrief, words: Words, notice: str = "") -> Block:
+    """Offer the items that are still to be taken, above the whole agenda. No item can be chosen during a vote."""
+    words, meeting = words.naming(brief.held), brief.meeting.id
+    choices = [
+        (item.item.id, number_item(item, brief, words))
+        for item in brief.items
+        if item.item.state == "accepted" and item.item.id != brief.sitting.item and not brief.open_votes
+    ]
+    blocks = [section(notice)] if notice else []
+    blocks += [form.chosen(Field(name="item", label=words.say("column-item")), choices)] if choices else []
+    blocks.append(actions("agenda", button("agenda.add", words.say("submit-item"), meeting), *mark(brief, words)))
+    numbers = number_items(brief)
+    lines = [item_line(item, brief, words) for item in brief.items if item.item.id in numbers]
+    blocks += [rich(bullets(lines, numbered=True))] if lines else []
+    left_off = [item_line(item, brief, words) for item in brief.items if item.item.state == "not-taken"]
+    blocks += [rich(bullets(left_off))] if left_off else []
+    blocks += [*waiting(brief, words), *recalled(brief, words)]
+    submit = words.say("console-go-to-item") if choices else ""
+    title, close = words.say("title-agenda"), words.say("close-form" if choices else "close-page")
+    return form.modal("console.agenda", title, blocks, close=close, submit=submit, about=meeting)
+
+
+def render_declarer(brief: MeetingBrief, words: Words) -> Block:
+    """Ask who has an interest. The person in the chair can also ask a member to abstain from the current item."""
+    seats = {entry.person: entry.seat for entry in brief.presences if entry.state in ("present", "acting")}
+    people = [
+        (person, carrier(brief.names.get(person, ""), title_of(brief.terms, seat), words))
+        for person, seat in seats.items()
+        if seat in brief.terms.seat_ids
+    ]
+    blocks = [form.one_of(question("member", "console-declarer", words), people)]
+    item, can_rule = brief.current, brief.reader is not None and brief.reader.presides
+    takes_votes = item is not None and item.item.kind in ("matter", "ratification") and item.item.state == "accepted"
+    if item is not None and takes_votes and can_rule and not brief.terms.conflicts.members_decide:
+        blocks.append(actions("abstain", button("abstain.ask", words.say("title-abstain"), item.item.id)))
+    title, submit = words.say("title-interest"), words.say("console-continue")
+    return form.modal(
+        "console.declare", title, blocks, close=words.say("close-form"), submit=submit, about=brief.meeting.id
+    )
+
+
+def render_unsaved_notes(notes: str, words: Words) -> Message:
+    lead = words.say("console-notes-unsaved")
+    return message([lead], [section(lead), render_quote(notes)])

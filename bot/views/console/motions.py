@@ -1,0 +1,233 @@
+"""The steps of "Run meeting" that take a motion from discussion to its result."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Result
+from bot.rules.facts.record import Choice
+from bot.rules.terms.by_class import as_for
+from bot.services.console.steps import Stage
+from bot.services.record.matter_links import FIELD_PREFIX
+from bot.services.votes.show_of_hands import allows_show_of_hands
+from bot.text import holder_of, own, strong
+from bot.views.components import form
+from bot.views.components.blocks import Block, actions, button, section
+from bot.views.components.fields import asked_how
+from bot.views.components.form import Field, question
+from bot.views.console.parts import Entered, Middle, ask, get_item, get_motion, list_choices, name_person, render_quote
+from bot.views.decisions import consulted, funding
+from bot.views.decisions.money import MONEY, commits
+from bot.views.decisions.next_steps import NextSteps
+from bot.views.decisions.result import list_notes
+from bot.views.decisions.same_matter import render_question
+from bot.views.decisions.status import get_headline
+from bot.views.decisions.tallies import describe_figures
+from bot.views.meetings.before_vote import before_putting, dispute_line
+from bot.views.meetings.forms import AMOUNT, TEXT, TITLE, ask_replaces, list_classes, propose_text
+from bot.views.meetings.motions import supporters_asked
+from bot.views.meetings.show_of_hands import render_show_of_hands
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from bot.rules.facts.findings import Finding
+    from bot.rules.terms.parts import Terms
+    from bot.services.console.reading import Console
+    from bot.services.read_models.items import ItemBrief
+    from bot.text import Words
+
+PUT, NOTE = "put", "note"
+AGREED, HANDS, SLACK = "agreed", "hands", "vote"
+NO_CASTING_VOTE = "none"
+WAITING_FOR = "waiting-for"
+"""The ID of the block that names those who have not voted. Closing the vote below it says that they were asked."""
+MAX_WAITING = 6
+
+
+def render_discussion(console: Console, entered: Entered, words: Words) -> Middle:
+    item, values = get_item(console), entered.values
+    choice = values.get("next") or PUT
+    blocks = [ask("next", words.say("console-next"), list_choices("console-next", (PUT, NOTE), words), choice)]
+    details = [dispute_line(item, console.meeting.terms, words)]
+    if choice == NOTE:
+        return Middle(blocks=blocks, submit="console-next-item", details=details)
+    text = item.item.motion_text or ("" if item.decided else propose_text(item))
+    blocks += [
+        _ask_text(values.get("text", text), words),
+        _ask_cost(values.get("amount", item.item.motion_cost or ""), words),
+    ]
+    more = button("meeting.put", words.say("open-more"), item.item.id)
+    return Middle(blocks=blocks, submit="submit-put", buttons=[more], details=details)
+
+
+def _ask_text(text: str, words: Words) -> Block:
+    return form.typed(Field(name="text", label=words.say("put-text")), entered=text, lines=True, most=TEXT)
+
+
+def _ask_cost(cost: str, words: Words) -> Block:
+    return form.typed(Field(name="amount", label=words.say("open-amount"), optional=True), entered=cost, most=AMOUNT)
+
+
+def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
+    """Ask how the motion is being decided, and whatever else the rules need to know before it can be."""
+    brief, item = console.meeting, get_item(console)
+    terms, cost = brief.terms, item.item.motion_cost or ""
+    by_class = [as_for(terms, name) for name in terms.classes]
+    ways = {
+        AGREED: any(rules.consensus is not None for rules in by_class),
+        HANDS: any(allows_show_of_hands(rules) for rules in by_class),
+        SLACK: True,
+    }
+    choices = list_choices("console-how", (way for way, is_allowed in ways.items() if is_allowed), words)
+    hint = words.say("console-how-consensus") if terms.consensus is not None else ""
+    how = Field(name="how", label=words.say("consensus-asked"), hint=hint)
+    blocks = [render_quote(item.item.motion_text or "")]
+    blocks += [section(words.say("colon", label=words.say("open-amount"), said=own(cost, AMOUNT)))] if cost else []
+    blocks.append(form.picked(how, choices, entered=SLACK if len(choices) == 1 else ""))
+    if len(terms.classes) > 1:
+        field = Field(name="class", label=words.say("open-class"))
+        blocks.append(
+            form.chosen(field, list_classes(terms, words), entered=_suggest_class(terms, has_cost=bool(cost)))
+        )
+    blocks += [*ask_replaces(item, words), *supporters_asked(brief, words)]
+    blocks += funding.asked(item.budgets, words, {}, optional=True) if cost else []
+    blocks += [block for block in consulted.asked(terms, words) if not block["optional"]]
+    blocks += [*asked_how(brief, words), *before_putting(item, terms, words)]
+    change = button("console.discuss", words.say("console-change-motion"), console.step.key)
+    return Middle(blocks=blocks, submit="console-continue", buttons=[change])
+
+
+def _suggest_class(terms: Terms, *, has_cost: bool) -> str:
+    """Return the only type of decision that is voted on and fits the cost, or "" if there is a real choice."""
+    fitting = [kind.id for kind in terms.classes.values() if kind.financial == has_cost and not kind.ratification_only]
+    return fitting[0] if len(fitting) == 1 else ""
+
+
+def ask_further(console: Console, errors: Mapping[str, Finding], words: Words) -> Iterator[Block]:
+    """Yield a field for each of these errors in a motion, which the screen did not ask about at first."""
+    item, terms = get_item(console), console.meeting.terms
+    optional = [*consulted.asked(terms, words), *funding.asked(item.budgets, words, {}, optional=True)]
+    fields = {block["block_id"]: block for block in optional if block["type"] == "input"} | {
+        "text": _ask_text(item.item.motion_text or "", words),
+        "amount": _ask_cost(item.item.motion_cost or "", words),
+        "title": form.typed(question("title", "open-title", words), entered=item.item.title, most=TITLE),
+        "plan_line": form.typed(question("plan_line", "open-falls-under", words, optional=True), most=TITLE),
+    }
+    for name, finding in errors.items():
+        if name.startswith(FIELD_PREFIX):
+            yield from render_question(name, finding, words)
+        elif name == MONEY:
+            yield commits(finding, words)
+        elif name in fields:
+            yield fields[name]
+            yield form.render_error(words.field_error(finding, terms), name)
+
+
+def render_hands(console: Console, entered: Entered, words: Words) -> Middle:
+    motion = get_motion(console)
+    blocks = [render_quote(motion.decision.text)]
+    switch = [button("console.slack", words.say("console-how-vote"), console.step.key)]
+    if console.hands is None:
+        blocks.append(section(strong(words.say("console-waiting-hands"))))
+        return Middle(blocks=blocks, submit="console-save-notes", menu=switch)
+    blocks += render_show_of_hands(console.hands, entered.hands, words)
+    return Middle(blocks=blocks, submit="console-record-votes", menu=switch, details=_describe_reach(console, words))
+
+
+def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
+    motion, terms, key = get_motion(console), console.meeting.terms, console.step.key
+    turnout = words.say("card-voted", unit="seat", voted=motion.voted, all=motion.voted + len(console.outstanding))
+    lead = section(strong(turnout), _describe_outstanding(console, words))
+    blocks = [
+        render_quote(motion.decision.text),
+        {**lead, "block_id": WAITING_FOR if console.outstanding else "turnout"},
+    ]
+    refresh = button("meeting.run", words.say("button-look-again"), console.meeting.meeting.id)
+    menu = [button("console.hands", words.say("console-how-hands"), key)] if console.hands else []
+    people = {entry.seat: entry.person for entry in console.meeting.presences if entry.state in ("present", "acting")}
+    if can_vote := any(people.get(seat) == console.reader for seat in console.outstanding):
+        votes = (button(f"vote.{choice}", words.say(f"choice-{choice}"), motion.decision.id) for choice in Choice)
+        blocks.append(actions("vote", *votes))
+    details, submit = (
+        _describe_reach(console, words),
+        "console-close-anyway" if console.outstanding else "title-close-vote",
+    )
+    if console.is_waiting:
+        details.append(words.say("console-waiting-vote", who=name_person(console, console.step.actor, words)))
+        submit = "console-save-notes"
+    elif console.unheard is not None and console.unheard.money:
+        taken_back = console.unheard.findings[-1]
+        label = words.say("money-others-plan" if taken_back.facts.get("planned") else "money-others")
+        field = Field(name=MONEY, label=label, hint=words.finding(taken_back, terms))
+        blocks.append(form.picked(field, [(console.unheard.money, words.say("money-others-none"), "")]))
+    if console.outstanding and not console.is_waiting:
+        details.append(words.say("console-close-anyway.hint"))
+    buttons, menu = ([], [refresh, *menu]) if can_vote else ([refresh], menu)
+    return Middle(blocks=blocks, submit=submit, buttons=buttons, menu=menu, details=details)
+
+
+def _describe_outstanding(console: Console, words: Words) -> str:
+    brief = console.meeting
+    there = {entry.seat: entry.person for entry in brief.presences if entry.state in ("present", "acting")}
+    names = [
+        name_person(console, there[seat], words)
+        if seat in there
+        else words.say("console-proxy-of", member=holder_of(brief.terms, seat, words))
+        for seat in console.outstanding
+    ]
+    if len(names) > MAX_WAITING:
+        names[MAX_WAITING - 1 :] = [words.say("console-others", count=len(names) - MAX_WAITING + 1)]
+    return words.say("console-waiting-for", names=words.listing(names)) if names else ""
+
+
+def _describe_reach(console: Console, words: Words) -> list[str]:
+    short = get_motion(console).too_few
+    return [words.say("vote-too-few", votes=short.votes, needed=short.needed)] if short else []
+
+
+def render_tie(console: Console, _entered: Entered, words: Words) -> Middle:
+    motion = get_motion(console)
+    votes = motion.outcome.votes_for if motion.outcome else 0
+    against = motion.outcome.votes_against if motion.outcome else 0
+    choices = [(choice.value, words.say(f"choice-{choice}"), "") for choice in (Choice.FOR, Choice.AGAINST)]
+    choices.append((NO_CASTING_VOTE, words.say("button-casting-decline"), words.say("console-falls")))
+    field = Field(name="casting", label=words.say("console-casting"), hint=words.say("console-final"))
+    lead = section(strong(words.say("console-tied", ayes=votes, noes=against)))
+    return Middle(
+        blocks=[render_quote(motion.decision.text), lead, form.picked(field, choices)], submit="console-confirm"
+    )
+
+
+def render_result(console: Console, _entered: Entered, words: Words) -> Middle:
+    item, decision = get_item(console), console.decision
+    if decision is None or decision.outcome is None:
+        raise LookupError(console.step.decision)
+    outcome = decision.outcome
+    lines = [strong(get_headline(decision, outcome, words).text), describe_figures(decision, outcome, words)]
+    blocks = [render_quote(decision.text), section(*lines, *list_notes(decision, outcome, words))]
+    details = NextSteps(decision, outcome, words).list_lines()
+    if console.step.stage is Stage.CONFIRMATION and not console.is_waiting:
+        return Middle(blocks=blocks, submit="console-confirm-result", details=[words.say("confirmation-how")])
+    if console.is_waiting:
+        blocks.append(section(describe_wait(console, words)))
+        return Middle(blocks=blocks, submit="console-save-notes", buttons=[finish_button(item, words)])
+    if outcome.result is Result.INQUORATE:
+        details = [words.say("console-moves-on")]
+    another = button("console.discuss", words.say("console-another-motion"), console.step.key)
+    return Middle(
+        blocks=blocks,
+        submit="console-next-item",
+        buttons=[another] if item.item.state == "accepted" else [],
+        details=details,
+    )
+
+
+def describe_wait(console: Console, words: Words) -> str:
+    """Say whose step it is."""
+    who = name_person(console, console.step.actor, words)
+    return words.say("console-waiting", step=console.step.stage.value, who=who)
+
+
+def finish_button(item: ItemBrief, words: Words) -> Block:
+    return button("meeting.settle", words.say("button-settle"), item.item.id)

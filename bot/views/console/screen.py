@@ -1,0 +1,231 @@
+"""The "Run meeting" screen: the same frame around each step, with the next step as its submit button."""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any
+
+from bot.services.console.steps import Stage
+from bot.text import holder_of, own, strong
+from bot.views.components import form
+from bot.views.components.blocks import Block, actions, bullets, button, context, header, menu, rich, section
+from bot.views.components.form import Field
+from bot.views.console import business, motions
+from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, render_details
+from bot.views.meetings import pages
+from bot.views.meetings.agenda import details
+from bot.views.meetings.agenda_rows import list_arrangements, number_items
+from bot.views.meetings.apologies import views_on
+from bot.views.meetings.forms import NOTE
+from bot.views.meetings.items import declared_on, describe_chair, item_title
+from bot.views.meetings.meeting import heading
+from bot.views.meetings.partners_away import partners_away
+from bot.views.meetings.who_is_there import describe_quorum, doubts
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from bot.services.console.reading import Console
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+CALLBACK = "meeting.run"
+NOTES = "notes."
+"""The prefix of the notes field's block ID. The item's ID follows."""
+NOTICE = "notice"
+_STEP, _WAITING = "step", "waiting"
+"""The last block's ID is one of these, then the step's key and the nonce, with full stops between them."""
+_RENDERERS = {
+    Stage.START: business.render_start,
+    Stage.CHAIR: business.render_chair,
+    Stage.DECLARATIONS: business.render_declarations,
+    Stage.MINUTES: business.render_minutes,
+    Stage.RATIFICATION: business.render_ratification,
+    Stage.RULING: business.render_ruling,
+    Stage.NOTING: business.render_noting,
+    Stage.NOT_QUORATE: business.render_not_quorate,
+    Stage.END: business.render_end,
+    Stage.DISCUSSION: motions.render_discussion,
+    Stage.MOTION: motions.render_motion,
+    Stage.HANDS: motions.render_hands,
+    Stage.VOTE: motions.render_vote,
+    Stage.TIE: motions.render_tie,
+    Stage.CONFIRMATION: motions.render_result,
+    Stage.RESULT: motions.render_result,
+}
+_SHOWS_ITEM = frozenset({Stage.DISCUSSION, Stage.NOTING, Stage.NOT_QUORATE, Stage.RATIFICATION})
+_RECORDS_DECISION = frozenset({Stage.DISCUSSION, Stage.MOTION, Stage.RATIFICATION})
+
+
+def render_console(console: Console, words: Words, entered: Entered | None = None, notice: str = "") -> Block:
+    """Render the screen. `notice` is the outcome of the last action, or why it was refused."""
+    brief, stage, entered = console.meeting, console.step.stage, entered or Entered()
+    if brief.reader is None or not brief.reader.may_run:
+        return pages.agenda(brief, words, notice)
+    if stage is Stage.OVER or brief.begins_at is not None:
+        return pages.not_in_progress(brief, words, notice)
+    words = words.naming(brief.held)
+    middle = _render_middle(console, entered, words)
+    blocks = [{**section(notice), "block_id": NOTICE}] if notice else []
+    blocks += _render_top(console, words)
+    blocks += [_bind(block, console.step.key, entered.nonce) for block in middle.blocks]
+    background = [*render_details(middle.details), *_render_about_item(console, words)]
+    notes = [_ask_notes(console.item, words)] if console.item is not None and not console.is_hidden else []
+    has_question = any(block["type"] in ("input", "actions") for block in middle.blocks)
+    blocks += [*background, *notes] if has_question else [*notes, *background]
+    if stage is not Stage.START:
+        blocks.append(_render_controls(console, middle, words))
+    marker = f"{_STEP if is_readers_step(console) else _WAITING}.{console.step.key}.{entered.nonce}"
+    blocks.append({**context(_describe_next(console, words)), "block_id": marker})
+    title, submit = words.say("title-run"), words.say(middle.submit)
+    view = form.modal(CALLBACK, title, blocks, close=words.say("console-hide"), submit=submit, about=brief.meeting.id)
+    return {**view, "notify_on_close": True}
+
+
+def read_step(view: Mapping[str, Any]) -> tuple[str, str]:
+    """Return the key of the step that a view shows, and its nonce. Both are empty for any other view."""
+    _, key, nonce = _read_marker(view)
+    return key, nonce
+
+
+def is_only_saving(view: Mapping[str, Any]) -> bool:
+    """Return whether the view's submit button only saves the notes. It never takes a step, even if it now could."""
+    return _read_marker(view)[0] == _WAITING
+
+
+def _read_marker(view: Mapping[str, Any]) -> tuple[str, str, str]:
+    blocks = view.get("blocks") if view.get("callback_id") == CALLBACK else None
+    match str(blocks[-1].get("block_id", "")).split(".") if blocks else []:
+        case [kind, key, nonce] if kind in (_STEP, _WAITING):
+            return kind, key, nonce
+    return "", "", ""
+
+
+def is_readers_step(console: Console) -> bool:
+    """Return False if the reader can only save notes: the step is someone else's, or they are ruled out of the item."""
+    step, item, reader = console.step, console.item, console.meeting.reader
+    if console.is_waiting or console.is_hidden or (step.stage is Stage.HANDS and console.hands is None):
+        return False
+    if step.stage not in _RECORDS_DECISION or item is None or reader is None or reader.presides or not item.chair:
+        return True
+    return set(reader.seats).isdisjoint(item.recused)
+
+
+def _render_middle(console: Console, entered: Entered, words: Words) -> Middle:
+    stage, is_voting = console.step.stage, bool(console.meeting.open_votes)
+    if console.is_hidden:
+        return Middle(blocks=[section(strong(words.say("console-withdrawn")))], submit="button-look-again")
+    if is_readers_step(console) or stage in (Stage.HANDS, Stage.VOTE, Stage.CONFIRMATION):
+        middle = _RENDERERS[stage](console, entered, words)
+    else:
+        wait = motions.describe_wait(console, words) if console.is_waiting else words.say("console-handed-over")
+        middle = Middle(blocks=[section(strong(wait))], submit="console-save-notes")
+    if stage in (Stage.CHAIR, Stage.RULING, Stage.TIE) and not is_voting and middle.submit != "console-confirm":
+        return replace(middle, buttons=[motions.finish_button(get_item(console), words)])
+    return middle
+
+
+def _render_top(console: Console, words: Words) -> Iterator[Block]:
+    brief, item, stage = console.meeting, console.item, console.step.stage
+    if stage is Stage.START:
+        yield context(heading(brief, words))
+        return
+    motion = next(iter(brief.open_votes), None)
+    quorum = (motion and motion.quorum) or (item and item.quorum) or brief.quorum
+    facts = [own(brief.body.name, MAX_NAME), "" if stage is Stage.NOT_QUORATE else describe_quorum(quorum, words)]
+    facts += [words.say("console-part-two")] if item is not None and item.item.confidential is not None else []
+    yield context(" · ".join(filter(None, facts)))
+    if item is not None:
+        yield header(number_item(item, brief, words))
+
+
+def number_item(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    number, title = number_items(brief).get(item.item.id), item_title(item, words)
+    return title if number is None else words.say("item-numbered", number=number, title=title)
+
+
+def _render_about_item(console: Console, words: Words) -> list[Block]:
+    """Render what the Chair should have to hand: papers, interests, absent members' views and unconfirmed deputies."""
+    brief, item, stage = console.meeting, console.item, console.step.stage
+    lines = (
+        [words.say("run-early", time=words.clock(brief.meeting.held_at, brief.meeting.zone))]
+        if console.is_early
+        else []
+    )
+    if item is None or console.is_hidden:
+        return render_details(lines)
+    if stage is not Stage.RULING:
+        lines += [_describe_interests(item, brief, words), describe_chair(item, brief, words)]
+    lines += [] if item.item.standing else doubts(brief, words)
+    blocks = [section(*lines)] if any(lines) else []
+    if stage not in _SHOWS_ITEM:
+        return blocks
+    is_quoted = stage is Stage.DISCUSSION and not item.put and not item.item.motion_text
+    about = details(replace(item, item=replace(item.item, words="")) if is_quoted else item, brief, words)
+    blocks += render_details([" · ".join(list_arrangements(item, brief, words))])
+    blocks += [rich(bullets(about))] if about else []
+    return [*blocks, *views_on(item, brief, words), *partners_away(brief, item.item.id, words)]
+
+
+def _describe_interests(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """Name each interest with its ruling, and anyone else who can't vote, such as the member whom a deputy covers."""
+    declared = {conflict.seat for conflict in item.declared}
+    others = [holder_of(brief.terms, seat, words) for seat in item.recused if seat not in declared]
+    barred = words.say("item-recused", seats=words.listing(others)) if others else ""
+    return " ".join(filter(None, (declared_on(item, brief, words), barred)))
+
+
+def _bind(block: Block, key: str, nonce: str) -> Block:
+    """Tie a field to its step, so that Slack never carries an answer over to another item or motion.
+
+    Slack keeps a field's value while its block ID and action ID stay the same. Typed text survives any redraw of the
+    step. A choice survives only the redraws that have read it, which keep the nonce.
+    """
+    if block["type"] != "input":
+        return block
+    element = block["element"]
+    suffix = key if element["type"] == "plain_text_input" else f"{key}.{nonce}"
+    return {**block, "element": {**element, "action_id": f"{element['action_id']}~{suffix}"}}
+
+
+def _ask_notes(item: ItemBrief, words: Words) -> Block:
+    """The action ID changes with the saved notes, so that a redraw shows what someone else has added."""
+    action = f"notes~{hashlib.sha256(item.item.note.encode()).hexdigest()[:12]}"
+    field = Field(name=f"{NOTES}{item.item.id}", label=words.say("settle-note"), optional=True, action=action)
+    return form.typed(field, entered=str(item.item.note), lines=True, most=NOTE)
+
+
+def _render_controls(console: Console, middle: Middle, words: Words) -> Block:
+    brief, item = console.meeting, console.item
+    meeting, is_free = brief.meeting.id, not brief.open_votes
+    can_defer = is_free and item is not None and item.item.state == "accepted" and not item.decided
+    can_defer = can_defer and item is not None and not item.item.standing
+    options = [
+        button("console.declare", words.say("button-declare-interest"), meeting) if item is not None else None,
+        *middle.menu,
+        button("console.agenda", words.say("take-item" if is_free else "title-agenda"), meeting),
+        button("console.defer", words.say("console-defer"), console.step.item)
+        if can_defer and not console.is_hidden
+        else None,
+        button("meeting.preside", words.say("title-preside"), meeting),
+        button("meeting.close", words.say("title-closing"), meeting) if is_free and item is not None else None,
+    ]
+    return actions(
+        "controls",
+        *middle.buttons,
+        None if console.is_hidden else button("meeting.action", words.say("title-action"), meeting),
+        button("meeting.attendance", words.say("title-attendance"), meeting),
+        menu(*options),
+    )
+
+
+def _describe_next(console: Console, words: Words) -> str:
+    brief, item = console.meeting, console.item
+    left = [entry for entry in brief.items if entry.item.state == "accepted" and entry.item.id != console.step.item]
+    following = next((entry for entry in left if item and entry.item.place > item.item.place), next(iter(left), None))
+    facts = [words.say("console-following", item=item_title(following, words))] if following and item else []
+    if item is not None and (late := sum(entry.item.state == "proposed" for entry in brief.items)):
+        facts.append(words.say("console-late-items", count=late))
+    return " · ".join([*facts, words.say("run-as-of", time=words.clock(brief.now, brief.meeting.zone))])

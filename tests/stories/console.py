@@ -1,0 +1,171 @@
+"""Drives the "Run meeting" screen as a person does, and counts their taps."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tests.views.reading import read
+
+
+class Console:
+    """One person's screen. Fields are named by block ID, and options by value or by part of their label."""
+
+    def __init__(self, slack, user: str, channel: str) -> None:
+        self.slack, self.user, self.channel = slack, user, channel
+        self.taps = 0
+
+    @property
+    def view(self) -> dict[str, Any]:
+        return self.slack.view(self.user)
+
+    @property
+    def text(self) -> str:
+        return "\n".join(read(self.view["blocks"])) if self.view else ""
+
+    @property
+    def submit_label(self) -> str:
+        return self.view.get("submit") or ""
+
+    @property
+    def title(self) -> str:
+        """The number and title of the current item."""
+        return next((block["text"]["text"] for block in self.view["blocks"] if block["type"] == "header"), "")
+
+    def field(self, name: str) -> dict[str, Any] | None:
+        def has_name(block_id: str) -> bool:
+            plain = block_id.partition("~")[0]
+            is_hands = plain.startswith("hands.") and plain.split(".", 2)[2] == name
+            return plain == name or is_hands or (name == "notes" and plain.startswith("notes."))
+
+        inputs = (block for block in self.view["blocks"] if block["type"] == "input")
+        return next((block for block in inputs if has_name(block["block_id"])), None)
+
+    def options(self, name: str) -> list[str]:
+        return [option["text"]["text"] for option in self.field(name)["element"]["options"]]
+
+    def _find(self, name: str, wanted: Any) -> tuple[dict[str, Any], Any]:
+        block = self.field(name)
+        assert block is not None, f"no field {name!r} in: {self.text}"
+        options = block["element"].get("options")
+        if options is None:
+            return block, wanted
+
+        def find(label: str) -> str:
+            matches = [option for option in options if option["value"] == label]
+            matches += [option for option in options if label in option["text"]["text"]]
+            assert matches, f"no option {label!r} among {self.options(name)}"
+            return matches[0]["value"]
+
+        return block, find(wanted) if isinstance(wanted, str) else [find(label) for label in wanted]
+
+    async def open(self) -> str:
+        while self.view:
+            await self.slack.close(self.user)
+        await self.slack.command(self.user, self.channel, "/quorate run")
+        return self.text
+
+    def show_earlier_page(self, *controls: dict[str, Any]) -> None:
+        """Turn the screen into the page of buttons that an earlier release drew, as if it were open at an upgrade."""
+        modals = self.slack.stage.modals
+        view = modals.top(self.user)
+        page = {name: view.given[name] for name in ("type", "callback_id", "title", "private_metadata")}
+        modals.update(view, {**page, "blocks": [{"type": "actions", "block_id": "rest.", "elements": list(controls)}]})
+
+    async def press(self, action: str) -> str:
+        self.taps += 1
+        await self.slack.press_view(self.user, action)
+        return self.text
+
+    async def choose(self, name: str, wanted: Any) -> str:
+        """Set a field without submitting. The screen is redrawn if the field asks for that."""
+        block, value = self._find(name, wanted)
+        self.taps += len(value) + 1 if isinstance(value, list) else "options" in block["element"]
+        if block.get("dispatch_action"):
+            await self.slack.press_view(self.user, block["element"]["action_id"], value, block_id=block["block_id"])
+        else:
+            self.slack.stage.modals.top(self.user).raw[block["block_id"]] = {block["element"]["action_id"]: value}
+        return self.text
+
+    async def try_submit(self, **values: Any) -> str:
+        """Fill in the fields, press the submit button, and return the errors that Slack shows on fields."""
+        for name, wanted in values.items():
+            await self.choose(name, wanted)
+        self.taps += 1
+        return "\n".join((await self.slack.submit(self.user, {})).errors.values())
+
+    async def submit(self, **values: Any) -> str:
+        errors = await self.try_submit(**values)
+        assert not errors, errors
+        return self.text
+
+    async def fill_in(self, action: str, **values: Any) -> str:
+        """Open a form on top of the screen and submit it."""
+        await self.press(action)
+        return await self.submit(**values)
+
+    async def start(self, *present: str) -> str:
+        """Open the screen and start the meeting with these seats or names ticked, or with everyone."""
+        await self.open()
+        if not present:
+            await self.press("console.everyone")
+        left = set(present)
+        groups = [block for block in self.view["blocks"] if present and block["block_id"].startswith("present.")]
+        for group in groups:
+            matches = {
+                name: option["value"]
+                for option in group["element"]["options"]
+                for name in left
+                if name == option["value"] or (name != name.lower() and name in str(option))
+            }
+            await self.choose(group["block_id"].partition("~")[0], list(matches.values()))
+            left -= matches.keys()
+        assert not left, f"not listed: {left}"
+        return await self.submit()
+
+    async def next_item(self, notes: str = "") -> str:
+        """Finish the current item without deciding anything more."""
+        if self.submit_label == "Confirm result":
+            await self.submit()
+        answers = {"interests": "none", "next": "note", "unfinished": "done"}
+        values = {name: value for name, value in answers.items() if self.field(name)}
+        assert values or self.submit_label == "Next item", self.text
+        return await self.submit(**values, **({"notes": notes} if notes else {}))
+
+    async def open_business(self) -> str:
+        """Take the welcome and the declarations, with nothing to declare."""
+        while self.title.endswith(("Welcome and apologies", "Declarations of interest")):
+            await self.next_item()
+        return self.text
+
+    async def go_to(self, title: str) -> str:
+        return self.text if title in self.title else await self.fill_in("console.agenda", item=title)
+
+    async def discuss(self) -> str:
+        """Get to the fields for a motion on the current item, even if one has been decided already."""
+        if self.submit_label == "Confirm result":
+            await self.submit()
+        if not self.field("next"):
+            await self.press("console.discuss")
+        return self.text if self.field("text") else await self.choose("next", "put")
+
+    async def put(self, text: str, how: str = "vote", amount: str = "", **values: Any) -> str:
+        """Put a motion and say how it is being decided."""
+        await self.discuss()
+        await self.submit(text=text, amount=amount)
+        return await self.submit(how=how, **values)
+
+    async def put_in_full(self, **values: Any) -> str:
+        """Put a motion through More options."""
+        await self.discuss()
+        return await self.fill_in("meeting.put", **values)
+
+    async def close_vote(self) -> str:
+        await self.open()
+        assert self.submit_label.startswith("Close vote"), self.text
+        return await self.submit()
+
+    async def close_meeting(self, **values: Any) -> str:
+        await self.open()
+        if self.submit_label != "Close meeting":
+            await self.press("meeting.close")
+        return await self.submit(**values)

@@ -1,0 +1,295 @@
+"""A meeting is run from one screen, whose submit button is always the next step."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+import pytest
+
+from bot.views.components.blocks import button
+from tests.stories.forms import read_store
+from tests.stories.meetings.running import GP, LEAD, SECRETARY, THERE, called, console, day, workspace
+from tests.stories.workspace import CHANNEL
+
+__all__ = ["workspace"]
+
+CHAIR, VICE, PCPG = "U0DIRECTOROFPUBLICHEALTH", "U0COUNTYDIRECTOR", "C0PCPG"
+MOTION = "That each practice holds one flu clinic."
+
+
+async def read_item(workspace, title):
+    meeting = workspace.meeting
+    return next(item for item in await read_store(workspace, lambda tx: tx.items(meeting)) if item.title == title)
+
+
+async def list_motions(workspace):
+    meeting = workspace.meeting
+    return await read_store(workspace, lambda tx: [tx.decision(put.decision) for put in tx.tabled_at(meeting)])
+
+
+async def at_start(workspace):
+    await called(workspace)
+    moment = datetime.fromisoformat(f"{day(workspace, 10)}T14:00:00+00:00")
+    await workspace.move(seconds=int((moment - workspace.now).total_seconds()))
+
+
+@pytest.fixture
+async def chair(workspace):
+    """The Lead's screen at Winter pressures, with ten members present and declarations taken."""
+    await at_start(workspace)
+    screen = console(workspace)
+    await screen.start("lead", *THERE, "medicines", "third-sector", "mental-health")
+    workspace.meeting = screen.view["private_metadata"]
+    await screen.open_business()
+    await screen.go_to("Winter pressures")
+    return screen
+
+
+@pytest.fixture
+async def secretary(workspace, chair):
+    screen = console(workspace, SECRETARY)
+    await screen.open()
+    return screen
+
+
+async def test_a_contested_motion_takes_at_most_eight_taps_from_putting_it_to_moving_on(workspace, chair):
+    await chair.choose("text", MOTION)
+    chair.taps, labels = 0, [chair.submit_label]
+    await chair.submit()
+    labels.append(chair.submit_label)
+    await chair.submit(how="Show of hands")
+    labels.append(chair.submit_label)
+    await chair.choose("most", "For")
+    assert "9 for, 1 against" in await chair.choose("against", ["Huw Bevan"])
+    assert "Carried and final\n9 for, 1 against" in (await chair.submit()).replace("*", "")
+    labels.append(chair.submit_label)
+    await chair.submit()
+    assert labels == ["Put motion", "Continue", "Record votes", "Next item"]
+    assert chair.title.endswith("Flu clinics")
+    assert chair.taps <= 8
+    (motion,) = await list_motions(workspace)
+    assert (motion.text, motion.outcome.votes_for, motion.outcome.votes_against) == (MOTION, 9, 1)
+
+
+async def test_starting_records_only_those_who_were_ticked(workspace):
+    await at_start(workspace)
+    screen = console(workspace)
+    await screen.open()
+    meeting = screen.view["private_metadata"]
+    assert not any("initial_options" in block.get("element", ()) for block in screen.view["blocks"])
+    assert "Tick everyone who is present" in await screen.try_submit()
+    assert "Not quorate: 2 present, 6 needed" in await screen.start("gp", "dental")
+    presences = await read_store(workspace, lambda tx: tx.presences(meeting))
+    assert {(entry.person, entry.state) for entry in presences} == {(GP, "present"), ("U0DENTAL", "present")}
+
+
+async def test_everyone_is_here_leaves_out_apologies_and_a_deputy_can_be_added(workspace):
+    await at_start(workspace)
+    await workspace.slack.command("U0DENTAL", CHANNEL, "/quorate apologies")
+    assert not (await workspace.slack.submit("U0DENTAL", {})).errors
+    screen = console(workspace, SECRETARY)
+    await screen.open()
+    meeting = screen.view["private_metadata"]
+    await screen.press("console.everyone")
+    await screen.press("console.others")
+    assert "Choose either Dr Rhodri Pugh or their" in await screen.try_submit(deputy="U0ALTERNATE1", absent="gp")
+    assert "Quorate, 12 present" in await screen.submit(absent="dental")
+    there = await read_store(workspace, lambda tx: tx.present_seats(meeting))
+    assert there["dental"] == "U0ALTERNATE1"
+    assert (await read_store(workspace, lambda tx: tx.sitting(meeting))).presiding == "lead"
+
+
+async def test_two_people_see_the_same_step_and_the_chair_closes_what_the_secretary_recorded(chair, secretary):
+    await secretary.submit(text=MOTION)
+    assert MOTION in await chair.open()
+    await chair.submit(how="hands")
+    await secretary.open()
+    await secretary.choose("most", "Against")
+    assert "Carys Llewellyn closes the vote" in await secretary.submit()
+    assert secretary.submit_label == "Save notes"
+    assert "10 of 10 have voted" in await secretary.submit()
+    await chair.open()
+    assert chair.submit_label == "Close vote"
+    assert "Not carried" in await chair.submit()
+
+
+async def test_a_screen_that_is_out_of_date_records_nothing(workspace, chair, secretary):
+    await chair.next_item()
+    assert "The meeting moved on" in await secretary.submit(text=MOTION)
+    assert secretary.title.endswith("Flu clinics")
+    assert not secretary.field("text")["element"].get("initial_value")
+    assert (await read_item(workspace, "Flu clinics")).motion_text is None
+
+    await chair.submit(text="That it is £1 cheaper.")
+    await secretary.open()
+    await chair.press("console.discuss")
+    await chair.submit(text=MOTION)
+    assert "The meeting moved on" in await secretary.submit(how="agreed")
+    assert await list_motions(workspace) == []
+
+
+async def test_consensus_is_not_recorded_for_people_who_were_not_counted_on_the_screen(workspace, chair):
+    await chair.submit(text=MOTION)
+    await workspace.slack.command("U0SENIORMANAGER", CHANNEL, "/quorate here")
+    assert "Quorate, 11 present" in await chair.submit(how="agreed")
+    assert await list_motions(workspace) == []
+
+
+async def test_a_submission_that_slack_delivers_twice_takes_one_step(workspace, chair):
+    await chair.choose("next", "note")
+    workspace.slack.weather.add(on="form", kind="sent_again", count=1)
+    assert "moved on" not in await chair.submit()
+    assert chair.title.endswith("Flu clinics")
+    assert (await read_item(workspace, "Flu clinics")).state == "accepted"
+
+
+async def test_an_answer_is_never_carried_over_to_the_next_item(chair):
+    await chair.choose("text", MOTION)
+    await chair.go_to("Flu clinics")
+    assert await chair.try_submit()
+    assert chair.submit_label == "Put motion"
+
+
+async def test_notes_are_saved_on_a_press_and_on_close_and_two_people_keep_theirs(workspace, chair, secretary):
+    await secretary.choose("notes", "Beds are short.")
+    await secretary.press("meeting.action")
+    assert (await read_item(workspace, "Winter pressures")).note == "Beds are short."
+    await chair.submit(text=MOTION)
+    assert chair.field("notes")["element"]["initial_value"] == "Beds are short."
+    await secretary.submit(words="Count the beds", owner=GP)
+    await secretary.choose("notes", "Beds are very short.")
+    await chair.choose("notes", "Beds are short.\nStaff are tired.")
+    await workspace.slack.close(LEAD)
+    await workspace.slack.close(SECRETARY)
+    assert (await read_item(workspace, "Winter pressures")).note == "Staff are tired.\nBeds are very short."
+
+
+async def test_an_action_belongs_to_the_item_for_which_its_form_was_opened(workspace, chair, secretary):
+    await secretary.press("meeting.action")
+    await chair.next_item()
+    await secretary.submit(words="Count the beds", owner=GP)
+    item = await read_item(workspace, "Winter pressures")
+    assert [action.item for action in await read_store(workspace, lambda tx: tx.actions(item.body))] == [item.id]
+
+
+async def test_an_interest_is_declared_and_ruled_on_without_leaving_the_screen(workspace, chair, secretary):
+    assert "has been sent the form" in await chair.fill_in("console.declare", member="Huw Bevan")
+    await workspace.answer("U0DENTAL", "has asked you to declare your interest", "item.conflict")
+    await workspace.fill_in("U0DENTAL", kind="personal", nature="My sister runs the ward.")
+    assert "Waiting for Carys Llewellyn’s ruling" in await secretary.open()
+    assert "My sister" not in secretary.text
+    assert "Huw Bevan has declared a personal interest" in await chair.open()
+    assert "initial_option" not in chair.field("ruling")["element"]
+    assert "Quorate, 9 present" in await chair.submit(ruling="Can speak only")
+    await chair.put(MOTION, "hands")
+    await chair.choose("most", "For")
+    assert not any("Huw" in name for name in chair.options("against"))
+
+
+async def test_a_chair_who_is_ruled_out_hands_over_for_the_item(workspace, chair, secretary):
+    await chair.fill_in("console.declare", member="Carys Llewellyn")
+    assert "Waiting for" in await chair.submit(kind="financial", nature="I own the ward.")
+    await secretary.open()
+    assert "ruled out of this item" in await secretary.submit(ruling="Can speak only")
+    assert secretary.submit_label == "Hand over the chair"
+    await secretary.submit(chair="gp")
+    assert "You’ve handed over the chair" in await chair.open()
+    assert chair.submit_label == "Save notes"
+    assert "Next step" in await console(workspace, GP).open()
+
+
+async def test_a_vote_in_slack_names_those_who_have_not_voted_and_has_your_own_buttons(workspace, chair):
+    assert "0 of 10 have voted" in await chair.put(MOTION, "Vote in Slack")
+    assert "1 of 10 has voted" in await chair.press("vote.for")
+    assert "vote.for" not in str(chair.view)
+    assert chair.submit_label == "Close vote anyway"
+    await chair.press("console.hands")
+    await chair.choose("most", "For")
+    assert len(chair.options("against")) == 9
+    assert "Waiting for" in await chair.press("console.slack")
+
+
+async def test_a_cost_in_the_motion_is_asked_about_on_the_same_screen(workspace, chair):
+    assert "Enter an amount" in await chair.try_submit(text="That we buy a fridge for £2,400.", amount="lots")
+    await chair.submit(amount="")
+    assert "Does this involve spending?" in await chair.submit(how="agreed")
+    await chair.submit(money="some", **{"class": "financial"})
+    assert "Carried, not yet final" in await chair.submit(amount="2,400")
+    await chair.next_item()
+    await chair.fill_in("console.defer")
+    await chair.go_to("Any other business")
+    while chair.submit_label != "Close meeting":
+        await chair.next_item()
+    assert "All items taken" in chair.text
+    assert "1 decision" in chair.text
+    assert "£2,400" in chair.text
+    assert (await read_item(workspace, "Flu clinics")).state == "deferred"
+    assert "Meeting closed." in await chair.submit(confirmed="yes")
+
+
+async def test_without_a_quorum_an_item_moves_to_the_next_meeting(workspace, chair):
+    shown = await chair.fill_in("meeting.attendance", present=["lead", "gp"])
+    assert "Not quorate: 2 present, 6 needed." in shown
+    assert "You can discuss items but not decide them" in shown
+    await chair.submit()
+    assert (await read_item(workspace, "Winter pressures")).state == "deferred"
+
+
+@pytest.mark.parametrize(
+    ("casting", "result"),
+    [("For", "Decided on the Chair’s casting vote"), ("Against", "Not carried"), ("No casting vote", "not carried")],
+)
+async def test_the_casting_vote_and_the_confirmation_are_steps_for_the_chair(workspace, casting, result):
+    await workspace.slack.command(CHAIR, PCPG, "/quorate agenda")
+    await console(workspace, CHAIR, PCPG).fill_in("agenda.add", title="Falls service")
+    await workspace.move(to=(await workspace.moments("label"))["To the next meeting (pcpg)"])
+    chair, secretary = console(workspace, CHAIR, PCPG), console(workspace, SECRETARY, PCPG)
+    await chair.start()
+    await chair.open_business()
+    await chair.go_to("Falls service")
+    await chair.put("That the falls service continues.", "hands")
+    await chair.choose("most", "For")
+    organisations = chair.options("against")
+    await chair.choose("against", organisations[: len(organisations) // 2])
+    await chair.choose("abstain", organisations[len(organisations) // 2 * 2 :])
+    assert "You have the casting vote." in await chair.submit()
+    assert "initial_option" not in chair.field("casting")["element"]
+    assert "Waiting for Dr Kwame Boateng’s casting vote." in await secretary.open()
+    assert result in await chair.submit(casting=casting)
+    assert "to confirm the result" in await secretary.submit()
+    assert chair.submit_label == "Confirm result"
+    await chair.submit()
+    assert chair.submit_label == "Next item"
+
+
+async def test_a_ratification_can_be_voted_on(workspace):
+    for user in ("U0PHARMACY", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MENTALHEALTH", "U0MEDICINES", "U0THIRDSECTOR"):
+        await workspace.tap(user, "vote.for")
+    await at_start(workspace)
+    chair = console(workspace)
+    await chair.start()
+    await chair.open_business()
+    assert "£12,500" in await chair.go_to("For ratification")
+    assert "initial_option" not in chair.field("ratification")["element"]
+    await chair.choose("ratification", "Take a vote")
+    assert "not enough to ratify" in await chair.try_submit(against=["gp", "dental", "pharmacy", "nursing"])
+    assert "Recorded as ratified" in await chair.submit(against=["gp"])
+    answer = await read_store(workspace, lambda tx: tx.ratification(workspace.demo.opened))
+    assert (answer.ratified, answer.vote.against) == (True, ("gp",))
+
+
+async def test_the_buttons_of_a_page_that_was_open_at_the_upgrade_still_work(workspace):
+    await at_start(workspace)
+    screen = console(workspace)
+    await screen.open()
+    workspace.meeting = meeting = screen.view["private_metadata"]
+    for action, shown in (("begin", "1 present"), ("everybody", "12 present"), ("nobody-declares", "Next step")):
+        screen.show_earlier_page(button(f"meeting.{action}", action, meeting))
+        assert shown in await screen.press(f"meeting.{action}")
+    flu = {"text": {"type": "plain_text", "text": "Flu"}, "value": (await read_item(workspace, "Flu clinics")).id}
+    screen.show_earlier_page({"type": "static_select", "action_id": "meeting.take", "options": [flu]})
+    await workspace.slack.press_view(LEAD, "meeting.take", flu["value"])
+    await screen.put(MOTION)
+    screen.show_earlier_page(button("meeting.close-vote", "Close vote", (await list_motions(workspace))[0].id))
+    assert "Not carried" in await screen.fill_in("meeting.close-vote")
+    assert screen.title.endswith("Flu clinics")

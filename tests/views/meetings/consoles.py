@@ -1,0 +1,73 @@
+"""Sample data for each step of "Run meeting"."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.services.console.reading import Console, read_console
+from bot.services.console.starting import Expected
+from bot.services.console.steps import MeetingStep, Stage
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.votes.show_of_hands import Hand, HandsEntered, ShowOfHands, Voter
+from bot.views.console import forms
+from bot.views.console.parts import Entered
+from bot.views.console.screen import render_console
+from storage.facts import ItemConflict
+from tests.views import briefs as b
+from tests.views.meetings.meeting_briefs import HELD, HOLDERS, SAY, brief, called
+
+ITEM_AT = {Stage.DECLARATIONS: "I1", Stage.MINUTES: "I4", Stage.RATIFICATION: "I5", Stage.START: "", Stage.END: ""}
+ITEM_AT |= dict.fromkeys((Stage.TIE, Stage.CONFIRMATION, Stage.RESULT), "I3")
+
+
+def screen(meeting, stage, *, item=None, actor="", step=None, entered=None, **details):
+    """Render a meeting's brief at a step. `step` and `details` are further fields of the step and the read model."""
+    item = ITEM_AT.get(stage, "I2") if item is None else item
+    entry = next((entry for entry in meeting.items if entry.item.id == item), None)
+    if stage not in (Stage.VOTE, Stage.HANDS):
+        items = (replace(each, put=tuple(put for put in each.put if not put.is_open)) for each in meeting.items)
+        meeting = replace(meeting, items=tuple(items))
+    decision = entry.put[-1].decision.id if entry and entry.put else ""
+    at = MeetingStep(stage=stage, item=item, decision=decision, actor=actor, key="key", **(step or {}))
+    console = Console(meeting=meeting, step=at, reader="U0LEAD", item=entry, actor_name="Carys Llewellyn", **details)
+    return render_console(console, SAY, entered)
+
+
+async def read_screen(world, meeting, reader):
+    """Render the screen from the database."""
+    return render_console(await world.ask(read_console, MeetingQuery, reader, meeting=meeting), SAY)
+
+
+def views(own):
+    meeting = brief(own)
+    members = {seat: person for seat, person in HOLDERS.items() if person}
+    expected = tuple(Expected(key=seat, person=person, name=own, seat=seat) for seat, person in members.items())
+    starting = replace(called(own), now=HELD)
+    yield "start", screen(starting, Stage.START, expected=expected)
+    yield (
+        "start with a deputy",
+        screen(starting, Stage.START, expected=expected, entered=Entered(values={"deputy": ""})),
+    )
+    for stage in (Stage.DECLARATIONS, Stage.MINUTES, Stage.RATIFICATION, Stage.DISCUSSION, Stage.NOTING, Stage.MOTION):
+        yield stage.value, screen(meeting, stage)
+    for stage in (Stage.NOT_QUORATE, Stage.TIE, Stage.END):
+        yield stage.value, screen(meeting, stage)
+    yield "chair", screen(meeting, Stage.CHAIR, step={"chairs": ("gp",)})
+    conflict = ItemConflict(
+        team="T0", id="X1", body="B0", meeting="M0", item="I2", seat="dental", declared_by="U0DENTAL", kind="personal",
+        nature=own, declared_at=HELD,
+    )  # fmt: skip
+    yield "ruling", screen(meeting, Stage.RULING, step={"conflict": conflict})
+    hands = tuple(Hand(voters=(Voter(seat=seat, person=person),)) for seat, person in members.items())
+    names = dict.fromkeys(members.values(), own)
+    listed = ShowOfHands(decision="D1", terms=meeting.terms, hands=hands, fingerprint="list", names=names, members={})
+    most = Entered(hands=HandsEntered(fingerprint="list", most="for"))
+    yield "show of hands", screen(meeting, Stage.HANDS, hands=listed, entered=most)
+    yield "vote", screen(meeting, Stage.VOTE, hands=listed, outstanding=("lead", "gp"))
+    for stage in (Stage.CONFIRMATION, Stage.RESULT):
+        yield stage.value, screen(meeting, stage, decision=b.closed())
+    for stage in (Stage.RULING, Stage.TIE, Stage.VOTE, Stage.CONFIRMATION):
+        yield f"waiting for {stage.value}", screen(meeting, stage, actor="U0GP", decision=b.closed())
+    yield "withdrawn", screen(meeting, Stage.DISCUSSION, is_hidden=True)
+    yield "another item", forms.render_agenda(replace(meeting, items=meeting.items[2:]), SAY)
+    yield "whose interest", forms.render_declarer(meeting, SAY)
