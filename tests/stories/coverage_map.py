@@ -17,6 +17,10 @@ _STORIES = {
         meeting.take-back correction.answer correction.answer+ minutes.approve minutes.correct minutes.correct+ minutes.notes
         minutes.notes+ minutes.release minutes.send minutes.show minutes.witness return.agree return.ask vote.for
     """,
+    "test_an_agenda_is_edited_on_the_page": """
+        agenda.edit agenda.add-items agenda.add-items+ agenda.move-up agenda.move-down agenda.edit-item agenda.edit-item+
+        agenda.part-two agenda.part-two+ agenda.part-one agenda.part-one+ agenda.remove agenda.remove+ agenda.send
+    """,
     "test_every_act_around_a_decision_is_done_on_the_page": """
         /again /agree /attest /authorised /authority /block /casting /concern /decisions /extend /money /move-on
         /object /position /record /views /vote /votes /withdraw authority.given authority.lack casting.for casting.decline

@@ -17,10 +17,10 @@ from bot.services.record.budgets import BudgetBrief
 from bot.text import words
 from bot.views.bodies import budgets, guidance, matters
 from bot.views.decisions import opening_form
-from bot.views.meetings import before_vote, confidences, papers
+from bot.views.meetings import before_vote, confidences, edit_agenda, papers
 from bot.views.minutes import corrections, notes
 from bot.views.votes import abstaining, committed, earlier_rulings, petitions, proposals, statement_forms
-from storage.facts import Budget
+from storage.facts import Budget, SittingState
 from tests.views import briefs as b
 from tests.views.body_briefs import membership
 from tests.views.meetings import meeting_briefs
@@ -71,6 +71,11 @@ def _about_a_vote(opening, own):
 def _about_a_meeting(own):
     sitting, closed = meeting_briefs.brief(own), meeting_briefs.closed(own)
     yield "confidential item", confidences.marking(sitting, SAY)
+    ahead = replace(sitting, sitting=replace(sitting.sitting, state=SittingState.CALLED))
+    yield "edit agenda", edit_agenda.edit_agenda(ahead, SAY)
+    yield "add items", edit_agenda.add_items(ahead, SAY)
+    for name in ("edit_item", "move_to_part_two", "move_to_part_one", "remove_item"):
+        yield name.replace("_", " "), getattr(edit_agenda, name)(ahead, ahead.items[1], SAY)
     mine = replace(sitting.around.papers, mine=frozenset({"I2"}))
     yield "add a paper", papers.adding(replace(sitting, around=replace(sitting.around, papers=mine)), SAY)
     silent = Finding(code="not-all-voted", clause="5.1", met=False, facts={"seats": ("gp",)})

@@ -1,0 +1,36 @@
+"""The secretary edits an agenda in the browser."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+import pytest
+
+from tests.stories.acts import OPEN, Step, play
+from tests.stories.browser.test_acts_meeting import LEAD, SECRETARY
+
+pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.usefixtures("swift")]
+
+
+def edit(taps, row="", **more):
+    return Step(who=SECRETARY, at=OPEN, taps=taps, row=row, keeps=True, **more)
+
+
+async def test_an_agenda_is_edited_on_the_page(demo, visit):
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
+    day = (now + timedelta(days=10)).date().isoformat()
+    call = {"kind": "Additional", "date": day, "time": "14:00", "place": "Town hall", "matters": "Flu clinics"}
+    steps = (
+        Step(who=LEAD, types="/quorate meeting new", fills=call, sees=("Meeting called.",)),
+        Step(who=SECRETARY, types="/quorate agenda", shows=("Flu clinics",), keeps=True),
+        edit("agenda.edit", shows=("Not sent yet",)),
+        edit("agenda.add-items", fills={"titles": "Parking\nContract"}, shows=("Added to the agenda",)),
+        edit("agenda.move-up", "Declarations of", shows=("1. Declarations",)),
+        edit("agenda.move-down", "Declarations of", shows=("2. Declarations",)),
+        edit("agenda.edit-item", "Flu clinics", fills={"minutes": "20"}, shows=("20 min",)),
+        edit("agenda.part-two", "Contract", fills={"reason": "Commercial"}, shows=("Part II (confidential)",)),
+        edit("agenda.part-one", "Contract", sends=True, shows=("is not confidential",)),
+        edit("agenda.remove", "Parking", sends=True, shows=("Item removed",)),
+        edit("agenda.send", shows=("Sent for agreement",)),
+    )
+    await play(await visit(), steps)
