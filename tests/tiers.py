@@ -30,6 +30,7 @@ PATHS = {
     "tests/services/minutes": E2E,
     "tests/services/registers": E2E,
     "tests/services/running": E2E,
+    "tests/services/secrecy": E2E,
     "tests/simulation": E2E,
     "tests/simulator_page": E2E,
     "tests/slack_simulator": E2E,
