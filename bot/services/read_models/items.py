@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from bot.services.record.disputes import Dispute
     from bot.services.record.spending import SpendingStatus
     from storage.facts import AgendaItem, Conflict, Decision, ItemConflict, Meeting, MoneyWord, Nomination, Ratification
+    from storage.facts.between import SentUp
     from storage.transaction import Transaction
 
 _Entry = TypeVar("_Entry", "Conflict", "ItemConflict")
@@ -105,6 +106,8 @@ class ItemBrief:
     """The quorum without the recused, while the meeting is held; None where nobody is."""
     asks: str = ""
     """What a body below asks this one to do with it; "": it came from nobody below."""
+    report: SentUp | None = None
+    """What that body sent."""
     out_of_reach: tuple[TooFew, ...] = ()
     """Kinds of decisions that no vote on it can carry now; worked out for the form that puts one."""
     in_dispute: InDispute | None = None
@@ -210,7 +213,7 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
             funding=funding_of(tx, decision, reckon=False),
         )
         put.setdefault(tabled.item, []).append(brief)
-    asked = {one.item: one.asks.value for one in tx.sent_here(house.body.id) if one.item}
+    received = {sent.item: sent for sent in tx.sent_here(house.body.id) if sent.item}
     guests, declared = tx.invitations(house.meeting.id), tx.item_conflicts(house.meeting.id)
     # An item that moved or no longer applies is kept only for the messages that were sent about it.
     referred_to = {guest.item for guest in guests} | {entry.item for entry in declared if entry.ruling is None}
@@ -220,7 +223,8 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
             invited=tuple(one.person for one in guests if one.item == item.id),
             declared=tuple(one for one in declared if one.item == item.id),
             unnamed=not_in_notice(house, item) if item.kind is ItemKind.MATTER else None,
-            asks=asked.get(item.id, ""),
+            asks=received[item.id].asks.value if item.id in received else "",
+            report=received.get(item.id),
             **_recusals(tx, house, item),
         )
         for item in tx.items(house.meeting.id)

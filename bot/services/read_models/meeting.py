@@ -42,6 +42,7 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.common.roles import Role
     from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.read_models.agenda_papers import Enclosure
     from bot.services.record.budgets import BudgetBrief
     from storage.facts import ActionPoint, Body, Correction, Meeting, Presence, Sitting
     from storage.transaction import Transaction
@@ -88,6 +89,8 @@ class MeetingBrief:
     """For anyone but members, `names` has only the names that they may know."""
     stored: ReadersCopy | None = None
     """The minutes as they were sent or approved, in the reader's edition. None if they are not stored."""
+    enclosures: tuple[Enclosure, ...] = ()
+    """The documents that its pack contains. Only filled in for the pack."""
 
     @property
     def held(self) -> Mapping[str, str]:
@@ -341,6 +344,7 @@ def named_there(
     yield from [*(one.person for one in presences), *(one.person for one in beside.sendings)]
     yield from [*(one.person for one in beside.marks if one.person), *(one.person for one in beside.views)]
     yield from (who for one in items for who in (*one.invited, one.item.proposed_by, one.item.left_off_by) if who)
+    yield from (entry.report.sent_by for entry in items if entry.report and entry.report.sent_by)
     yield from (entry.item.presenter for entry in items if entry.item.presenter)
     yield from (one.declared_by for item in items for one in item.declared)
     yield from (mandate.person for absent in beside.absent.values() for mandate in absent.mandates)

@@ -80,6 +80,17 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     )
 
 
+def list_open_actions(tx: Transaction, meeting: Meeting, zone: str) -> Minuted:
+    """Return the fields about the other meetings' actions that are still open, for the agenda of this one."""
+    known = tx.actions(meeting.body)
+    confidential = _find_confidential(tx, known)
+    return Minuted(
+        earlier=tuple(action for action in known if action.meeting != meeting.id and action.done_at is None),
+        action_numbers=_number_in_two_series(known, confidential, zone),
+        confidential_actions=confidential,
+    )
+
+
 def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
     """Return the fields about attendance, which a meeting has before it closes too."""
     attendance, secretaries = load_attendance(tx, meeting.meeting.id), _find_secretaries(tx, meeting)

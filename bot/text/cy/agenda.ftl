@@ -78,3 +78,31 @@ finding-too-many-items = Peidiwch ag ychwanegu mwy na { $most } eitem ar y tro
 finding-position-unknown = Dewiswch safle arall. Mae’r agenda wedi newid ers i chi agor y ffurflen hon
 finding-minutes-allowed-unreadable = Rhowch rif cyfan o 1 i { $most }
 agenda-papers = Papurau: { $count }
+
+## The agenda and the pack as documents
+
+column-purpose = Diben
+column-presenter = Cyflwynydd
+column-time = Amser
+agenda-table-about = Yr eitemau yn eu trefn
+agenda-purpose-approve = I’w chymeradwyo
+agenda-purpose-decide = I’w phenderfynu
+agenda-purpose-note = I’w nodi
+agenda-purpose-review = I’w hadolygu
+agenda-purpose-discuss = I’w thrafod yn unig
+agenda-purpose-consider = I’w thrafod neu ei phenderfynu
+agenda-time = { $start } ({ $allowed })
+agenda-confidential-item = Trafodir eitem { $number } yn Rhan II ({ $reason }).
+agenda-open-actions = Camau gweithredu agored
+agenda-actions-part-one = Camau gweithredu agored o gyfarfodydd cynharach, ac eithrio rhai cyfrinachol
+agenda-actions-part-two = Camau gweithredu cyfrinachol agored o gyfarfodydd cynharach
+agenda-item-details = Manylion yr eitemau
+agenda-enclosed = { $title } (yn y pecyn hwn)
+agenda-enclosed-below = Mae’r papur ar gyfer yr eitem hon yn y pecyn hwn.
+agenda-enclosure-title = Papur ar gyfer eitem { $number }: { $title }
+agenda-minutes-unsent = Bydd y cofnodion hyn yn y pecyn ar ôl anfon y drafft at yr aelodau.
+agenda-untitled-paper = Papur { $number }, ar { $site }
+agenda-no-papers-in-part = Nid oes papurau ar gyfer y rhan hon o’r cyfarfod.
+agenda-report-attention = Materion i gael sylw:
+agenda-report-concern = Pryderon am gyllid neu gynnydd:
+agenda-report-repeated = O’r adroddiad diwethaf, a anfonwyd ar { $day }:

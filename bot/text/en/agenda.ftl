@@ -81,3 +81,31 @@ agenda-papers = { $count ->
     [one] 1 paper
    *[other] { $count } papers
 }
+
+## The agenda and the pack as documents
+
+column-purpose = Purpose
+column-presenter = Presenter
+column-time = Time
+agenda-table-about = Items in the order in which they will be taken
+agenda-purpose-approve = For approval
+agenda-purpose-decide = For decision
+agenda-purpose-note = To note
+agenda-purpose-review = For review
+agenda-purpose-discuss = For discussion only
+agenda-purpose-consider = For discussion or decision
+agenda-time = { $start } ({ $allowed })
+agenda-confidential-item = Item { $number } will be taken in Part II ({ $reason }).
+agenda-open-actions = Open actions
+agenda-actions-part-one = Open actions from earlier meetings, except any that are confidential
+agenda-actions-part-two = Open confidential actions from earlier meetings
+agenda-item-details = Details of items
+agenda-enclosed = { $title } (in this pack)
+agenda-enclosed-below = The paper for this item is in this pack.
+agenda-enclosure-title = Paper for item { $number }: { $title }
+agenda-minutes-unsent = These minutes will be in the pack once the draft has been sent to members.
+agenda-untitled-paper = Paper { $number }, at { $site }
+agenda-no-papers-in-part = There are no papers for this part of the meeting.
+agenda-report-attention = Matters for attention:
+agenda-report-concern = Concerns about finance or progress:
+agenda-report-repeated = From the last report, sent on { $day }:

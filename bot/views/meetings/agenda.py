@@ -24,7 +24,15 @@ from bot.views.components.blocks import (
 from bot.views.components.message_data import text_of
 from bot.views.decisions.layout import join_facts
 from bot.views.meetings.agenda_rows import describe_new_title, list_arrangements, list_reason, needs_agreement
-from bot.views.meetings.items import describe_outcome, item_now, item_stands, item_title, with_guests
+from bot.views.meetings.items import (
+    describe_outcome,
+    find_proposer,
+    item_now,
+    item_stands,
+    item_title,
+    list_summary,
+    with_guests,
+)
 from bot.views.meetings.meeting import heading, list_preparations, render_buttons, render_message
 from bot.views.meetings.papers import papers_lines
 from bot.views.meetings.recalled import recalled
@@ -67,10 +75,14 @@ def agenda_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     said = item_stands(one, brief, words)
     said = join_facts(said, *list_arrangements(one, brief, words))
     if one.item.words:
-        said = words.say("dash", first=said, second=own(one.item.words, WORDS).removesuffix("."))
+        said = words.say("dash", first=said, second=_summarise(one, words).removesuffix("."))
     said = with_guests(said, one, brief, words)
     if one.item.late:
-        said = words.say("item-and", first=said, second=words.say("item-late", who=who(brief, one.item.proposed_by)))
+        said = words.say(
+            "item-and",
+            first=said,
+            second=words.say("item-late", who=who(brief, find_proposer(one) or one.item.proposed_by)),
+        )
     return f"{said}\n{_papers(one, words)}" if one.item.papers else said
 
 
@@ -86,18 +98,26 @@ def describe_item(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[s
     return [join_facts(*facts), *details(entry, brief, words)]
 
 
+def _summarise(entry: ItemBrief, words: Words) -> str:
+    return own(" ".join(f"{label} {text}".strip() for label, text in list_summary(entry, words)), WORDS)
+
+
 def _papers(one: ItemBrief, words: Words) -> str:
     return words.say("item-papers", papers=linked(own_lines(one.item.papers, PAPERS_LIMIT)))
 
 
 def details(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
     """What an agenda says of an item below its title, a line each."""
-    said = [own(one.item.words, WORDS)] if one.item.words else []
+    said = [_summarise(one, words)] if one.item.words else []
     if one.item.papers:
         said.append(_papers(one, words))
     if one.invited:
         said.append(words.say("item-invited", names=words.listing([who(brief, guest) for guest in one.invited])))
-    return [*said, words.say("item-late", who=who(brief, one.item.proposed_by))] if one.item.late else said
+    return (
+        [*said, words.say("item-late", who=who(brief, find_proposer(one) or one.item.proposed_by))]
+        if one.item.late
+        else said
+    )
 
 
 def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
@@ -120,7 +140,7 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
 
 
 def _suggested_by(late: ItemBrief, words: Words) -> str:
-    return words.say("item-suggested-by", who=person(late.item.proposed_by))
+    return words.say("item-suggested-by", who=person(find_proposer(late) or late.item.proposed_by))
 
 
 def _agenda_buttons(brief: MeetingBrief, words: Words) -> list[Block]:

@@ -41,6 +41,24 @@ def item_title(one: ItemBrief, words: Words) -> str:
     return words.called(own(one.item.title, TITLE))
 
 
+def find_proposer(entry: ItemBrief) -> str:
+    """Return who suggested an item. For a sub-committee's report it is the sender, whoever put it on the agenda."""
+    return entry.item.proposed_by if entry.report is None else entry.report.sent_by
+
+
+def list_summary(entry: ItemBrief, words: Words) -> list[tuple[str, str]]:
+    """Return an item's summary as labels and texts. Only the answers in a sub-committee's report have labels."""
+    text, report = entry.item.words, entry.report
+    if report is None or report.own is None or text != report.words:
+        return [("", text)] if text else []
+    answers = [("", report.own)]
+    answers += [(words.say("agenda-report-attention"), report.attention or "")]
+    answers += [(words.say("agenda-report-concern"), report.concern or "")]
+    typed = "\n\n".join(answer for _, answer in answers if answer)
+    answers.append(("", text.removeprefix(typed).strip() if text.startswith(typed) else ""))
+    return [(label, answer) for label, answer in answers if answer]
+
+
 def item_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """An item with where it stands, and what was decided under it; open votes stand by themselves."""
     said = item_stands(one, brief, words)

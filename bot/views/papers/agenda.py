@@ -1,74 +1,82 @@
-"""The agenda of a meeting, and the pack: the same with what each item is about and where its papers are read."""
+"""The agenda of a meeting, and its pack: the agenda, each item in full, and the documents that Quorate holds."""
 
 from __future__ import annotations
 
 import re
+from dataclasses import replace
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Para, Run, Table
+from bot.services.read_models.report import ReportBrief
 from bot.text import own, person
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import find_proposer, item_title, list_summary
 from bot.views.papers.head import also_here, by_name, held, paper_of
+from bot.views.papers.minute_actions import build_action_table
+from bot.views.papers.minutes import add_part_two
+from bot.views.papers.report import report
 from bot.views.papers.runs import labelled, runs, typed
+from bot.views.papers.stored_minutes import current_minutes
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from bot.papers.paper import Paper, Part, Runs
+    from bot.services.read_models.agenda_papers import Enclosure
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
+    Numbered = Sequence[tuple[int, ItemBrief]]
+
 TITLE, REASON = 150, 500
 _PAPER = re.compile(r"(?:(?P<title>.*?):? +)?(?P<link>https?://\S+)")
+_WIDTHS = {"number": 7, "item": 0, "purpose": 19, "presenter": 20, "time": 14}
+"""In hundredths of the page. The item's title takes what is left."""
 
 
 def agenda(brief: MeetingBrief, words: Words) -> Paper:
-    """One page where it can be: when, where, and the items by number."""
-    words = by_name(brief, words)
-    parts = [*_begins(brief, words), _heading("items", words)]
-    items = on_it(brief)
-    lines = tuple(runs(_line(one, words), words) for one in items)
-    parts.append(Bullets(items=lines, numbered=True) if lines else _sentence("paper-items-none", words))
-    parts += _ends(brief, words)
-    return paper_of(brief, "agenda", _status(brief, words), parts, words)
+    return _build(brief, "agenda", by_name(brief, words))
 
 
 def pack(brief: MeetingBrief, words: Words) -> Paper:
-    """The agenda with each item in full, and a table of the papers."""
-    words = by_name(brief, words)
-    parts = [*_begins(brief, words), _heading("items", words)]
-    items = on_it(brief)
-    for number, one in enumerate(items, 1):
-        parts += _in_full(number, one, words)
-    if not items:
-        parts.append(_sentence("paper-items-none", words))
-    parts += [_heading("papers", words), _papers(items, words), *_ends(brief, words)]
-    return paper_of(brief, "pack", _status(brief, words), parts, words)
+    return _build(brief, "pack", by_name(brief, words))
 
 
 def on_it(brief: MeetingBrief) -> list[ItemBrief]:
-    """What stands on the agenda: not what waits to be let on, nor what was left off."""
-    return [one for one in brief.items if one.item.state not in ("proposed", "not-taken")]
+    """Return the items that are on the agenda, without those that await agreement or were left off."""
+    return [entry for _, entry in brief.agenda]
 
 
 def papers_of(text: str) -> list[tuple[str, str]]:
-    """Each paper of an item, a line each, with its title and its address; either may be missing."""
-    said = []
+    """Return the title and address of the paper on each line. Either may be empty."""
+    papers = []
     for line in filter(None, map(str.strip, text.split("\n"))):
-        found = _PAPER.fullmatch(line)
-        said.append(((found["title"] or "").strip(), found["link"]) if found else (line, ""))
-    return said
+        match = _PAPER.fullmatch(line)
+        papers.append(((match["title"] or "").strip(), match["link"]) if match else (line, ""))
+    return papers
 
 
-def _begins(brief: MeetingBrief, words: Words) -> list[Part]:
+def _build(brief: MeetingBrief, kind: str, words: Words) -> Paper:
+    """Part I gives only the number and reason of a confidential item. The rest is on the marked pages of Part II."""
     parts: list[Part] = [Para(runs=also_here(words), look="lead"), *held(brief, words)]
     if chair := brief.holders.get(brief.stand_in or brief.terms.chair or ""):
         parts.append(Para(runs=labelled(words.say("paper-chair"), person(chair), words)))
-    return parts
+    parts.append(_heading("items", words))
+    parts += _tabulate(brief.part_one, brief, words) if brief.agenda else [_sentence("paper-items-none", words)]
+    if brief.part_two:
+        parts.append(Heading(level=2, runs=runs(words.say("minute-part-two"), words)))
+        parts.append(Bullets(items=tuple(_mention(number, entry, words) for number, entry in brief.part_two)))
+    parts += [_sentence("paper-declare", words)] if brief.sitting.state == "called" else []
+    parts += _list_actions(brief, words, part_two=False)
 
-
-def _ends(brief: MeetingBrief, words: Words) -> list[Part]:
-    """That conflicts are to be declared before it."""
-    return [_sentence("paper-declare", words)] if brief.sitting.state == "called" else []
+    readable = [(number, entry) for number, entry in brief.part_two if not entry.is_withheld]
+    private = [*_tabulate(readable, brief, words), *_list_actions(brief, words, part_two=True)]
+    if kind == "pack":
+        parts += _build_pack(brief.part_one, brief, words)
+        private += _build_pack(readable, brief, words)
+    paper = paper_of(brief, kind, _status(brief, words), parts, words)
+    return add_part_two(paper, [_as_subsection(part) for part in private], brief, words)
 
 
 def _status(brief: MeetingBrief, words: Words) -> str:
@@ -80,52 +88,160 @@ def _status(brief: MeetingBrief, words: Words) -> str:
     return words.say("paper-status-agenda", day=words.date(agreed, brief.meeting.zone))
 
 
-def _line(one: ItemBrief, words: Words) -> str:
-    """Its title and sum, why it is confidential, and who brought it."""
-    said = item_title(one, words)
-    if one.about is not None and one.about.amount_pence:
-        said = words.say("item-sum", title=said, amount=words.money(one.about.amount_pence))
-    if one.item.confidential is not None:
-        said = words.say("item-confidential", title=said, reason=own(one.item.confidential, REASON))
-    brought = one.item.kind == "matter" and one.item.proposed_by
-    return (
-        words.say("item-and", first=said, second=words.say("paper-brought-by", who=person(one.item.proposed_by)))
-        if brought
-        else f"{said}."
+def _mention(number: int, entry: ItemBrief, words: Words) -> Runs:
+    reason = own(entry.confidential or "", REASON).removesuffix(".")
+    return runs(words.say("agenda-confidential-item", number=number, reason=reason), words)
+
+
+def _tabulate(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return a table with a row for each item. A column with nothing in it is left out."""
+    starts = _list_start_times(brief, words)
+    rows = [
+        {
+            "number": str(number),
+            "item": _describe(entry, words),
+            "purpose": _describe_purpose(entry, words),
+            "presenter": person(entry.item.presenter) if entry.item.presenter else "",
+            "time": _describe_time(entry, starts.get(entry.item.id, ""), words),
+        }
+        for number, entry in items
+    ]
+    if not rows:
+        return []
+    widths = {name: width for name, width in _WIDTHS.items() if any(row[name] for row in rows)}
+    widths["item"] = 100 - sum(widths.values())
+    table = Table(
+        about=words.say("agenda-table-about"),
+        columns=tuple(words.say(f"column-{name}") for name in widths),
+        widths=tuple(widths.values()),
+        rows=tuple(tuple(runs(row[name], words) for name in widths) for row in rows),
     )
+    return [table]
 
 
-def _in_full(number: int, one: ItemBrief, words: Words) -> list[Part]:
-    title = words.say("item-numbered", number=number, title=item_title(one, words))
-    parts: list[Part] = [Heading(level=2, runs=runs(title, words))]
-    if one.item.confidential is not None:
-        parts.append(Para(runs=runs(words.say("confidential-why", reason=own(one.item.confidential, REASON)), words)))
-    if one.item.words:
-        parts.append(Para(runs=typed(one.item.words, words)))
-    if one.about is not None and one.about.text.strip():
-        parts.append(Para(runs=typed(one.about.text, words), look="note"))
-    if one.about is not None and one.about.amount_pence:
-        parts.append(Para(runs=runs(words.say("minutes-amount", amount=words.money(one.about.amount_pence)), words)))
-    if one.invited:
-        names = words.listing([person(who) for who in one.invited])
-        parts.append(Para(runs=runs(f"{words.say('item-invited', names=names)}.", words)))
-    if one.item.kind == "matter" and one.item.proposed_by:
-        parts.append(Para(runs=runs(words.say("paper-brought-by", who=person(one.item.proposed_by)), words)))
+def _describe(entry: ItemBrief, words: Words) -> str:
+    title = item_title(entry, words)
+    if entry.about is not None and entry.about.amount_pence:
+        return words.say("item-sum", title=title, amount=words.money(entry.about.amount_pence))
+    return title
+
+
+def _describe_purpose(entry: ItemBrief, words: Words) -> str:
+    """Say what the meeting is asked to do. An item that someone typed may or may not lead to a motion."""
+    kind = entry.item.kind.value
+    if kind == "matter":
+        is_discussion = entry.unnamed is not None or (entry.in_dispute is not None and entry.in_dispute.ended is None)
+        purpose = "discuss" if is_discussion else entry.asks or ("decide" if entry.item.decision else "consider")
+    else:
+        purpose = {"minutes": "approve", "ratification": "decide", "noting": "note"}.get(kind, "")
+    return words.say(f"agenda-purpose-{purpose}") if purpose else ""
+
+
+def _list_start_times(brief: MeetingBrief, words: Words) -> dict[str, str]:
+    """Return when each item of Part I starts, if every item before the last has been given a time."""
+    items = [entry.item for _, entry in brief.part_one]
+    is_in_order = [number for number, _ in brief.part_one] == list(range(1, len(items) + 1))
+    if not (is_in_order and items[:-1] and all(item.minutes_allowed for item in items[:-1])):
+        return {}
+    starts, moment = {}, brief.meeting.held_at
+    for item in items:
+        starts[item.id] = words.clock(moment, brief.meeting.zone)
+        moment += timedelta(minutes=item.minutes_allowed or 0)
+    return starts
+
+
+def _describe_time(entry: ItemBrief, start: str, words: Words) -> str:
+    allowed = words.say("agenda-minutes", count=entry.item.minutes_allowed) if entry.item.minutes_allowed else ""
+    return words.say("agenda-time", start=start, allowed=allowed) if start and allowed else start or allowed
+
+
+def _list_actions(brief: MeetingBrief, words: Words, *, part_two: bool) -> list[Part]:
+    tables = build_action_table(replace(brief, actions=()), words, part_two=part_two)
+    about = words.say("agenda-actions-part-two" if part_two else "agenda-actions-part-one")
+    captioned = [replace(table, about=about) for table in tables if isinstance(table, Table)]
+    heading = Heading(level=1, runs=runs(words.say("agenda-open-actions"), words))
+    return [heading, *captioned] if captioned else []
+
+
+def _build_pack(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
+    enclosures = {enclosure.item: _render(enclosure, words) for enclosure in brief.enclosures}
+    details = [
+        part
+        for number, entry in items
+        for part in _in_full(number, entry, words, is_enclosed=entry.item.id in enclosures)
+    ]
+    parts: list[Part] = [Heading(level=1, runs=runs(words.say("agenda-item-details"), words))] if details else []
+    parts += [
+        *details,
+        _heading("papers", words),
+        _list_papers(items, enclosures, words, has_parts=bool(brief.part_two)),
+    ]
+    for number, entry in items:
+        if (paper := enclosures.get(entry.item.id)) is not None:
+            parts += _enclose(number, paper, words)
     return parts
 
 
-def _papers(items: list[ItemBrief], words: Words) -> Part:
-    """Where each paper is read: its title leads there."""
+def _in_full(number: int, entry: ItemBrief, words: Words, *, is_enclosed: bool) -> list[Part]:
+    """Return what there is to say about an item besides its row on the agenda, under its title."""
+    item, about = entry.item, entry.about
+    parts: list[Part] = []
+    for label, text in () if is_enclosed else list_summary(entry, words):
+        lead = (Run(words=f"{label} ", bold=True),) if label else ()
+        parts.append(Para(runs=(*lead, *typed(text, words))))
+    if about is not None and about.text.strip():
+        parts.append(Para(runs=typed(about.text, words), look="note"))
+    if about is not None and about.amount_pence:
+        parts.append(Para(runs=runs(words.say("minutes-amount", amount=words.money(about.amount_pence)), words)))
+    if entry.invited:
+        names = words.listing([person(guest) for guest in entry.invited])
+        parts.append(Para(runs=runs(f"{words.say('item-invited', names=names)}.", words)))
+    if item.kind == "matter" and (proposer := find_proposer(entry)):
+        parts.append(Para(runs=runs(words.say("paper-brought-by", who=person(proposer)), words)))
+    if is_enclosed:
+        parts.append(_sentence("agenda-enclosed-below", words))
+    elif entry.minutes_of is not None and not entry.minutes_sent:
+        parts.append(_sentence("agenda-minutes-unsent", words))
+    title = words.say("item-numbered", number=number, title=item_title(entry, words))
+    return [Heading(level=2, runs=runs(title, words)), *parts] if parts else []
+
+
+def _list_papers(items: Numbered, enclosures: dict[str, Paper], words: Words, *, has_parts: bool) -> Part:
+    """List each item's papers. The title of one that is kept elsewhere is a link to it."""
     rows: list[tuple[Runs, ...]] = []
-    for number, one in enumerate(items, 1):
-        about = one.about.papers if one.about is not None else ""
-        for title, link in papers_of("\n".join(filter(None, (one.item.papers, about)))):
-            shown = Run(words=title or link, link=link)
-            rows.append((runs(str(number), words), runs(item_title(one, words), words), (shown,)))
+    for number, entry in items:
+        papers: list[Runs] = []
+        if (enclosed := enclosures.get(entry.item.id)) is not None:
+            papers.append(runs(words.say("agenda-enclosed", title=enclosed.title), words))
+        linked = papers_of("\n".join((entry.item.papers, (entry.about.papers or "") if entry.about else "")))
+        for index, (title, link) in enumerate(linked, 1):
+            name = title or words.say("agenda-untitled-paper", number=f"{number}.{index}", site=link.split("/")[2])
+            papers.append((Run(words=name, link=link),))
+        rows += [(runs(str(number), words), runs(item_title(entry, words), words), paper) for paper in papers]
     if not rows:
-        return _sentence("paper-papers-none", words)
+        return _sentence("agenda-no-papers-in-part" if has_parts else "paper-papers-none", words)
     heads = tuple(words.say(f"column-{name}") for name in ("number", "item", "paper"))
     return Table(about=words.say("paper-papers-about"), columns=heads, widths=(8, 46, 46), rows=tuple(rows))
+
+
+def _render(enclosure: Enclosure, words: Words) -> Paper:
+    document = enclosure.document
+    return report(document, words) if isinstance(document, ReportBrief) else current_minutes(document, words)
+
+
+def _enclose(number: int, paper: Paper, words: Words) -> list[Part]:
+    """Return a whole document as a section of the pack, with its own status and small print."""
+    title = words.say("agenda-enclosure-title", number=number, title=paper.title)
+    lines = (Para(runs=runs(line, words)) for line in (paper.body, paper.subtitle, paper.status) if line)
+    language_note = Para(runs=also_here(words), look="lead")
+    parts = (_as_subsection(part) for part in paper.parts if part != language_note)
+    # The pack's own verification code would replace anything that is set as small print.
+    kept = (replace(part, look="") if isinstance(part, Para) and part.look == "quiet" else part for part in parts)
+    return [Heading(level=1, runs=runs(title, words)), *lines, *kept]
+
+
+def _as_subsection(part: Part) -> Part:
+    return replace(part, level=2, section="") if isinstance(part, Heading) else part
 
 
 def _heading(name: str, words: Words) -> Heading:

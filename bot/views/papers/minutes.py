@@ -59,7 +59,7 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     parts += _section("next", [_describe_next_meeting(brief, words)], words)
     parts += _section("approval", _list_approval(brief, words), words)
     paper = paper_of(brief, "minutes", status(brief, words), parts, words)
-    return _add_part_two(paper, _build_part_two(brief, words) if brief.has_part_two else [], brief, words)
+    return add_part_two(paper, _build_part_two(brief, words) if brief.has_part_two else [], brief, words)
 
 
 def note(brief: MeetingBrief, words: Words) -> Paper:
@@ -73,7 +73,7 @@ def note(brief: MeetingBrief, words: Words) -> Paper:
     private = _list_decisions([entry for entry in brief.part_two if not entry[1].is_withheld], brief, words)
     private += _subsection("paper-actions", build_action_table(brief, words, part_two=True), words)
     paper = paper_of(brief, "note", words.say("paper-status-note"), parts, words)
-    return _add_part_two(paper, private or [_say("paper-short-none", words)], brief, words)
+    return add_part_two(paper, private or [_say("paper-short-none", words)], brief, words)
 
 
 def status(brief: MeetingBrief, words: Words) -> str:
@@ -89,7 +89,7 @@ def status(brief: MeetingBrief, words: Words) -> str:
     return words.say(f"paper-status-{sitting.minutes}", day=words.date(since, zone))
 
 
-def _add_part_two(paper: Paper, parts: list[Part], brief: MeetingBrief, words: Words) -> Paper:
+def add_part_two(paper: Paper, parts: list[Part], brief: MeetingBrief, words: Words) -> Paper:
     """Say in the status which parts the document has. If it has Part II, mark every page."""
     if not brief.has_part_two:
         return (

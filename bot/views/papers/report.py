@@ -25,9 +25,9 @@ def report(found: ReportBrief, words: Words) -> Paper:
     asked, last = found.asked, found.own
     body, title = own(asked.body.name, NAME), words.say("report-paper-title", to=own(found.to, NAME))
     parts: list[Part] = [Para(runs=also_here(words), look="lead"), *_section("asked", _asked(found, words), words)]
-    parts += _section("attention", [_own(last.attention if last else "", "attention", words)], words)
+    parts += _section("attention", [_own(found, last.attention if last else "", "attention", words)], words)
     parts += _section("decided", _decided(found, words), words)
-    concern = _own(last.concern if last else "", "concern", words)
+    concern = _own(found, last.concern if last else "", "concern", words)
     parts += _section("money", [*_money(found, words), concern], words)
     parts += _section("held", [_held(found, words), _next(found, words)], words)
     at = words.moment(found.until, asked.terms.time_zone)
@@ -64,11 +64,14 @@ def _asked(found: ReportBrief, words: Words) -> list[Part]:
     return [*parts, Para(runs=typed(said, words))] if said.strip() else parts
 
 
-def _own(said: str | None, name: str, words: Words) -> Para:
+def _own(found: ReportBrief, said: str | None, name: str, words: Words) -> Para:
     """In the chair's own words; that there is nothing is said, too."""
     if not (said or "").strip():
         return Para(runs=runs(words.say(f"report-paper-no-{name}"), words))
-    return Para(runs=typed(said or "", words))
+    if found.sent is not None or found.own is None:
+        return Para(runs=typed(said or "", words))
+    label = words.say("agenda-report-repeated", day=words.plain_day(found.asked.day(found.own.at)))
+    return Para(runs=(Run(words=f"{label} ", bold=True), *typed(said or "", words)))
 
 
 def _decided(found: ReportBrief, words: Words) -> list[Part]:

@@ -154,11 +154,11 @@ def test_the_pack_leads_to_each_paper_by_its_title():
     papers = "Costs: https://example.org/costs\nhttps://example.org/bare\nOn the table"
     one = ItemBrief(item=at.item("I2", papers=papers), put=())
     paper = agenda.pack(dataclasses.replace(at.called(), items=(one,)), EN)
-    (table,) = (part for part in paper.parts if isinstance(part, Table))
+    _, table = (part for part in paper.parts if isinstance(part, Table))
     shown = [(row[2][0].words, row[2][0].link) for row in table.rows]
     assert shown == [
         ("Costs", "https://example.org/costs"),
-        ("https://example.org/bare", "https://example.org/bare"),
+        ("Paper 1.2, at example.org", "https://example.org/bare"),
         ("On the table", ""),
     ]
 
@@ -171,7 +171,8 @@ def test_what_waits_or_was_left_off_is_not_on_the_agenda():
     items.append(at.item("I3", ItemKind.DECLARATIONS))
     brief = dataclasses.replace(at.called(), items=tuple(ItemBrief(item=one, put=()) for one in items))
     paper = agenda.agenda(brief, EN)
-    assert [one for one in lines(paper) if one.startswith("- ")] == ["- Declarations of interest."]
+    (table,) = (part for part in paper.parts if isinstance(part, Table) and "Item" in part.columns)
+    assert [[cell[0].words for cell in row] for row in table.rows] == [["1", "Declarations of interest"]]
 
 
 def test_the_two_languages_never_share_a_files_name():
