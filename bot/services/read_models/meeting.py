@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.notice import check_notice
 from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
+from bot.services.agenda.order import is_listed
 from bot.services.common.visibility import Readers, Shown, can_see
 from bot.services.meetings.quorum import out_of_reach, quorum_at
 from bot.services.meetings.replacing import list_replaceable
@@ -31,7 +32,7 @@ from bot.services.read_models.stored_minutes import Reader, ReadersCopy, find_re
 from bot.services.read_models.withheld import actions_shown, items_shown, redact_around
 from bot.services.record.budgets import budgets_now, budgets_of
 from bot.services.record.roll import take_roll
-from storage.facts import ItemKind, ItemState, PresenceState, SittingState
+from storage.facts import ItemKind, PresenceState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -129,7 +130,7 @@ class MeetingBrief:
     @property
     def agenda(self) -> list[tuple[int, ItemBrief]]:
         """The items that are on the agenda, each with its number."""
-        listed = (entry for entry in self.items if entry.item.state not in (ItemState.PROPOSED, ItemState.NOT_TAKEN))
+        listed = (entry for entry in self.items if is_listed(entry.item))
         return list(enumerate(listed, 1))
 
     @property

@@ -10,6 +10,8 @@ from typing import TYPE_CHECKING
 from bot.services.common.redaction import redact
 from bot.services.common.visibility import Readers, Shown
 from bot.services.interests.publication import is_publishable
+from bot.services.matters.interests import get_interest_id
+from bot.services.read_models.decision import Via
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.meeting import told_to
 from bot.services.read_models.withheld import decision_shown
@@ -56,12 +58,18 @@ def _for_outsiders(tx: Transaction, asked: Asked, brief: DecisionBrief) -> Decis
     This starts from the redacted brief, so a new field stays inside the committee until it is added here.
     """
     redacted = redact(brief)
+    published = {entry.id for entry in tx.conflicts(brief.id) if is_publishable(tx, get_interest_id(entry))}
+    natures = {entry.id: entry.nature for entry in brief.conflicts if entry.id in published}
+    conflicts = tuple(replace(entry, nature=natures.get(entry.id, "")) for entry in redacted.conflicts)
     return replace(
         redacted,
         **{name: getattr(brief, name) for name in _PUBLISHED_FIELDS},
         names=names_told(tx, asked, brief.names),
-        seats=tuple(replace(seat, voted=None, via=None, cast_by="") for seat in redacted.seats),
-        conflicts=redacted.conflicts if asked.readers is Readers.OUTSIDE else (),
+        # A seat whose proxy was counted has voted, although the notice does not say how.
+        seats=tuple(
+            replace(seat, voted=None, via=None, cast_by="", proxied=seat.via is Via.PROXY) for seat in redacted.seats
+        ),
+        conflicts=conflicts if asked.readers is Readers.OUTSIDE else (),
         steps=tuple(step for step in redacted.steps if step.choice is None),
         proxies=(),
         recorded=(),

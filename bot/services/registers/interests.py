@@ -37,6 +37,8 @@ class InterestLine:
     """The whole of what the person declared, for when it was confirmed; None outside the body."""
     unpublished: Literal["", "withheld", "pending"] = ""
     """Why the public register has no details of an interest: its member asked for that, or is still on notice."""
+    on_matter: DeclaredOn | None = None
+    """On the line of an interest in one decision or agenda item: its declaration, if the reader may see the details."""
 
 
 def interest_lines(tx: Transaction, asked: Asked) -> tuple[InterestLine, ...]:
@@ -46,7 +48,9 @@ def interest_lines(tx: Transaction, asked: Asked) -> tuple[InterestLine, ...]:
         case Readers.MEMBERS:
             everybody = not asked.reader or reads_all(tx, asked.body, asked.reader)
             found = declarants(tx, asked.body, None if everybody else asked.reader)
-            return tuple(line for one in found for line in _whole(one, asked))
+            # Confidential declarations are redacted for the person who acts, who is not always the reader.
+            has_details = asked.reader == tx.act.person
+            return tuple(line for one in found for line in _whole(one, asked, has_details=has_details))
         case Readers.OUTSIDE:
             ruled = [(one, _ruled(one, asked)) for one in declarants(tx, asked.body)]
             return tuple(
@@ -64,8 +68,8 @@ def read_matters(tx: Transaction, asked: Asked) -> None:
     tx.together("meetings", {one.meeting for one in on_items})
 
 
-def _whole(one: DeclaredBy, asked: Asked) -> Iterable[InterestLine]:
-    """A line for each interest; the rulings stand in the first."""
+def _whole(one: DeclaredBy, asked: Asked, *, has_details: bool) -> Iterable[InterestLine]:
+    """Return a line for each standing interest, and then one for each interest in a matter, with its ruling."""
     found = [made for made in one.interests if asked.until is None or asked.day(made.declared_at) <= asked.until]
     seats = one.seats or one.acting_for
     first = InterestLine(
@@ -74,10 +78,14 @@ def _whole(one: DeclaredBy, asked: Asked) -> Iterable[InterestLine]:
         interest=found[0] if found else None,
         nothing=not found and one.nothing is not None,
         declared=bool(found) or one.nothing is not None or not one.seats,
-        rulings=_ruled(one, asked),
         by=one,
     )
-    return (first, *(InterestLine(person=one.person, seats=seats, interest=made, by=one) for made in found[1:]))
+    others = (InterestLine(person=one.person, seats=seats, interest=made, by=one) for made in found[1:])
+    on_matters = (
+        InterestLine(person=one.person, seats=seats, rulings=(ruled,), on_matter=ruled if has_details else None)
+        for ruled in _ruled(one, asked)
+    )
+    return (first, *others, *on_matters)
 
 
 def _ruled(one: DeclaredBy, asked: Asked) -> tuple[DeclaredOn, ...]:

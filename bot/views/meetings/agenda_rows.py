@@ -25,8 +25,7 @@ MAX_ROWS = BLOCKS_IN_MODAL - 10
 
 def number_items(brief: MeetingBrief) -> dict[str, int]:
     """Return the number of each item that is on the agenda, by ID."""
-    listed = (entry.item for entry in brief.items if is_listed(entry.item))
-    return {item.id: number for number, item in enumerate(listed, 1)}
+    return {entry.item.id: number for number, entry in brief.agenda}
 
 
 def render_rows(

@@ -9,7 +9,7 @@ from bot.papers import Bullets, Heading, Paper, Para, Run, Table
 from bot.rules.decision.naming import hide_blockers
 from bot.rules.facts.record import Channel
 from bot.services.common.visibility import Readers
-from bot.text import body_words, holder_of, own, plainly, title_of
+from bot.text import body_words, holder_of, own, plainly
 from bot.views.decisions.card import history
 from bot.views.decisions.conflicts import after_close
 from bot.views.decisions.consulted import who_was
@@ -20,6 +20,7 @@ from bot.views.decisions.result import reasons
 from bot.views.decisions.tallies import describe_show_of_hands, tally
 from bot.views.decisions.wording import following, when_closed, withdrawn
 from bot.views.papers.head import also_here
+from bot.views.papers.minute_interests import describe_nature
 from bot.views.papers.runs import NAME, labelled, runs, typed
 
 if TYPE_CHECKING:
@@ -172,22 +173,30 @@ def _by_name(brief: DecisionBrief, words: Words) -> list[Part]:
 
 
 def _interests(found: NoticeBrief, words: Words) -> Table:
-    """Who declared, what, and how it was ruled; what exactly it is, only for those who read the register."""
-    brief = found.decision
-    whole = found.interests and any(one.nature for one in brief.conflicts)
-    heads = ("who", "interest", "ruling") if whole else ("who", "ruling")
+    """Return each interest with its type and ruling, and with its nature if these readers may see that."""
+    brief, shows_natures = found.decision, found.interests or not found.asked.within
     rows = []
-    for one in brief.conflicts:
-        who = own(brief.names.get(one.declared_by, ""), NAME) or holder_of(brief.terms, one.seat, words)
-        what = [typed(own(one.nature, REASON), words)] if whole else []
-        name = runs(words.called(who or title_of(brief.terms, one.seat)), words)
-        rows.append((name, *what, runs(_ruled(one, brief, words), words)))
+    for conflict in brief.conflicts:
+        kind = words.say("conflict-asked-to-abstain" if conflict.raised_by else f"conflict-kind-{conflict.kind}")
+        nature = describe_nature(conflict.nature if shows_natures else "", words)
+        interest = (*runs(words.say("colon", label=kind, said=""), words), *typed(nature, words))
+        name = _name_declarer(conflict, brief, words)
+        rows.append((runs(name, words), interest, runs(_ruled(conflict, brief, words), words)))
     return Table(
         about=words.say("decision-notice-interests.about"),
-        columns=tuple(words.say(f"column-{head}") for head in heads),
-        widths=(25, 45, 30) if whole else (50, 50),
+        columns=tuple(words.say(f"column-{head}") for head in ("who", "interest", "ruling")),
+        widths=(25, 45, 30),
         rows=tuple(rows),
     )
+
+
+def _name_declarer(conflict: ConflictBrief, brief: DecisionBrief, words: Words) -> str:
+    """A deputy who cannot be named must not be shown as the member."""
+    if name := own(brief.names.get(conflict.declared_by, ""), NAME):
+        return name
+    member = words.called(holder_of(brief.terms, conflict.seat, words))
+    deputy = words.say("minute-as-deputy", member=member, **body_words(brief.terms))
+    return member if conflict.of_member else deputy[:1].upper() + deputy[1:]
 
 
 def _ruled(one: ConflictBrief, brief: DecisionBrief, words: Words) -> str:

@@ -7,12 +7,14 @@ from itertools import chain
 from typing import TYPE_CHECKING
 
 from bot.papers import Column
+from bot.rules.facts.record import Channel
 from bot.services.common.visibility import Readers
 from bot.services.people.came import Came
 from bot.services.registers.taking_part import PartLine
 from bot.text import body_words, own, title_of
 from bot.views.components.earlier import marked
 from bot.views.papers.books import NAME, REASON, TITLE, book, clause, days, how, sheet, status, title_of_line
+from bot.views.papers.minute_results import describe_urgency
 
 if TYPE_CHECKING:
     from bot.papers import Book, Sheet
@@ -94,7 +96,7 @@ def _decision(one: DecisionLine, found: Registers, words: Words) -> tuple[Value,
         found.asked.day(decision.closed_at) if decision.closed_at is not None else None,
         title_of_line(one, words),
         own(words.called(one.terms.classes[decision.judged_as].title), NAME),
-        how(one, words),
+        _describe_method(one, words),
         decision.amount_pence or None,
         *votes,
         outcome.needed if counted and outcome else None,
@@ -103,6 +105,11 @@ def _decision(one: DecisionLine, found: Registers, words: Words) -> tuple[Value,
         status(one, words),
         clause(outcome) or None,
     )
+
+
+def _describe_method(line: DecisionLine, words: Words) -> str:
+    urgency = describe_urgency(line.decision.reason, words) if line.decision.channel is Channel.URGENT else ""
+    return f"{how(line, words)}. {urgency}" if urgency else how(line, words)
 
 
 def _before(one: EarlierDecision, words: Words) -> tuple[Value, ...]:
@@ -177,6 +184,8 @@ def interests(found: Registers, words: Words) -> Sheet:
 
 
 def _interest(one: InterestLine, found: Registers, words: Words) -> tuple[Value, ...]:
+    if one.on_matter is not None:
+        return _interest_in_matter(one, one.on_matter, found, words)
     made, asked = one.interest, found.asked
     declared = made.declared_at if made is not None else one.by.nothing if one.by is not None else None
     confirmed = one.by.confirmed_at if one.by is not None else None
@@ -202,6 +211,23 @@ def _interest(one: InterestLine, found: Registers, words: Words) -> tuple[Value,
         asked.day(declared) if declared is not None else None,
         asked.day(confirmed) if confirmed is not None else None,
         rulings or None,
+    )
+
+
+def _interest_in_matter(line: InterestLine, matter: DeclaredOn, found: Registers, words: Words) -> tuple[Value, ...]:
+    entry = matter.made
+    title = own(words.called(matter.title), TITLE)
+    return (
+        _name(line.person, found, words),
+        _seats(line.seats, found, words),
+        words.say("conflict-asked-to-abstain" if entry.raised_by else f"conflict-kind-{entry.kind}"),
+        own(words.called(entry.nature), REASON),
+        *(None,) * 3,
+        found.asked.day(entry.declared_at),
+        None,
+        words.say("dash", first=title, second=_ruling(matter, found, words))
+        if title
+        else _ruling(matter, found, words),
     )
 
 

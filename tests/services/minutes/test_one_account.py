@@ -1,0 +1,231 @@
+"""Minutes, notes, notices, registers, the financial log and Slack agree with each other and with what happened."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from bot.papers import Heading
+from bot.papers.kept import said_in
+from bot.rules.facts.record import Ruling
+from bot.services.common.visibility import Readers
+from bot.services.read_models.attendance import AttendanceQuery, attendance
+from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.text import words
+from bot.views.minutes.drafted import minutes_blocks, over
+from bot.views.papers.documents import drawn, file_name
+from tests.services.meeting_world import LEAD, look
+from tests.services.minutes.random_meeting import BUDGET, SECRET, Player, succeed
+from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
+from tests.views.papers.reading import lines
+from tests.views.reading import read
+
+EN = words("en")
+SEEDS = [*range(3), *(pytest.param(seed, marks=pytest.mark.long) for seed in range(3, 40))]
+MINUTED = {
+    "carried": "RESOLVED",
+    "lost": "NOT CARRIED",
+    "noted": "NOTED",
+    "ratified": "RESOLVED",
+    "refused": "NOT RATIFIED",
+    "unanswered": "NO DECISION on ratifying",
+}
+REGISTERED = {"lost": "Not carried", "refused": "Not ratified"}
+LOGGED = {
+    "noted": "Chair’s action",
+    "ratified": "Ratified",
+    "unanswered": "Awaiting ratification",
+    "carried": "Carried",
+    **REGISTERED,
+}
+SUMMARISED = {**LOGGED, "unanswered": "No decision"}
+RULED = {
+    Ruling.TAKE_PART: ("could speak and vote", "can vote"),
+    Ruling.SPEAK: ("could speak but not vote", "can speak only"),
+    Ruling.WITHDRAW: ("must withdraw", "must withdraw"),
+}
+
+
+def name(seat):
+    return f"Person {PEOPLE[seat]}"
+
+
+def find(text, start):
+    return next((line for line in text if line.startswith(start)), "")
+
+
+class Documents:
+    def __init__(self, world, played):
+        self.world, self.played = world, played
+
+    async def brief(self, kind, about="", by=SECRETARY, **facts):
+        asked = {"document": kind, "body": self.world.body, "about": about, **facts}
+        return succeed(await self.world.ask(document, DocumentQuery, by, **asked))
+
+    async def text(self, kind, about="", **facts):
+        paper = drawn(await self.brief(kind, about or self.played.meeting, **facts), EN)
+        return [line.replace("\u00a0", " ") for line in lines(paper)]
+
+    async def rows(self, kind):
+        sheet = drawn(await self.brief(kind), EN).sheets[0]
+        return [dict(zip((column.heading for column in sheet.columns), row, strict=True)) for row in sheet.rows]
+
+    async def slack(self):
+        """The minutes as the secretary reads them in Slack, with each mention as a name."""
+        page = read(minutes_blocks(await look(self.world, self.played.meeting, SECRETARY), EN))
+        return [line.replace("@U", "Person U").replace("\u00a0", " ") for line in page]
+
+    async def ref(self, motion):
+        return (await self.world.brief(motion.decision, LEAD)).ref
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+async def test_every_document_gives_the_same_account(world, seed):
+    documents = Documents(world, await Player(world, seed).play())
+    whole = await documents.text(Document.MINUTES, part_two=True)
+    note = await documents.text(Document.NOTE, by=LEAD, part_two=True)
+    slack = await documents.slack()
+    await check_attendance(documents, whole, note, slack)
+    await check_interests(documents, whole, slack)
+    await check_results(documents, whole, note, slack)
+    await check_money(documents, whole)
+    await check_parts(documents, whole)
+
+
+async def check_attendance(documents, *texts):
+    played, world = documents.played, documents.world
+    habits = {seat: habit for habit, seat in played.habits.items()}
+    expected = {"Present": [], "Apologies": [], "Absent": []}
+    column = {}
+    for seat in SEATS:
+        habit = habits.get(seat, "present")
+        group = {"mistaken": "Absent", "absent": "Absent", "apologies": "Apologies", "proxy": "Apologies"}.get(habit)
+        entry = {
+            "deputy": f"Person {COLLEAGUE} (deputy for {name(seat)})",
+            "early": f"{name(seat)} (left at TIME, after item {played.turning_point})",
+            "late": f"{name(seat)} (from item {played.turning_point + 1})",
+        }.get(habit, f"{name(seat)} (Lead)" if seat == "lead" else name(seat))
+        expected[group or "Present"].append(entry)
+        column[seat] = "Deputy present" if habit == "deputy" else group or "Present"
+    expected["In attendance"] = [f"Person {SECRETARY} (Secretary)"]
+    expected["Minutes taken by"] = [f"Person {SECRETARY}"]
+    expected["Proxies"] = [f"{name('lead')} for {name(seat)}" for seat in habits if habits[seat] == "proxy"]
+    for text in texts:
+        found = {group: re.sub(r"\d\d:\d\d GMT", "TIME", find(text, f"{group}: ")) for group in expected}
+        assert found == {group: f"{group}: {', '.join(names)}" if names else "" for group, names in expected.items()}
+
+    columns = ("Present", "Deputy present", "Apologies", "Absent")
+    register = {row["Name"]: [key for key in columns if row[key]] for row in await documents.rows(Document.ATTENDANCE)}
+    assert register == {name(seat): [column[seat]] for seat in SEATS}
+    page = await world.ask(attendance, AttendanceQuery, SECRETARY, body=world.body)
+    stored = dict(zip(columns, ("member", "alternate", "apologies", "neither"), strict=True))
+    assert {line.seat: line.came for line in page.lines} == {seat: (stored[column[seat]],) for seat in SEATS}
+
+
+async def check_interests(documents, *texts):
+    played = documents.played
+    sentences = [
+        f"{name(interest.seat)} declared {'an' if interest.kind == 'indirect' else 'a'} {interest.kind} interest in item "
+        f"{interest.number} ({interest.nature}). The Lead ruled that {name(interest.seat)} {RULED[interest.ruling][0]}."
+        for interest in played.interests
+    ]
+    for text in texts:
+        assert [line for line in text if " interest in item " in line] == sentences
+    register = [" | ".join(map(str, row.values())) for row in await documents.rows(Document.INTERESTS)]
+    outside = await documents.text(Document.MINUTES, readers=Readers.OUTSIDE)
+    for interest in played.interests:
+        facts = (name(interest.seat), interest.kind, interest.nature, RULED[interest.ruling][1])
+        (motion,) = (motion for motion in played.motions if motion.number == interest.number)
+        for rows in (register, await documents.text(Document.NOTICE, motion.decision)):
+            (row,) = (row for row in rows if interest.nature in row)
+            assert [fact for fact in facts if fact.lower() not in row.lower()] == []
+        withheld = f"{interest.kind} interest in item {interest.number} (details withheld). The Lead ruled"
+        assert (withheld in " ".join(outside)) is not interest.is_secret
+        assert interest.nature not in " ".join(outside)
+
+
+def describe_figures(motion):
+    in_favour, against, abstained = motion.votes
+    abstentions = f", {abstained} abstention{'s' * (abstained > 1)}" if abstained else ""
+    return f"({in_favour} for, {against} against{abstentions}"
+
+
+async def check_results(documents, *texts):
+    played = documents.played
+    register = {row["Reference"]: row for row in await documents.rows(Document.DECISIONS)}
+    channel = read(over(await look(documents.world, played.meeting), {}, EN).blocks)
+    for motion in played.motions:
+        ref = await documents.ref(motion)
+        ((line, details),) = {
+            (text[index], text[index + 1] if motion.by_proxy else "")
+            for text in texts
+            for index, line in enumerate(text)
+            if line.endswith(f": {motion.text} ({ref})")
+        }
+        assert all(line in text for text in texts)
+        assert line.startswith(MINUTED[motion.result])
+        assert ("on the Lead’s casting vote" in line) is motion.casting
+        assert register[ref]["Result"] == REGISTERED.get(motion.result, "Carried")
+        summary = [entry for entry in channel if f"(item {motion.number})" in entry or "more." in entry]
+        is_summarised = any(entry.startswith(f"- {SUMMARISED[motion.result]}") for entry in summary)
+        assert is_summarised or motion.is_secret or motion.result == "noted"
+        if motion.result == "noted":
+            assert register[ref]["Method"] == "Chair’s action. Why it could not wait: Power cut."
+        if motion.by_proxy:
+            assert f"{name(played.habits['proxy'])} voted by proxy, held by {name('lead')}." in details
+        if motion.votes is not None:
+            assert describe_figures(motion) in line or ("unanimously" in line and motion.votes[1:] == (0, 0))
+            assert tuple(register[ref][side] for side in ("For", "Against", "Abstained")) == motion.votes
+        await check_notices(documents, motion, texts[0])
+
+
+async def check_notices(documents, motion, minutes):
+    tables = set()
+    for readers in [Readers.MEMBERS] if motion.is_secret else Readers:
+        notice = await documents.text(Document.NOTICE, motion.decision, readers=readers)
+        assert ("gave the casting vote" in " ".join(notice)) is motion.casting
+        tables.add(notice[notice.index("# Votes") + 1] if "# Votes" in notice else "")
+        if motion.result == "noted":
+            reason = find(notice, "Why it could not wait: Power cut")
+            assert reason
+            assert reason in " ".join(minutes)
+            assert "Voting closed" not in " ".join(notice)
+    (table,) = tables
+    if motion.votes is not None:
+        assert table.split(" | ")[:4] == [*map(str, motion.votes), "0"]
+
+
+async def check_money(documents, minutes):
+    spending = [motion for motion in documents.played.motions if motion.pounds]
+    log = {row["Reference"]: row["Amount"] for row in await documents.rows(Document.LOG)}
+    committed = [motion for motion in spending if motion.result != "lost"]
+    assert log == {await documents.ref(motion): motion.pounds * 100 for motion in committed}
+    part_two = minutes.index("# Part II (confidential)")
+    for motion in spending:
+        part = minutes[part_two:] if motion.is_secret else minutes[:part_two]
+        _, _, amount, result = find(part, f"{await documents.ref(motion)} | ").split(" | ")
+        assert (amount, result.startswith(LOGGED[motion.result])) == (f"£{motion.pounds:,}", True)
+    public = sum(motion.pounds for motion in committed if not motion.is_secret)
+    assert f"£{BUDGET - public:,}" in next(line for line in minutes[:part_two] if "Main fund" in line)
+    if (total := sum(motion.pounds for motion in committed)) > public:
+        assert f"£{BUDGET - total:,}" in next(line for line in minutes[part_two:] if "Main fund" in line)
+
+
+async def check_parts(documents, whole):
+    played = documents.played
+    both, first = [await documents.brief(Document.MINUTES, played.meeting, part_two=flag) for flag in (True, False)]
+    paper, default = drawn(both, EN), drawn(first, EN)
+    (start,) = (index for index, part in enumerate(paper.parts) if isinstance(part, Heading) and part.marking)
+    assert paper.parts[:start] == default.parts
+    assert SECRET not in said_in(default)
+    assert SECRET not in " ".join(await documents.text(Document.NOTE))
+    assert (bool(paper.marking), default.marking) == (True, "")
+    assert file_name(both, EN, "pdf").endswith("-minutes-parts-1-and-2-confidential.pdf")
+    assert file_name(first, EN, "pdf").endswith("-minutes-part-1.pdf")
+    expected = [
+        f"ACTION 26/{series}{number}: {name('lead')} to w{text[1:]}."
+        for series, is_secret in (("", False), ("C", True))
+        for number, text in enumerate((text for text, secret in played.actions if secret is is_secret), 1)
+    ]
+    assert [line for line in whole if line.startswith("ACTION")] == expected
