@@ -77,7 +77,7 @@ minute-interest = Datganodd { $who } { $kind ->
 } yn eitem { $number } ({ $nature }).
 minute-details-withheld = manylion wedi’u cadw’n ôl
 minute-asked-to-abstain = Gofynnodd { $by } am ymataliad ar eitem { $number } ({ $nature }). Aelod: { $who }.
-minute-the-chair = y { CAP($chair) }
+minute-the-chair = { Y(CAP($chair)) }
 minute-ruling = Dyfarnodd { $by } { $ruling ->
     [take-part] y câi { $who } siarad a phleidleisio
     [speak] y câi { $who } siarad ond nid pleidleisio

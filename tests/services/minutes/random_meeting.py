@@ -218,6 +218,8 @@ class Player:
     async def move(self, number, item, voters):
         random, is_secret = self.random, item.confidential is not None
         way = random.choice(("consensus", "vote", "tie", "spending", "spending"))
+        if way == "consensus" and "proxy" in self.played.habits and self.proxy_choice is Choice.AGAINST:
+            way = "vote"
         pounds, text = random.randrange(1000, 9999) if way == "spending" else 0, f"To do the {item.title} well."
         facts = {"title": item.title, "text": text, "consensus": "agreed" if way == "consensus" else "vote"}
         facts |= {"decision_class": "financial", "amount": str(pounds)} if pounds else {}
