@@ -34,7 +34,8 @@ def find_issued_minutes(
     accepted = [correction.at for correction in whole.corrections if correction.taken]
     drafted_at = accepted[-1] if accepted else whole.sitting.minutes_sent_at
     day = whole.meeting.held_at.astimezone(ZoneInfo(whole.terms.time_zone)).date().isoformat()
-    disputes = [entry.disputed_at for item in whole.items for entry in (item, *item.put) if entry.disputed_at]
+    disputes = [item.disputed_at for item in whole.items if item.disputed_at]
+    disputes += [put.disputed_at for item in whole.items for put in item.put if put.disputed_at]
     draft = approved = None
     for file in tx.issued(whole.body.id, "minutes", day):
         # The file must report the disputes that the meeting knew of when it approved the minutes, and no others.
