@@ -135,6 +135,6 @@ def _build_field(listed: ShowOfHands, name: str, label: str) -> Field:
 
 
 def _read_options(fields: Mapping[str, Any]) -> tuple[str, ...]:
-    element = next(iter(fields.values()), {})
+    element: Mapping[str, Any] = next(iter(fields.values()), {})
     options = element.get("selected_options") or [element.get("selected_option")]
     return tuple(str(option["value"]) for option in options if option)
