@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from bot.views.bodies import changes, channels, handovers, matters, renewal, restored
 from bot.views.components.blocks import Message
 from bot.views.components.both import both
+from bot.views.console.requests import render_close_request
 from bot.views.decisions.result import result
 from bot.views.decisions.translation import read_in
 from bot.views.duties import pages as duty_pages
@@ -113,6 +114,7 @@ AT_MEETINGS: Mapping[str, Render] = {
     "minutes-redrafted": _require_meeting(corrections.redrafted),
     "minutes-approved": _require_meeting(drafted.approved),
     "action-given": _require_meeting(points.action_given),
+    "close-request": _require_meeting(render_close_request),
     "chair-handed": _require_meeting(attendance.chair_handed),
 }
 """Messages about a meeting. The meeting is looked up when the message is sent."""

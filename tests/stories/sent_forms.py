@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 from unittest.mock import patch
@@ -17,6 +18,10 @@ if TYPE_CHECKING:
     from bot.slack_simulator import SlackSimulator
 
 
+UPDATED = re.compile(r'Updated [^"]*')
+"""The time in the footer of "Run meeting", which can move on between the two answers."""
+
+
 @contextmanager
 def each_sent_twice(slack: SlackSimulator) -> Iterator[dict[str, list[str]]]:
     """While this lasts, Slack asks after each form to send it again; then fails where a second answer was another."""
@@ -28,7 +33,7 @@ def each_sent_twice(slack: SlackSimulator) -> Iterator[dict[str, list[str]]]:
         if carrier is slack.deliveries and payload.get("type") == "view_submission":
             view = payload["view"]
             sent = json.dumps([view["callback_id"], view["id"], view["hash"], view["state"]])
-            answers.setdefault(sent, []).append(answer.body)
+            answers.setdefault(sent, []).append(UPDATED.sub("", answer.body))
         return answer
 
     Deliveries.send = listening  # type: ignore[method-assign]

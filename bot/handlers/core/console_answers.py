@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import secrets
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
@@ -45,7 +44,7 @@ async def render_current(
     if isinstance(result, Refusal):
         done = knowing(words, console.meeting).reason(result.finding, console.meeting.terms)
     entered = (entered or read_entered(tap)) if read_step(tap.view)[0] == console.step.key else Entered()
-    return render_console(console, words, replace(entered, nonce=entered.nonce or secrets.token_hex(4)), done)
+    return render_console(console, words, replace(entered, nonce=entered.nonce or tap.act.request[:8]), done)
 
 
 async def redraw_console(desk: HandlerContext, tap: Interaction, result: object = None, *, done: str = "") -> bool:

@@ -16,14 +16,15 @@ from bot.rules.facts.record import Choice, Ruling
 from bot.rules.terms.by_class import as_for
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
+from bot.services.conflicts.on_decisions import ConflictRuled, RuleOnConflict, rule_on_conflict
+from bot.services.conflicts.on_items import ItemConflictRuled, RuleOnItem, rule_on_item
 from bot.services.console import commands
 from bot.services.console.commands import FinishItem, SetProgress, TakeStep, finish_item, set_progress, take_step
 from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.console.steps import Stage
 from bot.services.decisions.casting_vote import (
+    Confirmed,
     ConfirmResult,
     DeclineCastingVote,
     GiveCastingVote,
@@ -39,7 +40,7 @@ from bot.services.meetings.guests_invited import InviteGuest, invite_guest
 from bot.services.meetings.ratification import Ratified, Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, MeetingClosed, close_meeting
 from bot.services.meetings.tabling import AGREED, VOTE, PutDecision, put_decision
-from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
+from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.votes.show_of_hands import RecordHands, allows_show_of_hands
@@ -69,11 +70,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Call:
-    """The service that takes a step. `done` is the message key that confirms it, unless the next step shows that."""
+    """The service that takes a step."""
 
     service: Callable[[Transaction, Any], object]
     command: Command
-    done: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +83,15 @@ class Mistake:
     field: str
     text: str
 
+
+_NOTICES: Mapping[type, str] = {
+    ConflictRuled: "run-ruling-done",
+    ItemConflictRuled: "run-ruling-done",
+    MinutesApproved: "minutes-approved-done",
+    MinutesSent: "minutes-sent-done",
+    Confirmed: "confirmation-settled",
+}
+"""The message key that confirms a result, where the next step does not show it."""
 
 Plan = Call | Mistake | None
 """None means that there is nothing to record, and the screen is only redrawn."""
@@ -109,9 +118,9 @@ async def submit_step(desk: HandlerContext, tap: Interaction, *, has_saved_notes
     result = await desk.run(take_step, step)
     if isinstance(result, FieldErrors):
         return _show_field_errors(tap, console, result, words, has_saved_notes=has_saved_notes)
-    if plan.service is start_meeting and not isinstance(result, Refusal):
+    if "deputy" in tap.all_entered and not isinstance(result, Refusal):
         result = await _add_others(desk, tap)
-    return _update(await _render_next(desk, tap, result, plan.done))
+    return _update(await _render_next(desk, tap, result))
 
 
 def _query(tap: Interaction) -> MeetingQuery:
@@ -127,13 +136,14 @@ def _update(view: Block) -> Answer:
     return {"response_action": "update", "view": view}
 
 
-async def _render_next(desk: HandlerContext, tap: Interaction, result: object, done: str) -> Block:
+async def _render_next(desk: HandlerContext, tap: Interaction, result: object) -> Block:
     words = await desk.words(tap)
     if isinstance(result, MeetingClosed) and (closed := await desk.read(meeting_brief, _query(tap))) is not None:
         return drafted.minutes(closed, words, words.say("meeting-closed-done"))
     if isinstance(result, Ratified):
         key = "ratification-waits-done" if result.waits else "ratification-recorded-done"
         return await render_current(desk, tap, done=words.say(key, ratified="yes" if result.ratified else "no"))
+    done = _NOTICES.get(type(result))
     return await render_current(desk, tap, result, done=words.say(done) if done else "")
 
 
@@ -204,8 +214,8 @@ def _plan_ruling(console: Console, tap: Interaction, _words: Words) -> Plan:
         return None
     if isinstance(conflict, Conflict):
         command = RuleOnConflict(act=tap.act, conflict=conflict.id, ruling=Ruling(choice))
-        return Call(rule_on_conflict, command, "run-ruling-done")
-    return Call(rule_on_item, RuleOnItem(act=tap.act, conflict=conflict.id, ruling=Ruling(choice)), "run-ruling-done")
+        return Call(rule_on_conflict, command)
+    return Call(rule_on_item, RuleOnItem(act=tap.act, conflict=conflict.id, ruling=Ruling(choice)))
 
 
 def _finish(console: Console, tap: Interaction, *, is_deferred: bool = False) -> Plan:
@@ -232,8 +242,8 @@ def _plan_result(console: Console, tap: Interaction, _words: Words) -> Plan:
 def _plan_minutes(console: Console, tap: Interaction, _words: Words) -> Plan:
     earlier = get_item(console).item.decision
     return {
-        "approved": Call(approve_and_store, ApproveMinutes(act=tap.act, meeting=earlier), "minutes-approved-done"),
-        "send": Call(send_and_store, SendMinutes(act=tap.act, meeting=earlier), "minutes-sent-done"),
+        "approved": Call(approve_and_store, ApproveMinutes(act=tap.act, meeting=earlier)),
+        "send": Call(send_and_store, SendMinutes(act=tap.act, meeting=earlier)),
         "deferred": _finish(console, tap, is_deferred=True),
     }.get(tap.entered("minutes"))
 
@@ -324,7 +334,7 @@ def _plan_tie(console: Console, tap: Interaction, _words: Words) -> Plan:
 
 
 def _plan_confirmation(console: Console, tap: Interaction, _words: Words) -> Plan:
-    return Call(confirm_result, ConfirmResult(act=tap.act, decision=console.step.decision), "confirmation-settled")
+    return Call(confirm_result, ConfirmResult(act=tap.act, decision=console.step.decision))
 
 
 def _plan_end(_console: Console, tap: Interaction, _words: Words) -> Plan:

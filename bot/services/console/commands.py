@@ -111,10 +111,14 @@ def put_for_show_of_hands(tx: Transaction, command: PutDecision) -> DecisionPut 
 
 
 def record_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusal | FieldErrors:
-    """Record a show of hands. If that leaves the vote open, the next step is to close it."""
-    result = record_show_of_hands(tx, command)
-    if isinstance(result, HandsRecorded) and (tabled := tx.tabled(command.decision)) is not None:
-        tx.update_item(tabled.item, progress="")
+    """Record a show of hands. If that leaves the vote open, ask the person in the chair to close it."""
+    result, tabled = record_show_of_hands(tx, command), tx.tabled(command.decision)
+    if not isinstance(result, HandsRecorded) or tabled is None:
+        return result
+    tx.update_item(tabled.item, progress="")
+    meeting = load_meeting(tx, tabled.meeting)
+    if not result.result and meeting is not None and (chair := meeting.presider) and chair != command.act.person:
+        tell_at(tx, "close-request", meeting, chair, command.decision, motion=command.decision, by=command.act.person)
     return result
 
 

@@ -75,5 +75,6 @@ def close_now(tx: Transaction, house: MeetingFacts, decision: Decision, item: Ag
     data = {"meeting": house.meeting.id, "item": item.id, "result": closed.result.value}
     tx.log(house.body.id, "slack:vote:closed", data, decision=decision.id)
     refresh_panel(tx, house)
+    tx.redraw(key=f"close-request:{decision.id}:{house.presider}")
     tell_counted(tx, decision.id)
     return closed

@@ -159,6 +159,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("absent-asked", "chair-absent", "chair-handed", "view-given"),
     ),
     Told(
+        what="Someone else has recorded a show of hands",
+        who="the person in the chair, to close the vote",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("close-request",),
+    ),
+    Told(
         what="A meeting is over",
         who="the channel: what was agreed, in a few lines, and a button for the note as a file",
         when=AT_ONCE,

@@ -80,7 +80,9 @@ KINDS: Mapping[str, tuple[str, str]] = {
         ),
         (ACTED, "meeting"),
     ),
-    **dict.fromkeys(("minutes-approved", "minutes-released", "action-given", "chair-handed"), (ACTED, "meeting")),
+    **dict.fromkeys(
+        ("minutes-approved", "minutes-released", "action-given", "chair-handed", "close-request"), (ACTED, "meeting")
+    ),
     **dict.fromkeys(
         ("meeting-moved", "view-given", "duty-said", "report-came", "report-answered", "matter-marked"),
         (ACTED, "meeting"),

@@ -11,3 +11,4 @@ wait-rule-after-close = { $ref }, “{ $title }”: datganodd { $who } wrthdaro.
 wait-rule-on-conflict = { $ref }, “{ $title }”: mae { $who } wedi datgan gwrthdaro. Dyfarnwch arno, os gwelwch yn dda. Os na chaiff yr aelod bleidleisio, ni fydd pleidlais a roddwyd eisoes yn cyfrif mwyach.
 button-alternate = Anfon { $alternate }
 button-proxy = Rhoi procsi
+declare-silent = Heb wneud datganiad: { $people }.

@@ -70,7 +70,6 @@ interest-not-registered = Nid yw’r gofrestr wedi’i diweddaru.
 meeting-heading = { $body }, { $date }
 tomorrow-conflict = A oes gennych fuddiant yn unrhyw beth ar yr agenda?
 declare-answered = Rydych wedi ateb. Os bydd rhywbeth yn newid, datganwch fuddiant.
-declare-silent = Heb wneud datganiad: { $people }.
 
 ## Rulings on an agenda item
 

@@ -287,7 +287,6 @@ preside-item-intro = Ar gyfer yr eitem hon yn unig y mae’r trosglwyddo.
 preside-seat = Yn y gadair
 preside-nobody = Nid oes neb a all gadeirio wedi’i nodi yn bresennol. Cofnodwch bresenoldeb yn gyntaf.
 preside-done = Cadwyd. Mae’r sianel yn gweld pwy sy’n cadeirio.
-hand-over-needed = Mae’r sawl sydd yn y gadair wedi’i eithrio o’r eitem hon. Trosglwyddwch y gadair cyn penderfynu arni.
 headline-chair-handed = Y gadair wedi’i throsglwyddo
 chair-handed-on = { $who } sydd yn y gadair nawr.
 chair-handed-on-item = { $who } sydd yn y gadair ar gyfer un eitem.
@@ -313,7 +312,6 @@ item-dispute-ended = Canlyniad yr anghydfod: { $note }
 
 ## Put motion
 
-button-put = Rhoi cynnig gerbron
 reach-label = Cyn rhoi’r cynnig gerbron
 reach-too-few = { $kind }: angen { $needed } o blaid, ond dim ond { $votes } sy’n bresennol a all bleidleisio.
 reach-consensus = Gall y cyfarfod dderbyn cynnig drwy gonsensws o hyd.
@@ -341,12 +339,6 @@ put-decided-done = Penderfynwyd drwy gonsensws. Mae’r canlyniad ar ei ffordd i
 ## Close vote
 
 vote-too-few = Angen { $needed } o blaid, ond dim ond { $votes } sy’n bresennol a all bleidleisio.
-whose-vote-to-close = Cadeirydd y cyfarfod sy’n cau’r bleidlais.
-close-vote-title = Cau’r bleidlais hon?
-close-vote-sure = { $voted ->
-    [one] 1 bleidlais hyd yma.
-   *[other] Pleidleisiau hyd yma: { $voted }.
- } Bydd y canlyniad yn cael ei gyhoeddi, ac ni all neb bleidleisio na newid pleidlais wedyn.
 money-others = A oes rhywun arall yma’n dweud ei fod yn gwario arian?
 money-others-plan = A oes rhywun arall yma’n dweud nad yw yn y cynllun?
 money-others-none = Nac oes, mae pawb sy’n bresennol wedi cael eu holi

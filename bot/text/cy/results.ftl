@@ -285,7 +285,6 @@ ruling-needed = Angen dyfarniad
 ruling-needed-by = Angen dyfarniad erbyn { $moment }
 ruling-declared = Mae { $who } wedi datgan buddiant { $kind }:
 ruling-was-asked = Mae { $who } wedi datgan buddiant.
-run-ruling-awaited = Mae { $who } wedi datgan buddiant. Disgwylir dyfarniad.
 kind-financial = ariannol
 kind-professional = proffesiynol
 kind-personal = personol

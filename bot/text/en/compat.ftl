@@ -11,3 +11,4 @@ wait-rule-after-close = { $ref }, “{ $title }”: { $who } declared an interes
 wait-rule-on-conflict = { $ref }, “{ $title }”: { $who } has declared an interest. If you rule that they can’t vote, any vote they have cast is set aside.
 button-alternate = Send { A($alternate) }
 button-proxy = Give a proxy
+declare-silent = No declaration received from { $people }.

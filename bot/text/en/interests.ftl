@@ -64,7 +64,6 @@ interest-not-registered = The register was not updated.
 meeting-heading = { $body }, { $date }
 tomorrow-conflict = Do you have an interest in anything on the agenda?
 declare-answered = You’ve answered. If anything changes, declare an interest.
-declare-silent = No declaration received from { $people }.
 
 ## Rulings on an agenda item
 

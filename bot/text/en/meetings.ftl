@@ -282,7 +282,6 @@ preside-item-intro = The hand-over is for this item only.
 preside-seat = In the chair
 preside-nobody = No one who can take the chair is marked present. Record attendance first.
 preside-done = Saved. The channel shows who is in the chair.
-hand-over-needed = The person in the chair is ruled out of this item. Hand over the chair before it is decided.
 headline-chair-handed = Chair handed over
 chair-handed-on = { $who } is now in the chair.
 chair-handed-on-item = { $who } is in the chair for one item.
@@ -308,7 +307,6 @@ item-dispute-ended = Outcome of the dispute: { $note }
 
 ## Put motion
 
-button-put = Put motion
 reach-label = Before you put the motion
 reach-too-few = { $kind }: needs { $needed } in favour, but only { $votes } present can vote.
 reach-consensus = A motion can still be carried by consensus.
@@ -336,12 +334,6 @@ put-decided-done = Decided by consensus. The result is going to the channel.
 ## Close vote
 
 vote-too-few = Needs { $needed } in favour, but only { $votes } present can vote.
-whose-vote-to-close = The person in the chair closes the vote.
-close-vote-title = Close this vote?
-close-vote-sure = { $voted ->
-    [one] 1 vote so far.
-   *[other] { $voted } votes so far.
- } The result will be announced, and no votes can be added or changed.
 money-others = Does anyone else present say this involves spending?
 money-others-plan = Does anyone else present say this is not in the plan?
 money-others-none = No, everyone present has been asked

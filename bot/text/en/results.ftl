@@ -313,7 +313,6 @@ ruling-needed = Ruling needed
 ruling-needed-by = Ruling needed by { $moment }
 ruling-declared = { $who } has declared { A($kind) } interest:
 ruling-was-asked = { $who } has declared an interest.
-run-ruling-awaited = { $who } has declared an interest. Ruling awaited.
 kind-financial = financial
 kind-professional = professional
 kind-personal = personal

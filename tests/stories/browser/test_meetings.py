@@ -7,13 +7,15 @@ from datetime import datetime, timedelta
 import pytest
 from playwright.async_api import expect
 
+from tests.browsers import NARROW
+
 pytestmark = pytest.mark.browser
 
 
 async def test_a_meeting_is_called_and_run_in_a_window(demo, visit):
     now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     days = [(now + timedelta(days=ahead)).date().isoformat() for ahead in (3, 10)]
-    window = await visit()
+    window = await visit(viewport=NARROW)
     await window.type("/quorate meeting new")
     await expect(window.dialog).to_be_visible()
     await window.fill(kind="Additional", date=days[0])

@@ -99,7 +99,9 @@ async def test_everyone_is_here_leaves_out_apologies_and_a_deputy_can_be_added(w
     assert (await read_store(workspace, lambda tx: tx.sitting(meeting))).presiding == "lead"
 
 
-async def test_two_people_see_the_same_step_and_the_chair_closes_what_the_secretary_recorded(chair, secretary):
+async def test_two_people_see_the_same_step_and_the_chair_closes_what_the_secretary_recorded(
+    workspace, chair, secretary
+):
     await secretary.submit(text=MOTION)
     assert MOTION in await chair.open()
     await chair.submit(how="hands")
@@ -108,9 +110,11 @@ async def test_two_people_see_the_same_step_and_the_chair_closes_what_the_secret
     assert "Carys Llewellyn closes the vote" in await secretary.submit()
     assert secretary.submit_label == "Save notes"
     assert "10 of 10 have voted" in await secretary.submit()
-    await chair.open()
+    await workspace.slack.close(LEAD)
+    await workspace.answer(LEAD, "has recorded the show of hands", "meeting.run")
     assert chair.submit_label == "Close vote"
     assert "Not carried" in await chair.submit()
+    await workspace.told(LEAD, "The vote is closed")
 
 
 async def test_a_screen_that_is_out_of_date_records_nothing(workspace, chair, secretary):
