@@ -92,11 +92,7 @@ class ComparisonQueries(LogExportQueries):
             problems += differences + [f"{table}: row {key} is not in the log" for key in unknown if not may_wait]
         if logged.backlogs_done > logged.is_upgraded or (logged.adopted and not logged.is_upgraded):
             problems.append("rows that were not in the log have been accepted as older than an upgrade")
-        problems += [
-            f"terms: {sha[:12]} is not what the log says"
-            for sha, words in self._link.rows(_TERMS, team=self.team)
-            if hashlib.sha256(words.encode()).hexdigest() != sha
-        ]
+        problems += self._terms_problems()
         if (missing := logged.missing_texts - logged.erased) and not logged.has_unlisted_erasure:
             problems.append(f"free texts that are missing without an erasure: {len(missing)}")
         return Comparison(problems=tuple(problems), adopted=logged.adopted, waiting=waiting)
@@ -131,6 +127,15 @@ class ComparisonQueries(LogExportQueries):
         """Log, once, that all rows from before the upgrade have fingerprints."""
         if self._link.change(DELETE, by_team=self.team, by_source=BACKLOG, by_key=BACKLOG):
             self.log("", BACKLOG_DONE, {})
+
+    def _terms_problems(self) -> list[str]:
+        stored = dict(self._link.rows(_TERMS, team=self.team))
+        adopted = {version.terms for body in self.bodies() for version in self.versions(body.id)}
+        return [
+            f"terms: {sha[:12]} is missing or is not what the log says"
+            for sha in sorted(adopted | stored.keys())
+            if hashlib.sha256(stored.get(sha, "").encode()).hexdigest() != sha
+        ]
 
     def _read_logs(self) -> _LoggedFacts:
         logged, commitments = _LoggedFacts(), set[str]()

@@ -12,6 +12,7 @@ import sqlite3
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from functools import cache
 from itertools import zip_longest
 from pathlib import Path
 from unittest.mock import patch
@@ -32,6 +33,7 @@ from bot.services.registers.published import SiteQuery, site
 from storage.database import sqlite_file
 from storage.database.batch_reads import BatchReadConnection
 from storage.facts import Act
+from storage.proof import comparing
 from storage.proof.coverage import FINGERPRINTED
 from storage.tables import METADATA
 from storage.transaction import Transaction
@@ -154,26 +156,40 @@ def test_the_untouched_history_agrees(history):
     assert (report.problems, report.adopted_rows, report.unchecked_rows) == ((), 0, 0)
 
 
-def test_a_change_to_any_column_that_a_document_reads_is_detected_or_listed(history, columns_read):
+def test_a_change_to_any_column_that_a_document_reads_is_detected_or_listed(history, columns_read, monkeypatch):
+    listed = listed_under("Not covered in the database")
+    assert listed <= {f"{table}.{column}" for table, column in columns_read} | {
+        f"{table}.*" for table, _ in columns_read
+    }
+    to_try = sorted(pair for pair in columns_read if not {".".join(pair), f"{pair[0]}.*"} & listed)
+    # The logs are found through the bodies, so a body's identity cannot share a round with other changes.
+    alone = [pair for pair in to_try if pair[0] not in FINGERPRINTED or pair in (("bodies", "id"), ("bodies", "team"))]
     missed = set()
     # To save time, each round changes one column in every fingerprinted table. The report names the table.
-    by_table = [[pair for pair in sorted(columns_read) if pair[0] == table] for table in FINGERPRINTED]
-    for changes in zip_longest(*by_table):
+    by_table = [[pair for pair in to_try if pair[0] == table and pair not in alone] for table in FINGERPRINTED]
+    for round_ in zip_longest(*by_table):
+        changes = dict(filter(None, round_))
         with history.undone():
-            for table, column in filter(None, changes):
-                # The logs are found through the bodies, so change the identity of a body that is alone in its round.
-                if (table, column) not in (("bodies", "id"), ("bodies", "team")):
-                    history.edit(table, column)
+            for table, column in changes.items():
+                history.edit(table, column)
             named = {problem.partition(":")[0] for problem in history.read().compare_with_log().problems}
-        assert named <= {table for table, _ in filter(None, changes)}
-        missed |= {pair for pair in filter(None, changes) if pair[0] not in named}
-    for table, column in sorted(missed | {pair for pair in columns_read if pair[0] not in FINGERPRINTED}):
-        missed.discard((table, column))
+        assert named - {"terms"} <= changes.keys()
+        missed |= {pair for pair in changes.items() if pair[0] not in named}
+    # A full verification is slow, so these are changed in one small committee, and only that one is verified.
+    monkeypatch.setattr(comparing, "phrase", cache(comparing.phrase))
+    tx = history.read()
+    with_votes = [body for body in tx.bodies() if any(map(tx.ballots, tx.decision_ids(body.id)))]
+    body = min(with_votes, key=lambda body: tx.audit_head(body.id)[0])
+    of_decision = f"decision IN (SELECT id FROM decisions WHERE body = '{body.id}')"  # noqa: S608 - an ID
+    of_log = f"origin = '{tx.origin(body.id)}'"
+    rows = {"ballots": of_decision, "electors": of_decision, "events": of_log, "heads": of_log}
+    rows |= {"checkpoints": f"body = '{body.id}'"}
+    for table, column in alone:
         with history.undone():
-            history.edit(table, column, "ended != ''" if (table, column) == ("ballots", "ended") else "1")
-            if not verify(history.read(), VerifyQuery(act=ACT)).problems:
+            history.edit(table, column, rows.get(table, "1"))
+            if not verify(history.read(), VerifyQuery(act=ACT, body=body.key if table in rows else None)).problems:
                 missed.add((table, column))
-    assert {f"{table}.{column}" for table, column in missed} == listed_under("Not covered in the database")
+    assert sorted(missed) == []
 
 
 def test_a_row_deleted_from_any_covered_table_is_detected_even_with_its_fingerprint(history):

@@ -24,7 +24,7 @@ IDS = frozenset(
 )
 """Columns that hold the id of something that is made once more."""
 IDS_BY_TABLE = {"bodies": {"key", "channel"}, "matterquestions": {"earlier", "later"}}
-APART = frozenset(
+APART = {"fingerprints"} | frozenset(
     {"inbox", "outbox", "instance", "installations", "installstates", "people", "terms", "texts", "drafts", "feeds"}
 )
 LOG = frozenset({"heads", "events"})

@@ -53,7 +53,7 @@ async def test_the_program_runs_as_a_role_that_can_only_add_to_the_log(url):
     await store.run(open_decision, Do(act=act()))
     await asyncio.gather(*[store.run(cast, Cast(act=act(f"U{n}", f"r{n}"), seat=f"m{n}")) for n in range(5)])
     await store.stop()
-    assert count(url, "events") == 6
+    assert execute(url, "SELECT count(*) FROM events WHERE type != 'system:rows:written'") == [(6,)]
     for words in (
         "UPDATE events SET type = 'x'",
         "DELETE FROM events",
@@ -210,4 +210,4 @@ async def test_acts_that_log_at_once_wait_for_the_logs_end_and_are_not_run_again
 
     await asyncio.gather(*[voting.run(service, Do(act=act())) for _ in range(60)])
     assert len(runs) == 60
-    assert count(url, "events") == 61
+    assert execute(url, "SELECT count(*) FROM events WHERE type != 'system:rows:written'") == [(61,)]
