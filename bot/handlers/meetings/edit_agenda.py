@@ -17,10 +17,10 @@ from bot.handlers.core.meeting_answers import (
 )
 from bot.handlers.core.slack_people import fetch_person_if_unknown
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda import editing
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.sending import SendAgenda, send_agenda
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.meetings import agenda_editing as editing
+from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.views.components import pages

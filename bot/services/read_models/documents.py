@@ -16,7 +16,7 @@ from bot.services.common.visibility import Readers, Shown
 from bot.services.people.in_body import bodies_for, body_asked, roles_in
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.parents import above
-from bot.services.read_models.agenda_papers import add_open_actions, list_enclosures
+from bot.services.read_models.agenda_papers import Enclosure, add_open_actions, list_enclosures
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief, told_to, with_stored_minutes
 from bot.services.read_models.outside import NoticeBrief, last_closed, notice, told_outside
 from bot.services.read_models.report import ReportBrief, may_read, report
@@ -105,6 +105,8 @@ class DocumentBrief:
     """The newest checkpoint of the body's record: by its words the document can be held against it."""
     part_two: bool = False
     """Whether the document includes confidential items. It doesn't if the reader may read none of them."""
+    enclosures: tuple[Enclosure, ...] = ()
+    """The documents that a pack contains."""
 
 
 def document(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
@@ -216,22 +218,27 @@ def _of_meeting(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusa
             return Refusal(finding=_no(code=brief.stored.problem))
         part_two = part_two if brief.stored is None else brief.stored.part_two
     elif query.document in (Document.AGENDA, Document.PACK) and query.readers is Readers.MEMBERS:
-        brief = _add_agenda_papers(tx, query, brief)
+        brief = add_open_actions(tx, brief, (person or "") if query.part_two else "")
     return DocumentBrief(
-        document=query.document, body=brief.body, day=day, about=brief, readers=query.readers, part_two=part_two
+        document=query.document,
+        body=brief.body,
+        day=day,
+        about=brief,
+        readers=query.readers,
+        part_two=part_two,
+        enclosures=_find_enclosures(tx, query, brief),
     )
 
 
-def _add_agenda_papers(tx: Transaction, query: DocumentQuery, brief: MeetingBrief) -> MeetingBrief:
-    """Add the open actions and, for a pack, the reports and Part I of the minutes as this reader would download it."""
+def _find_enclosures(tx: Transaction, query: DocumentQuery, brief: MeetingBrief) -> tuple[Enclosure, ...]:
+    """Return a pack's reports, and Part I of the earlier minutes as this reader would download it."""
 
     def read_minutes(meeting: str) -> MeetingBrief | None:
         found = _of_meeting(tx, replace(query, document=Document.MINUTES, about=meeting, part_two=False))
         return found.about if isinstance(found, DocumentBrief) and isinstance(found.about, MeetingBrief) else None
 
-    brief = add_open_actions(tx, brief, query.act.person if query.part_two and not query.owed else "")
-    is_pack = query.document is Document.PACK
-    return replace(brief, enclosures=list_enclosures(tx, brief, read_minutes)) if is_pack else brief
+    has_enclosures = query.document is Document.PACK and query.readers is Readers.MEMBERS
+    return list_enclosures(tx, brief, read_minutes) if has_enclosures else ()
 
 
 def unready(document: Document, brief: MeetingBrief) -> Finding | None:

@@ -43,7 +43,6 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.common.roles import Role
     from bot.services.people.meeting_facts import MeetingFacts
-    from bot.services.read_models.agenda_papers import Enclosure
     from bot.services.record.budgets import BudgetBrief
     from storage.facts import ActionPoint, Body, Correction, Meeting, Presence, Sitting
     from storage.transaction import Transaction
@@ -90,8 +89,6 @@ class MeetingBrief:
     """For anyone but members, `names` has only the names that they may know."""
     stored: ReadersCopy | None = None
     """The minutes as they were sent or approved, in the reader's edition. None if they are not stored."""
-    enclosures: tuple[Enclosure, ...] = ()
-    """The documents that its pack contains. Only filled in for the pack."""
 
     @property
     def held(self) -> Mapping[str, str]:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PAPERS_LIMIT
-from bot.services.agenda.editing import OWN_KINDS
 from bot.services.agenda.order import is_listed, list_part
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT
 from bot.services.common.visibility import WITHHELD
+from bot.services.meetings.agenda_editing import OWN_KINDS
 from bot.text import holder_of, own, plainly, strong
 from bot.views.components import form
 from bot.views.components.blocks import OPTIONS, Block, actions, button, context, menu, primary, section

@@ -36,11 +36,12 @@ _WIDTHS = {"number": 7, "item": 0, "purpose": 19, "presenter": 20, "time": 14}
 
 
 def agenda(brief: MeetingBrief, words: Words) -> Paper:
-    return _build(brief, "agenda", by_name(brief, words))
+    return _build(brief, "agenda", {}, by_name(brief, words))
 
 
-def pack(brief: MeetingBrief, words: Words) -> Paper:
-    return _build(brief, "pack", by_name(brief, words))
+def pack(brief: MeetingBrief, words: Words, enclosures: Sequence[Enclosure] = ()) -> Paper:
+    papers = {enclosure.item: _render(enclosure, words) for enclosure in enclosures}
+    return _build(brief, "pack", papers, by_name(brief, words))
 
 
 def on_it(brief: MeetingBrief) -> list[ItemBrief]:
@@ -57,7 +58,7 @@ def papers_of(text: str) -> list[tuple[str, str]]:
     return papers
 
 
-def _build(brief: MeetingBrief, kind: str, words: Words) -> Paper:
+def _build(brief: MeetingBrief, kind: str, enclosures: dict[str, Paper], words: Words) -> Paper:
     """Part I gives only the number and reason of a confidential item. The rest is on the marked pages of Part II."""
     parts: list[Part] = [Para(runs=also_here(words), look="lead"), *held(brief, words)]
     if chair := brief.holders.get(brief.stand_in or brief.terms.chair or ""):
@@ -73,8 +74,8 @@ def _build(brief: MeetingBrief, kind: str, words: Words) -> Paper:
     readable = [(number, entry) for number, entry in brief.part_two if not entry.is_withheld]
     private = [*_tabulate(readable, brief, words), *_list_actions(brief, words, part_two=True)]
     if kind == "pack":
-        parts += _build_pack(brief.part_one, brief, words)
-        private += _build_pack(readable, brief, words)
+        parts += _build_pack(brief.part_one, brief, enclosures, words)
+        private += _build_pack(readable, brief, enclosures, words)
     paper = paper_of(brief, kind, _status(brief, words), parts, words)
     return add_part_two(paper, [_as_subsection(part) for part in private], brief, words)
 
@@ -163,8 +164,7 @@ def _list_actions(brief: MeetingBrief, words: Words, *, part_two: bool) -> list[
     return [heading, *captioned] if captioned else []
 
 
-def _build_pack(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
-    enclosures = {enclosure.item: _render(enclosure, words) for enclosure in brief.enclosures}
+def _build_pack(items: Numbered, brief: MeetingBrief, enclosures: dict[str, Paper], words: Words) -> list[Part]:
     details = [
         part
         for number, entry in items

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING, Any, Literal
 
 from bot.papers import Paper
@@ -58,7 +59,9 @@ DOCUMENTS: Mapping[Document, Kind] = {
 
 def drawn(brief: DocumentBrief, words: Words) -> Paper | Book:
     """The document in one language."""
-    made = DOCUMENTS[brief.document].draw(brief.about, words)
+    draw = partial(agenda.pack, enclosures=brief.enclosures) if brief.enclosures else None
+    render: Callable[[Any, Words], Paper | Book] = draw or DOCUMENTS[brief.document].draw
+    made = render(brief.about, words)
     stored = brief.about.stored if isinstance(brief.about, MeetingBrief) else None
     is_fixed = brief.document is Document.MINUTES and stored is not None and stored.is_approved
     return add_verification_code(made, brief.checked, words) if isinstance(made, Paper) and not is_fixed else made

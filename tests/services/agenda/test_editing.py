@@ -7,7 +7,8 @@ from datetime import timedelta
 import pytest
 
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.editing import (
+from bot.services.agenda.order import is_listed
+from bot.services.meetings.agenda_editing import (
     AddItems,
     EditItem,
     MoveItem,
@@ -17,8 +18,7 @@ from bot.services.agenda.editing import (
     move_item,
     remove_item,
 )
-from bot.services.agenda.order import is_listed
-from bot.services.agenda.sending import SendAgenda, Sent, send_agenda
+from bot.services.meetings.agenda_sending import SendAgenda, Sent, send_agenda
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import plainly, words

@@ -10,7 +10,6 @@ from bot.rules.facts.record import Ruling
 from bot.services.agenda.agenda import AddItem, add_item
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.agenda.editing import MoveItem, move_item
 from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
 from bot.services.alternates.standing_in import NameStandIn, name_stand_in
 from bot.services.bodies.known_people import RememberPerson, remember_person
@@ -18,6 +17,7 @@ from bot.services.common.codes import CODES
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Phase
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.meetings.agenda_editing import MoveItem, move_item
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.attendance import NoteOthers, NoteSelf, note_others, note_self
 from bot.services.meetings.beginning import Begin, Preside, begin, preside

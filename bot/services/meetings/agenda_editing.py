@@ -14,11 +14,11 @@ from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import is_automatic, is_late, lies_ahead, matters_of, names_matters
 from bot.services.agenda.leftovers import CARRIED
 from bot.services.agenda.order import is_listed, list_part, move_within_part
-from bot.services.agenda.renaming import find_title_links, rename
 from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
+from bot.services.meetings.agenda_renaming import find_title_links, rename
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from storage.facts import Act, Consent, ItemKind

@@ -10,8 +10,8 @@ from bot.rules.facts.findings import Refusal
 from bot.services.agenda.agenda import AgreeAgenda, agenda_waits_for, agree_agenda, check_may_agree
 from bot.services.agenda.agreement import anything_on, get_change_time, has_unagreed_changes, setters
 from bot.services.agenda.coming import prepared
-from bot.services.agenda.editing import EDIT, load_editable
 from bot.services.common.permissions import not_met
+from bot.services.meetings.agenda_editing import EDIT, load_editable
 from bot.services.people.at_meeting import post_agenda, refuse_at, tell_at
 from storage.facts import Act
 from storage.queries.inbox import service_result
