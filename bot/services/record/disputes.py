@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Outcome, Result, Waiting
+from bot.rules.facts.record import Choice
 from bot.services.common.permissions import not_met
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.outcomes import list_later_votes, opened_again, outcome_now
@@ -14,7 +15,7 @@ from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Collection, Iterable, Iterator
 
     from bot.rules.facts.findings import Finding
     from storage.facts import Decision
@@ -81,10 +82,11 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
     gone = outcome is not None and bool(again) and (bool(outcome.waiting_for) or outcome.result is Result.CARRIED)
     if outcome is None or not (objected or denied or gone):
         return None
-    rest = tuple(ballot for ballot in facts.ballots if ballot.id not in objected)
-    proxy_votes = tuple(vote for vote in facts.proxy_votes if vote.id not in objected)
-    left = outcome_now(tx, without(replace(facts, ballots=rest, proxy_votes=proxy_votes), denied))
-    stands = not gone and _carried(outcome) == _carried(left)
+    hands = {vote.ballot for vote in recorded if vote.by_show_of_hands} & objected.keys()
+    readings = _list_corrections(facts, objected.keys(), hands)
+    stands = not gone and all(
+        _carried(outcome) == _carried(outcome_now(tx, without(reading, denied))) for reading in readings
+    )
     if not stands and not again:  # a disputed decision is not in force, so any new vote takes its place
         again = list_later_votes(tx, facts.decision)
         gone = bool(again and outcome.waiting_for)
@@ -98,6 +100,22 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
         denials=denied,
         fallen=facts.ratification.meeting if facts.ratification and facts.fallen else "",
     )
+
+
+def _list_corrections(
+    facts: DecisionFacts, objected: Collection[str], hands: Collection[str]
+) -> Iterator[DecisionFacts]:
+    """Yield the ways in which the disputed votes may really have been cast.
+
+    Each may not have been cast at all. A miscounted hand may also have been raised for either side.
+    """
+    for choice in (None, Choice.FOR, Choice.AGAINST) if hands else (None,):
+        ballots = [ballot for ballot in facts.ballots if ballot.id not in objected]
+        proxy_votes = [vote for vote in facts.proxy_votes if vote.id not in objected]
+        if choice is not None:
+            ballots += [replace(ballot, choice=choice) for ballot in facts.ballots if ballot.id in hands]
+            proxy_votes += [replace(vote, choice=choice) for vote in facts.proxy_votes if vote.id in hands]
+        yield replace(facts, ballots=tuple(ballots), proxy_votes=tuple(proxy_votes))
 
 
 def disputed(tx: Transaction, facts: DecisionFacts, rule: str) -> Finding | None:

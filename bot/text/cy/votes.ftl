@@ -503,8 +503,8 @@ votes-objected-stands = { $count ->
    *[other] Byddai’r canlyniad yr un fath heb y pleidleisiau hynny, felly mae’n dal i gyfrif.
 }
 votes-objected-disputed = { $count ->
-    [one] Byddai’r canlyniad yn wahanol heb y bleidlais honno, felly mae dan anghydfod.
-   *[other] Byddai’r canlyniad yn wahanol heb y pleidleisiau hynny, felly mae dan anghydfod.
+    [one] Gallai’r canlyniad ddibynnu ar y bleidlais honno, felly mae dan anghydfod.
+   *[other] Gallai’r canlyniad ddibynnu ar y pleidleisiau hynny, felly mae dan anghydfod.
  } Peidiwch â gweithredu arno, ei lofnodi na’i gadarnhau.
 counts-denied = { $count ->
     [one] Mae { $seats } yn dweud bod cofnod y cyfarfod o’r aelod yn anghywir.

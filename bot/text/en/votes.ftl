@@ -534,8 +534,8 @@ votes-objected-stands = { $count ->
    *[other] The result is the same without those votes, so it stands.
  }
 votes-objected-disputed = { $count ->
-    [one] The result would differ without that vote, so it is disputed.
-   *[other] The result would differ without those votes, so it is disputed.
+    [one] The result could depend on that vote, so it is disputed.
+   *[other] The result could depend on those votes, so it is disputed.
  } Do not act on it, sign it or ratify it.
 counts-denied = { $count ->
     [one] { $seats } says the meeting’s record of them is incorrect.

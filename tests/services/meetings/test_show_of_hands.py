@@ -266,6 +266,16 @@ def test_a_vote_or_proxy_disputed_after_the_close_stops_a_decision_that_needs_it
     assert not motion.is_disputed
 
 
+@pytest.mark.parametrize(("in_favour", "is_disputed"), [(4, False), (3, True)])
+def test_a_hand_recorded_as_an_abstention_may_have_been_against(in_favour, is_disputed):
+    """A third vote against would tie with three in favour, but not with four."""
+    motion = Motion("pcpg")
+    motion.record(motion.enter(against=OTHER_LEADS[:2], abstain=OTHER_LEADS[2 : 7 - in_favour]))
+    assert motion.tally == ("carried", in_favour, 2, 5 - in_favour)
+    motion.dispute(OTHER_LEADS[2])
+    assert motion.is_disputed == is_disputed
+
+
 def test_the_recorder_cannot_dispute_their_own_vote():
     motion = Motion()
     motion.record(motion.enter(against=CLUSTER_SEATS[7:]))

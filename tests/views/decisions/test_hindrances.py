@@ -27,7 +27,7 @@ from tests.views.reading import buttons, read
 SAY = words()
 IT = "“Wound-care clinic” (£12,500)"
 OBJECTED = "General Practice Collaborative Lead says the vote recorded for them is incorrect."
-DISPUTED = f"{OBJECTED} The result would differ without that vote, so it is disputed."
+DISPUTED = f"{OBJECTED} The result could depend on that vote, so it is disputed."
 STANDS = f"{OBJECTED} The result is the same without that vote, so it stands."
 NOBODY = "No one in post can sign this. <@U0CHAIR> or <@U0CLERK> can name a signatory for Planning Group."
 
