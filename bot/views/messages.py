@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any
 
-from bot.views.bodies import changes, channels, handovers, matters, renewal, restored
+from bot.views.bodies import changes, channels, handovers, matters, publication, renewal, restored
 from bot.views.components.blocks import Message
 from bot.views.components.both import both
 from bot.views.console.requests import render_close_request
@@ -33,7 +33,7 @@ from bot.views.meetings.confidences import redact_for_notification
 from bot.views.minutes import actions as points
 from bot.views.minutes import copy_forms, corrections, drafted, letters
 from bot.views.papers import files
-from bot.views.people import cover_requests, mandates, missed, publication, yearly
+from bot.views.people import cover_requests, mandates, missed, yearly
 from bot.views.votes import (
     abstaining,
     answers,

@@ -16,8 +16,8 @@ from bot.services.interests.register import DeclaredBy, DeclaredOn, DeclareIn, I
 from bot.services.registers.asked import Asked
 from bot.services.registers.published import Site, SitePreview
 from bot.text import words
-from bot.views.bodies import publishing
-from bot.views.people import interests, publication
+from bot.views.bodies import publication, publishing
+from bot.views.people import interests
 from bot.views.people import yearly as confirming
 from bot.views.people.declaration_form import render_form
 from storage.facts import Conflict, Interest, Round

@@ -39,7 +39,8 @@ from bot.services.interests.register import (
     interest_of,
     interests_of,
 )
-from bot.views.people import declaration_form, publication
+from bot.views.bodies import publication
+from bot.views.people import declaration_form
 from bot.views.people import interests as views
 
 REGISTER = "page.interests"

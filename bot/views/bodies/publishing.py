@@ -7,7 +7,9 @@ from typing import TYPE_CHECKING
 from bot.services.interests.publication import NOTICE_PERIOD
 from bot.services.interests.publication_notices import get_declarer
 from bot.text import own, person, strong
+from bot.views.bodies.publication import describe_declaration
 from bot.views.components.blocks import (
+    OPTIONS,
     Block,
     actions,
     asking_first,
@@ -22,10 +24,9 @@ from bot.views.components.blocks import (
     section,
     select_menu,
 )
-from bot.views.components.form import OPTIONS, modal
+from bot.views.components.form import modal
 from bot.views.components.from_paper import blocks_of
 from bot.views.papers.site_pages import list_titles
-from bot.views.people.publication import describe_declaration
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.interests.form import late
 from bot.text import HOME_ZONE, Words, body_words, own, person, titles_of
+from bot.views.bodies.publication import render_review_button
 from bot.views.components import form, pages
 from bot.views.components.blocks import (
     Block,
@@ -25,7 +26,6 @@ from bot.views.components.form import Field, question
 from bot.views.decisions.conflicts import on_matters
 from bot.views.decisions.open_votes import render_own_ruling, render_question
 from bot.views.people.declaration_form import render_register_fields
-from bot.views.people.publication import render_review_button
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
