@@ -48,7 +48,7 @@ def save_notes(tx: Transaction, command: SaveNotes) -> NotesAmended | Refusal | 
 
 def merge_notes(shown: str, typed: str, stored: str) -> str:
     """Apply one person's changes to the stored notes, line by line, keeping what anyone else has written since."""
-    if stored == shown or typed.startswith(stored):
+    if stored == shown or (stored.startswith(shown) and typed.startswith(stored)):
         return typed
     before, after, current = shown.splitlines(), typed.splitlines(), stored.splitlines()
     kept = [line for line in current if line in after or line not in before]

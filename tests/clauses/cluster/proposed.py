@@ -15,7 +15,7 @@ async def a_member_proposes_a_remote_decision(room):
     await room.taps("LEAD", "proposal.take", on="Will you start this vote?")
     await room.taps("LEAD", "open.class", "financial")
     await room.sends("LEAD", date=room.day(2).isoformat(), time="12:00")
-    assert "Proposed by Carys Llewellyn" in await room.said("That we buy a fridge.")
+    assert "Proposed by Dr Rhodri Pugh and started by Carys" in await room.said("That we buy a fridge.")
     await room.told("GP", "started the vote")
     await room.types("GP", "/quorate open")
     await room.sends("GP", title="Boat", text="That we buy a boat.")

@@ -6,6 +6,7 @@ from datetime import datetime
 
 import pytest
 
+from bot.services.console.notes import merge_notes
 from bot.views.components.blocks import button
 from tests.stories.forms import read_store
 from tests.stories.meetings.running import GP, LEAD, SECRETARY, THERE, called, console, day, workspace
@@ -278,7 +279,10 @@ async def test_a_ratification_can_be_voted_on(workspace):
     await chair.choose("ratification", "Take a vote")
     assert "not enough to ratify" in await chair.try_submit(against=["gp", "dental", "pharmacy", "nursing"])
     assert "Recorded as ratified" in await chair.submit(against=["gp"])
-    answer = await read_store(workspace, lambda tx: tx.ratification(workspace.demo.opened))
+    workspace.meeting = chair.view["private_metadata"]
+    items = await read_store(workspace, lambda tx: tx.items(workspace.meeting))
+    (decision,) = [item.decision for item in items if item.kind == "ratification"]
+    answer = await read_store(workspace, lambda tx: tx.ratification(decision))
     assert (answer.ratified, answer.vote.against) == (True, ("gp",))
 
 
@@ -297,3 +301,29 @@ async def test_the_buttons_of_a_page_that_was_open_at_the_upgrade_still_work(wor
     screen.show_earlier_page(button("meeting.close-vote", "Close vote", (await list_motions(workspace))[0].id))
     assert "Not carried" in await screen.fill_in("meeting.close-vote")
     assert screen.title.endswith("Flu clinics")
+
+
+async def test_yes_to_declarations_opens_the_form_and_comes_back(workspace):
+    await at_start(workspace)
+    chair = console(workspace)
+    await chair.start()
+    await chair.submit(interests="Yes")
+    await chair.submit(member="Carys Llewellyn")
+    shown = await chair.submit(item="Flu clinics", kind="financial", nature="I sell the vaccine.")
+    assert "Any other interests to declare?" in shown
+    assert "Flu clinics: Interests declared: Carys Llewellyn" in shown
+    assert await chair.try_submit(), "Yes is no longer chosen"
+
+
+@pytest.mark.parametrize(
+    ("shown", "typed", "stored", "merged"),
+    [
+        ("a\nb", "b", "a\nb", "b"),
+        ("", "mine", "theirs", "theirs\nmine"),
+        ("a", "", "a\ntheirs", "theirs"),
+        ("", "first words, then more", "first words", "first words, then more"),
+        ("a", "a\nmine", "", "mine"),
+    ],
+)
+def test_one_persons_changes_are_applied_to_the_stored_notes(shown, typed, stored, merged):
+    assert merge_notes(shown, typed, stored) == merged
