@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.order import is_listed
 from bot.services.common.visibility import Shown
-from bot.text import own, strong
-from bot.views.components.blocks import BLOCKS_IN_MODAL, Block, bounded, header, section
+from bot.text import own, pieces, strong
+from bot.views.components.blocks import BLOCKS_IN_MODAL, Block, bounded, header, paragraph, rich, section, spaced
 from bot.views.decisions.wording import reason_kept
 from bot.views.meetings.items import TITLE, item_title
 from bot.views.meetings.who_is_there import who
@@ -46,7 +46,11 @@ def render_rows(
             title = words.say("item-numbered", number=numbers[entry.item.id], title=title)
         part = "part-one" if entry.item.confidential is None else "part-two"
         lines = [strong(title), *describe(entry), describe_new_title(entry, words)]
-        groups[part if is_listed(entry.item) else "awaiting"].append(section(*lines, accessory=menu(entry)))
+        # A section shows a web address as plain text, so lines with links go in a block of their own.
+        links = [line for line in lines if any(kind == "link" for kind, _ in pieces(line))]
+        rows = groups[part if is_listed(entry.item) else "awaiting"]
+        rows.append(section(*(line for line in lines if line not in links), accessory=menu(entry)))
+        rows += [rich(*map(paragraph, spaced(links)))] if links else []
     blocks = [block for name, rows in groups.items() if rows for block in (header(words.say(f"agenda-{name}")), *rows)]
     return bounded(blocks, MAX_ROWS, words.say("agenda-rows-cut"))
 

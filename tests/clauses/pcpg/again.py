@@ -43,7 +43,7 @@ async def the_chair_rules_on_an_interest(room):
     await room.taps(CHAIR, "item.rule.speak", on="The drivers work for us")
     assert "Volunteer drivers" in await room.told(DRIVERS, "ruled that you can speak on this item but not vote")
     console = await room.runs(CHAIR)
-    assert "Dewi Samuel (can speak but not vote)" in await console.go_to("Volunteer drivers")
+    assert "Dewi Samuel (can speak only)" in await console.go_to("Volunteer drivers")
     await console.put_in_full(title="Drivers", text="That the drivers are paid by the mile.", consensus="vote")
     await room.taps(DRIVERS, "vote.for", on="the drivers are paid by the mile")
     assert "Your vote was not recorded" in await room.told(DRIVERS, "“Drivers”")

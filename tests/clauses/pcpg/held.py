@@ -15,7 +15,7 @@ async def seven_members_make_the_quorum(room):
     await room.goes_to(datetime(2026, 12, 17, 10, tzinfo=LONDON))
     there = ["Dr Kwame Boateng", "Robert Ashdown", "Gwenllian Parry", "Simon Castell", "Carys Llewellyn", "Dewi Samuel"]
     console = room.console(CHAIR)
-    assert "6 present, 7 needed" in await console.start(*there, "housing-representative")
+    assert "6 present, 7 needed" in await console.start(*there, "Housing Representative")
     assert "You can discuss items but not decide them (clause 6)" in await console.open_business()
     assert console.submit_label == "Next item"
     await room.types("TEAMLEADER", "/quorate here")

@@ -68,7 +68,13 @@ def before_it(day: str) -> tuple[Step, ...]:
             )
             for at, types, taps, fills, shows in (
                 ("cluster", "/quorate agenda", "", {}, "Winter pressures"),
-                (OPEN, "", "agenda.confidential", {"item": "Winter", "reason": "It names staff"}, "(confidential: It"),
+                (
+                    OPEN,
+                    "",
+                    "agenda.confidential",
+                    {"item": "Winter", "reason": "It names staff"},
+                    "Part II (confidential)",
+                ),
                 (OPEN, "", "agenda.confidential", {"item": "Winter", "reason": ""}, "is not confidential"),
             )
         ),
