@@ -9,7 +9,6 @@ from typing import Any
 from storage.proof.comparing import ComparisonQueries
 from storage.proof.erasing import ErasureQueries
 from storage.queries import inbox, outbox
-from storage.queries.bodies import BodyQueries
 from storage.queries.budgets import BudgetQueries
 from storage.queries.channels import ChannelQueries
 from storage.queries.digests import DigestQueries
@@ -29,13 +28,12 @@ class Transaction(
     StatementQueries,
     BudgetQueries,
     PetitionQueries,
-    BodyQueries,
+    ComparisonQueries,
     InterestQueries,
     DigestQueries,
     DutyQueries,
     ChannelQueries,
     ErasureQueries,
-    ComparisonQueries,
 ):
     """One service call's access to the database.
 

@@ -16,10 +16,11 @@ from sqlalchemy import bindparam, select
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.proof.checkpoints import grown, root_of
-from storage.proof.coverage import FINGERPRINTED
-from storage.proof.fingerprints import BACKLOG, DELETE, Row, find_salts, has_backlog, layout_of
 from storage.proof.phrases import phrase
 from storage.proof.showing import LogExportQueries
+from storage.queries.bodies import BodyQueries
+from storage.queries.coverage import FINGERPRINTED
+from storage.queries.fingerprints import BACKLOG, DELETE, Row, find_salts, has_backlog, layout_of
 
 BACKLOG_DONE = "clock:rows:covered"
 """The event after which every row must have a fingerprint, in a workspace that is older than fingerprints."""
@@ -72,7 +73,7 @@ class _LoggedFacts:
                         del balance[digest]
 
 
-class ComparisonQueries(LogExportQueries):
+class ComparisonQueries(BodyQueries, LogExportQueries):
     def compare_with_log(self, body: str | None = None) -> Comparison:
         """Compare every covered row of the workspace with the logs.
 

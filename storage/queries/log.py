@@ -18,8 +18,8 @@ from storage.canonical import encode, moment, plain
 from storage.database.connection import DbConnection, Prepared
 from storage.database.failures import FrozenError
 from storage.facts import AuditEvent
-from storage.proof.fingerprints import RowTracker
 from storage.queries.audit import VERSION, genesis, leaf_hash
+from storage.queries.fingerprints import RowTracker
 from storage.queries.outcomes import OutcomeQueries
 from storage.queries.row_mapper import RowMapper
 from storage.tables.ledger import STORES_MINUTES

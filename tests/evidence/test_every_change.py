@@ -34,7 +34,7 @@ from storage.database import sqlite_file
 from storage.database.batch_reads import BatchReadConnection
 from storage.facts import Act
 from storage.proof import comparing
-from storage.proof.coverage import FINGERPRINTED
+from storage.queries.coverage import FINGERPRINTED
 from storage.tables import METADATA
 from storage.transaction import Transaction
 from tests.databases import sqlite_url
@@ -58,6 +58,7 @@ class History:
     known: dict
 
     def read(self):
+        self.known.pop("installation", None)  # A test may have changed it.
         link = BatchReadConnection(self.connection, DIALECT, self.known)
         return Transaction(link, ACT, lambda _: self.now, writing=False)
 
@@ -72,7 +73,7 @@ class History:
     def edit(self, table, column, where="1"):
         """Give a column of one row a different value, preferring a row in which it has one."""
         model = METADATA.tables[table].c
-        mine = f"team = '{TEAM}' AND {where}"
+        mine = f"team = '{TEAM}' AND {where}" if "team" in model else where
         query = f"SELECT rowid, \"{column}\" FROM {table} WHERE {mine} ORDER BY coalesce(\"{column}\", '') = '', rowid"  # noqa: S608 - names from the models
         row = self.connection.execute(query).fetchone()
         assert row, f"the story leaves {table} empty"
@@ -128,7 +129,8 @@ def columns_read(history):
     history.connection.set_authorizer(None)
     assert built == set(Document)
     assert {("agendaitems", "note"), ("budgets", "amount_pence"), ("people", "name"), ("ballots", "cast_by")} <= columns
-    return columns
+    # Stored minutes and issued files are kept as texts, which this story does not read back.
+    return columns | {("texts", column.name) for column in METADATA.tables["texts"].c}
 
 
 def list_documents(tx):

@@ -132,7 +132,7 @@ def verify(tx: Transaction, query: VerifyQuery) -> VerifyReport:
 
 def _check_decision(tx: Transaction, ident: str, events: list[Mapping[str, Any]]) -> list[str]:
     """List a decision's problems. Altered rows can make it impossible to load, which is reported as one too."""
-    name, problems = ident, []
+    name, problems = ident, list[str]()
     try:
         if (decision := tx.decision(ident)) is not None:
             name = decision.ref

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from storage.facts import Act
-from storage.proof.coverage import FINGERPRINTED
+from storage.queries.coverage import FINGERPRINTED
 
 if TYPE_CHECKING:
     from storage.transaction import Transaction

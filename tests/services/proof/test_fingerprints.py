@@ -8,8 +8,8 @@ import pytest
 
 from bot.jobs import fingerprint_earlier_rows
 from bot.services.read_models.explanation import VerifyQuery, verify
-from storage.proof.coverage import CHECKED_SEPARATELY, WORKING_COLUMNS, WORKING_TABLES
-from storage.proof.fingerprints import Layout
+from storage.queries.coverage import CHECKED_SEPARATELY, WORKING_COLUMNS, WORKING_TABLES
+from storage.queries.fingerprints import Layout
 from storage.tables import METADATA
 from tests.services.decisions.test_explaining import problems, tamper
 from tests.services.world import PEOPLE, TEAM, World

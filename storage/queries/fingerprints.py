@@ -27,7 +27,7 @@ from storage.canonical import moment
 from storage.columns import Instant
 from storage.database.batch_reads import among, listed
 from storage.database.connection import Cursor, DbConnection, Prepared
-from storage.proof.coverage import FINGERPRINTED, WORKING_COLUMNS
+from storage.queries.coverage import FINGERPRINTED, WORKING_COLUMNS
 
 Row = tuple[Any, ...]
 BACKLOG = ""
