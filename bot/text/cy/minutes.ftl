@@ -166,4 +166,4 @@ minute-action-for = { $task } ({ $owner }{ $due ->
 ## Notice of decision
 
 decision-notice-urgency = Pam na allai aros:
-decision-notice-decided-at = Penderfynwyd { MEDDAL($moment) }.
+decision-notice-decided-at = Cofnodwyd { MEDDAL($moment) }.

@@ -171,4 +171,4 @@ minute-action-for = { $task } ({ $owner }{ $due ->
 ## Notice of decision
 
 decision-notice-urgency = Why it could not wait:
-decision-notice-decided-at = Decided on { $moment }.
+decision-notice-decided-at = Recorded on { $moment }.

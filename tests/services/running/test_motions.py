@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.papers.kept import said_in
 from bot.rules.calendar.notice import check_notice
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice
@@ -57,7 +58,7 @@ async def test_a_motion_is_put_once_two_who_are_there_support_it_and_the_minutes
     assert await put("gp", "dental") == {}
 
     brief = await m.look(world, meeting, m.LEAD)
-    minuted = str(minutes(brief, words()))
+    minuted = said_in(minutes(brief, words()))
     assert f"Proposed by {brief.held['gp']}, seconded by {brief.held['dental']}." in minuted
 
 
