@@ -44,7 +44,7 @@ async def what_is_not_agreed_goes_to_the_next_meeting(room):
     await room.sends(COUNCIL, title="Falls pilot")
     await begun(room, room.at(30, 10))
     assert "next meeting" in await voted(room, "Falls pilot")
-    assert "(clause 4.3)" in room.window(CHAIR)
+    assert "clause 4.3" in await room.explains(CCG, "Falls pilot")
     await room.console(CHAIR).next_item("The CCG wants to see the costs.")
     await closed(room)
 
