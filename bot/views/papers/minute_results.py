@@ -18,7 +18,7 @@ from bot.views.decisions.status import has_casting_vote
 from bot.views.decisions.tallies import agreed_there, explains_result, heads
 from bot.views.decisions.ties import TIES, explain_tie
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
-from bot.views.papers.runs import runs, typed
+from bot.views.papers.runs import NAME, runs, typed
 from storage.facts import ItemKind, ItemState, SittingState
 
 if TYPE_CHECKING:
@@ -98,7 +98,7 @@ def _introduce_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[
     sentences = [words.say("minutes-looked-at", said=own(put.looked_at, MAX_QUOTE))] if put.looked_at else []
     sentences = [words.say("full-stop", sentence=sentence.removesuffix(".")) for sentence in sentences]
     sentences.append(who_was(put.decision.consulted, words))
-    match [name_person(who, brief, words) for who in put.supported_by]:
+    match [own(brief.names.get(who, ""), NAME) or name_person(who, brief, words) for who in put.supported_by]:
         case [proposer]:
             sentences.append(words.say("motion-proposed", who=proposer))
         case [proposer, *seconders]:
