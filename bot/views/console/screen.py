@@ -212,12 +212,14 @@ def _render_controls(console: Console, middle: Middle, words: Words) -> Block:
         button("meeting.preside", words.say("title-preside"), meeting),
         button("meeting.close", words.say("title-closing"), meeting) if is_free and item is not None else None,
     ]
+    attendance = button("meeting.attendance", words.say("title-attendance"), meeting)
+    is_crowded = any(block.get("block_id") == "late" for block in middle.blocks)  # A late item has its own buttons.
     return actions(
         "controls",
         *middle.buttons,
         None if console.is_hidden else button("meeting.action", words.say("title-action"), meeting),
-        button("meeting.attendance", words.say("title-attendance"), meeting),
-        menu(*options),
+        None if is_crowded else attendance,
+        menu(attendance if is_crowded else None, *options),
     )
 
 
