@@ -150,7 +150,7 @@ def listed_under(heading):
     """Return the names in the first column of the table under a heading of the manual."""
     section = MANUAL.read_text().split(f"### {heading}\n")[1].split("\n#")[0]
     cells = [line.split("|")[1] for line in section.splitlines() if line.startswith("|")]
-    return {name for cell in cells for name in re.findall("`(.+?)`", cell)}
+    return {name for cell in cells[2:] for name in cell.replace("`", "").replace(",", "").split()}
 
 
 def test_the_untouched_history_agrees(history):
