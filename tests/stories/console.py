@@ -138,7 +138,7 @@ class Console:
         return self.text
 
     async def go_to(self, title: str) -> str:
-        return self.text if title in self.title else await self.fill_in("console.agenda", item=title)
+        return self.text if title in self.title else await self.fill_in("console.agenda", go_to=title)
 
     async def discuss(self) -> str:
         """Get to the fields for a motion on the current item, even if one has been decided already."""

@@ -181,7 +181,7 @@ async def change_stage(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def go_to_item(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(take_item, TakeItem(act=tap.act, item=tap.entered("item")))
+    result = await desk.run(take_item, TakeItem(act=tap.act, item=tap.entered("go_to")))
     return await respond_to_meeting_form(desk, tap, result, "item-taken-done")
 
 

@@ -31,7 +31,7 @@ def render_agenda(brief: MeetingBrief, words: Words, notice: str = "") -> Block:
         if item.item.state == "accepted" and item.item.id != brief.sitting.item and not brief.open_votes
     ]
     blocks = [section(notice)] if notice else []
-    blocks += [form.chosen(Field(name="item", label=words.say("column-item")), choices)] if choices else []
+    blocks += [form.chosen(Field(name="go_to", label=words.say("column-item")), choices)] if choices else []
     blocks.append(actions("agenda", button("agenda.add", words.say("submit-item"), meeting), *mark(brief, words)))
     numbers = number_items(brief)
     lines = [item_line(item, brief, words) for item in brief.items if item.item.id in numbers]

@@ -262,7 +262,7 @@ def among_partners(day: str) -> tuple[Step, ...]:
         Step(who=chair, at=OPEN, taps="agenda.add", keeps=True, shows=("Title",)),
         Step(who=chair, at=OPEN, fills={"title": "The fund"}, keeps=True, shows=("Any interests to declare?",)),
         Step(who=chair, at=OPEN, taps="console.agenda", keeps=True, shows=("Add item",)),
-        Step(who=chair, at=OPEN, fills={"item": "The fund"}, keeps=True, shows=("Next step",)),
+        Step(who=chair, at=OPEN, fills={"go_to": "The fund"}, keeps=True, shows=("Next step",)),
         Step(who=chair, at=OPEN, taps="meeting.put", fills=put, shows=("Voting is open",)),
         Step(who=partner, **where, on=card, taps="decision.needed", keeps=True, shows=("Vote details",)),
         Step(who=partner, at=OPEN, taps="authority.lack"),
