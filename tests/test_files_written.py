@@ -253,7 +253,7 @@ def test_an_auditor_learns_whether_a_file_went_out_so(closed, tmp_path, capsys):
     capsys.readouterr()
     assert main(["verify", str(evidence), "--file", str(minutes)]) == 0
     assert "went out" in capsys.readouterr().out
-    assert main(["verify", str(evidence), "--file", str(other)]) == 4
+    assert main(["verify", str(evidence), "--file", str(other)]) == 2
     output = capsys.readouterr().out
     assert "UNKNOWN FILE: other.docx" in output
     assert "DOES NOT AGREE" not in output

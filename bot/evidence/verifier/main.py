@@ -12,12 +12,12 @@ from bot.evidence.verifier.bundle import Bundle, UnreadableError
 from bot.evidence.verifier.checking import Checked
 from bot.evidence.verifier.log import sha256
 
-AGREES, DIFFERS, CANNOT_TELL, UNKNOWN_FILE = 0, 2, 3, 4
+AGREES, DIFFERS, CANNOT_TELL = 0, 2, 3
 MAX_PROBLEMS = 20
 
 
 def main(arguments: Sequence[str] | None = None, out: TextIO | None = None) -> int:
-    """0 it agrees, 2 it does not, 3 the file cannot be judged, 4 it agrees but does not know a `--file`."""
+    """Return 0 if the record agrees, 2 if it does not or a `--file` is unknown, and 3 if it cannot be read."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("bundle", help="the file that ends in -evidence.zip")
     parser.add_argument("--words", action="append", default=[], help="four words that somebody noted of the record")
@@ -48,7 +48,7 @@ def verify(bundle: str, words: Sequence[str], against: str | None, files: Sequen
         more = [f"And {len(wrong) - MAX_PROBLEMS} more."] if len(wrong) > MAX_PROBLEMS else []
         lines = ["THIS RECORD DOES NOT AGREE.", *(f"- {one}" for one in wrong[:MAX_PROBLEMS]), *more]
     out.write("\n".join([*lines, *unknown, *unchecked(checked)]) + "\n")
-    return DIFFERS if wrong else UNKNOWN_FILE if unknown else AGREES
+    return DIFFERS if wrong or unknown else AGREES
 
 
 def told(checked: Checked, words: Sequence[str], against: str | None) -> Iterator[str]:
