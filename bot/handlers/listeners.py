@@ -43,7 +43,7 @@ _BOLT_LOG.setLevel(logging.ERROR)  # Bolt's warnings quote payloads, which can s
 def create_bolt_app(desk: HandlerContext, oauth_flow: AsyncOAuthFlow | None = None) -> AsyncApp:
     """Create the app that serves both HTTP and Socket Mode.
 
-    There is one listener for each kind of request, and it looks the handler up by name. Bolt tries its listeners in
+    There is one listener for each kind of request, which looks the handler up by name. Bolt tries its listeners in
     turn, so one for each of some 350 handlers would cost more than recording a vote does.
     """
     app = AsyncApp(
@@ -64,6 +64,12 @@ def create_bolt_app(desk: HandlerContext, oauth_flow: AsyncOAuthFlow | None = No
         attaching_function_token_enabled=False,
         attaching_conversation_kwargs_enabled=False,
     )
+    _add_listeners(app, desk)
+    app.error(log_unhandled_error)
+    return app
+
+
+def _add_listeners(app: AsyncApp, desk: HandlerContext) -> None:
     unknown_verb = make_fallback_handler(VERBS)
 
     @app.action({"type": "block_actions", "action_id": _ANY})
@@ -85,9 +91,6 @@ def create_bolt_app(desk: HandlerContext, oauth_flow: AsyncOAuthFlow | None = No
     @app.event(_ANY)
     async def on_event(ack: AsyncAck, interaction: Interaction) -> None:
         await run_handler(ack, desk, interaction, EVENTS.get(interaction.name))
-
-    app.error(log_unhandled_error)
-    return app
 
 
 class ParseInteraction(AsyncMiddleware):

@@ -21,6 +21,8 @@ from bot.text.catalogue import languages
 
 ROOT = Path(bot.__file__).parent.parent
 NEVER_RENDERED = {
+    "balance-{}": {"complete"},  # A complete total needs no note.
+    "balances-{}": {"complete"},
     "button-casting-{}": {"abstain"},
     "consensus-receipt-{}": {"lacks-authority", "position", "view"},  # These use statement-receipt.
     "counted-said-{}": {"nothing"},  # Such an answer is left out of the dispute.

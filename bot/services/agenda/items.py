@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypedDict, Unpack
 from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.duties import from_meeting
@@ -103,6 +103,15 @@ def not_in_notice(house: MeetingFacts, item: AgendaItem) -> Finding | None:
     return Finding(code="not-in-the-notice", clause=kind.clause, met=False, facts=facts, reading=kind.reading)
 
 
+class ItemDetails(TypedDict, total=False):
+    """The fields of an `AgendaItem` that `enter_item` stores as they are given."""
+
+    presenter: str
+    minutes_allowed: int | None
+    standing: str
+    former_titles: str | None
+
+
 def enter_item(
     tx: Transaction,
     house: MeetingFacts,
@@ -117,10 +126,7 @@ def enter_item(
     confidential: str | None = None,
     matter: str = "",
     automatic: bool = False,
-    presenter: str = "",
-    minutes_allowed: int | None = None,
-    standing: str = "",
-    former_titles: str | None = None,
+    **details: Unpack[ItemDetails],
 ) -> AgendaItem:
     """Store an item in its usual position on the agenda; one that comes late is proposed only.
 
@@ -146,11 +152,12 @@ def enter_item(
         decision=decision,
         confidential=about.confidential if about and confidential is None else confidential,
         matter=about.matter if about else matter or item_id,
-        presenter=presenter,
-        minutes_allowed=minutes_allowed,
-        standing=standing,
-        former_titles=former_titles,
+        **details,
     )
+    return _store_item(tx, item)
+
+
+def _store_item(tx: Transaction, item: AgendaItem) -> AgendaItem:
     tx.add_item(item)
     place_item(tx, item)
     if item.matter != item.id:

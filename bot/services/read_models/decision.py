@@ -236,7 +236,7 @@ class DecisionBrief:
     referred_to: Meeting | None = None
     """The meeting whose agenda has it, if it was referred or deferred."""
     proposed_by: str = ""
-    """The member who proposed it, if someone else started the vote. It is read only together with `names`."""
+    """The member who proposed it, if someone else started the vote. It is read with the outlook or result."""
 
     @property
     def casting_voter(self) -> str | None:

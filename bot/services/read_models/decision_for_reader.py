@@ -60,15 +60,14 @@ def brief_of(
 
     `reckon`: with its outlook, which takes longer than all the rest, and with names. `names`: with names alone.
     """
-    names = names or reckon or decision.state is DecisionState.CLOSED
+    is_full = reckon or decision.state is DecisionState.CLOSED
+    names, viewer = names or is_full, reader or (EVERYONE if decision.confidential is None else tx.act.person)
     facts, body, terms = load_facts(tx, decision), get_body(tx, decision), tx.terms_on(decision)
     outcome, presiding, recorded = outcome_now(tx, facts), presider(tx, decision, terms), _recorded(tx, facts, reader)
     signing = _signing(tx, facts, terms, outcome)
     brief = DecisionBrief(
         **_as_opened(tx, decision, terms),
-        funding=funding_of(
-            tx, decision, reader=reader or (EVERYONE if decision.confidential is None else tx.act.person)
-        ),
+        funding=funding_of(tx, decision, reader=viewer),
         outlook=_outlook(facts, terms, reader, now) if reckon and decision.state is DecisionState.OPEN else None,
         outcome=outcome,
         announced=decision.outcome,
@@ -79,13 +78,12 @@ def brief_of(
         signature=facts.signature,
         ratification=None if facts.fallen else facts.ratification,
         next_meeting=next(iter(tx.meetings(body.id, after=now)), None),
-        asked_meeting=may_be_asked(tx, decision, now) if _ratifies(outcome) else None,
-        answered=answered(tx, facts) if _ratifies(outcome) else None,
+        **(_describe_ratifying(tx, facts, now) if _ratifies(outcome) else {"asked_meeting": None, "answered": None}),
         reader=reader_on(tx, facts, terms, reader, presiding.person if presiding else None) if reader else None,
         attendees=tx.attendees(body.id),
         **_describe_turnout(facts, terms),
         chosen=_chosen(facts, reader),
-        **(_name_people(tx, facts, signing, recorded) if names else {}),
+        **(_name_people(tx, facts, signing, recorded, with_proposer=is_full) if names else {}),
         **_describe_stage(facts),
         money=money_brief(tx, decision, presiding.person if presiding else None),
         recorded=recorded,
@@ -102,11 +100,20 @@ def brief_of(
     return decision_shown(tx, brief, decision, reader or tx.act.person)
 
 
+def _describe_ratifying(tx: Transaction, facts: DecisionFacts, now: datetime) -> dict[str, Any]:
+    return {"asked_meeting": may_be_asked(tx, facts.decision, now), "answered": answered(tx, facts)}
+
+
 def _name_people(
-    tx: Transaction, facts: DecisionFacts, signing: Mapping[str, Any], recorded: tuple[RecordedVote, ...]
+    tx: Transaction,
+    facts: DecisionFacts,
+    signing: Mapping[str, Any],
+    recorded: tuple[RecordedVote, ...],
+    *,
+    with_proposer: bool,
 ) -> dict[str, Any]:
     decision = facts.decision
-    proposal = tx.proposal_behind(decision.id) if decision.channel is Channel.REMOTE else None
+    proposal = tx.proposal_behind(decision.id) if with_proposer and decision.channel is Channel.REMOTE else None
     proposer = proposal.proposed_by if proposal and proposal.proposed_by != decision.opened_by else ""
     return {"proposed_by": proposer, "names": _names(tx, facts, signing, recorded, proposer)}
 

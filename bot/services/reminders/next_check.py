@@ -135,9 +135,7 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
     open_decisions = tx.decisions(body=body.id, state=DecisionState.OPEN, limit=OPEN_LIMIT)
     duties = owed_now(tx, body, now)
     reminders, digest_changes = reminders_coming(tx, body, duties, since, now), told_changes(tx, body, duties, now)
-    early = tuple(
-        decision.id for decision in open_decisions if may_close_now(tx, CloseEarly(act=act, decision=decision.id))
-    )
+    early = tuple(vote.id for vote in open_decisions if may_close_now(tx, CloseEarly(act=act, decision=vote.id)))
     retry_at = now + RETRY_DELAY if digest_changes.busy else None
     check_times = (*_list_check_times(tx, body, open_decisions, now), reminders.next, retry_at)
     return Look(

@@ -97,7 +97,7 @@ def record_vote(tx: Transaction, command: RecordVote) -> VoteRecorded | Refusal 
         evidence=evidence,
         at=now,
     )
-    return _recorded(tx, decision, vote, command.choice, ballot.reason)
+    return _recorded(tx, decision, vote, command.choice, ballot.reason or "")
 
 
 def _bar(tx: Transaction, decision: Decision, terms: Terms, command: RecordVote, holder: str | None) -> Finding | None:

@@ -217,8 +217,10 @@ async def test_a_member_who_sent_nobody_stays_in_the_minutes_as_they_were(either
     for step in steps:
         assert not isinstance(await step(), Refusal)
     said = await minuted(either, meeting)
-    assert any(PEOPLE["medicines"] in line and line.endswith(" – Apologies") for line in said)
-    assert any(PEOPLE["third-sector"] in line and line.endswith(" – Absent") for line in said)
-    assert not [line for line in said if "Left at" in line or "Not present. Deputy" in line]
+    assert f"Apologies: @{PEOPLE['medicines']}" in said
+    assert any(line.startswith("Absent: ") and PEOPLE["third-sector"] in line for line in said)
+    assert [line for line in said if line.startswith("Present: ")] == [
+        "Present: @U01 (Lead), @U02, @U03, @U04, @U05, @U06, @U07"
+    ]
     assert len([line for line in said if line.startswith("Not counted: ") and "did not send this person" in line]) == 2
     assert (await look(either, meeting)).quorum.present == 7

@@ -212,7 +212,7 @@ async def test_closing_the_meeting_warns_first_and_then_it_lapses(world):
     await assert_ended(world, decision, "lapsed")
     refused(await gives(world, decision, CHAIR), "casting-ended", "6")
     assert (await matters(world, meeting))[0].state == "done"
-    assert "the vote was tied and the casting vote lapsed" in shown(minutes(await look(world, meeting), ENGLISH))
+    assert "The casting vote was not given in time, and lapsed" in shown(minutes(await look(world, meeting), ENGLISH))
 
 
 async def test_it_lapses_at_a_meeting_that_no_one_closes(world):

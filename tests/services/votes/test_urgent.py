@@ -88,7 +88,7 @@ async def test_a_withdrawal_is_told_to_everybody_who_has_voted_or_said_something
 async def test_an_ended_matter_is_opened_again_as_a_new_decision_and_the_log_says_after_which(world):
     ordinary = {"decision_class": "ordinary", "amount": ""}  # Spending cannot be put to two votes at once.
     decision = await world.opened(**ordinary)
-    running = await world.opened(after=decision, **ordinary)
+    running = await world.opened(after=decision, text="That we run the clinic on Fridays.", **ordinary)
     await withdraws(world, running)
     await withdraws(world, decision)
     again = await world.opened(after=decision)
