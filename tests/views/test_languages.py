@@ -30,12 +30,12 @@ from tests.views import (
 )
 from tests.views import briefs as b
 from tests.views.bodies import test_bodies
-from tests.views.meetings import test_meetings
+from tests.views.meetings import consoles, test_meetings
 from tests.views.reading import buttons, read
 
 SPEAKING = (
     *(every, test_bodies, test_meetings, acting_briefs, away_briefs, body_briefs),
-    *(decision_briefs, duty_briefs, form_briefs, interest_briefs, result_briefs),
+    *(decision_briefs, duty_briefs, form_briefs, interest_briefs, result_briefs, consoles),
 )
 DRAWING = (every, test_bodies, test_meetings)
 WELSH, ENGLISH = words("cy"), words()

@@ -154,6 +154,10 @@ minute-signed = Llofnod ({ CAP($chair) }):
 
 minute-action = CAM GWEITHREDU { $number }:
 minute-action-unnumbered = CAM GWEITHREDU:
+minute-action-verbs =
+    adolygu adrodd anfon archebu cadarnhau cwblhau cyflwyno cyhoeddi cysylltu diweddaru drafftio gofyn gwahodd gwirio
+    paratoi rhannu trafod trefnu ysgrifennu
+minute-action-passive = i’w
 minute-action-to = { CAP($owner) }: { $task }{ $due ->
     [none] { "" }
    *[other] , erbyn { $due }

@@ -21,13 +21,6 @@ if TYPE_CHECKING:
     from storage.facts import ActionPoint
 
 MAX_ACTION = 900
-_VERBS = """
-    add agree amend arrange ask book bring chase check circulate collect compare complete confirm consult contact
-    convene discuss draft draw email establish explore find follow get identify inform investigate invite liaise look
-    make meet obtain order organise prepare present produce provide publish raise report review revise seek send set
-    share speak submit talk tell update write
-"""
-_IMPERATIVES = frozenset(_VERBS.split())
 
 
 def select_actions(actions: Iterable[ActionPoint], brief: MeetingBrief, *, part_two: bool) -> list[ActionPoint]:
@@ -65,8 +58,9 @@ def _describe(action: ActionPoint, brief: MeetingBrief, words: Words) -> Runs:
     label = words.say("minute-action", number=number) if number else words.say("minute-action-unnumbered")
     task = own(action.words, MAX_ACTION).removesuffix(".")
     first = task.partition(" ")[0].lower()
-    # "Simon to draft…" reads well only if the action was typed as an instruction, in English.
-    is_instruction = words.language == "en" and first in _IMPERATIVES and " to be " not in task
+    # "Simon to draft…" reads well only if the action was typed as an instruction, in the language of the minutes.
+    is_passive = f" {words.say('minute-action-passive')} " in task
+    is_instruction = first in words.say("minute-action-verbs").split() and not is_passive
     sentence = words.say(
         "minute-action-to" if is_instruction else "minute-action-for",
         owner=name_person(action.owner, brief, words),
