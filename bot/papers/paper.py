@@ -39,6 +39,7 @@ class Heading:
     section: str = ""
     marking: str = ""
     """If set, the heading starts a new page, and this replaces the marking at the top of every page from there on."""
+    new_page: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -54,6 +54,7 @@
 
 #for part in paper.parts {
   if part.kind == "heading" {
+    if part.new_page { pagebreak(weak: true) }
     if part.marking != "" {
       pagebreak(weak: true)
       [#metadata(part.marking) <marking>]

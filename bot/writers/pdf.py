@@ -108,7 +108,13 @@ def _part(part: Part, after: Part | None) -> dict[str, Any]:
     match part:
         case Heading():
             runs = _runs(part.runs, WIDTH * 0.7)
-            return {"kind": "heading", "level": part.level, "runs": runs, "marking": part.marking}
+            return {
+                "kind": "heading",
+                "level": part.level,
+                "runs": runs,
+                "marking": part.marking,
+                "new_page": part.new_page,
+            }
         case Para():
             return {
                 "kind": "para", "look": part.look, "runs": _runs(part.runs, WIDTH - 20),

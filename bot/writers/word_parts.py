@@ -61,7 +61,9 @@ class Parts:
         stays = "<w:keepNext/>" if leads_to(part, after) else ""
         match part:
             case Heading():
-                return self.line(f"heading {part.level}", self._marked(part))
+                return self.line(
+                    f"heading {part.level}", self._marked(part), "<w:pageBreakBefore/>" if part.new_page else ""
+                )
             case Para():
                 return self._para(part, stays, after_table=isinstance(before, Table))
             case Bullets():

@@ -192,7 +192,7 @@ def answer_correction(
     tx.log(house.body.id, "slack:minutes:correction-answered", {**data, "words": tx.text(words) if words else None})
 
     tell_at(tx, "minutes-corrected", house, asked.person, ident, correction=asked.id)
-    if command.taken and store_copies is not None and house.sitting.minutes is MinutesState.DRAFT:
+    if store_copies is not None and house.sitting.minutes is MinutesState.DRAFT:
         store_copies(tx, house.meeting.id)
     if command.taken:
         send_redraft(tx, house, asked, ident, changed)

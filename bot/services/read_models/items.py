@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from bot.rules.facts.findings import Waiting
 from bot.services.agenda.items import is_withdrawn, not_in_notice
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import DECIDED
@@ -15,7 +16,7 @@ from bot.services.record.awaited_rulings import answered
 from bot.services.record.budgets import funding_of
 from bot.services.record.dispute_stage import dispute_before
 from bot.services.record.disputes import dispute_of, dispute_on
-from bot.services.record.outcomes import ended, opened_again, put_before, settled_by
+from bot.services.record.outcomes import ended, opened_again, outcome_now, put_before, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
 from bot.services.record.ratification_meetings import answer_at
 from bot.services.record.roll import take_roll
@@ -34,6 +35,7 @@ if TYPE_CHECKING:
     from bot.services.record.budgets import BudgetBrief, FundingBrief
     from bot.services.record.dispute_stage import InDispute
     from bot.services.record.disputes import Dispute
+    from bot.services.record.facts import DecisionFacts
     from bot.services.record.spending import SpendingStatus
     from storage.facts import AgendaItem, Conflict, Decision, ItemConflict, Meeting, MoneyWord, Nomination, Ratification
     from storage.facts.between import SentUp
@@ -70,6 +72,9 @@ class PutBrief:
     spending: SpendingStatus | None = None
     proxies: Mapping[str, str] = field(default_factory=dict)
     """Who held each proxy that was counted, by the seat of the member who gave it."""
+    by_show_of_hands: bool = False
+    names_voters: bool = False
+    """False for a secret ballot."""
 
     @property
     def is_open(self) -> bool:
@@ -127,6 +132,10 @@ class ItemBrief:
     """Of the decision to ratify or to note."""
     replaceable: tuple[Decision, ...] = ()
     """The decisions in force that a new motion can replace. Only filled in for the form that puts one."""
+    awaits_signature: bool = False
+    """The decision to ratify has been neither signed nor declined."""
+    minutes_amended: bool = False
+    """A correction to those minutes was accepted."""
 
     @property
     def answer(self) -> Ratification | None:
@@ -204,6 +213,8 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
             quorum=quorum_on(tx, house, decision) if running else None,
             outcome=outcome,
             proxies=_find_counted_proxies(tx, decision, outcome),
+            by_show_of_hands=any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id)),
+            names_voters=tx.terms_on(decision).ballots.shown != "never",
             conflicts=tx.conflicts(decision.id),
             nominations=tx.nominations(decision=decision.id),
             money=tx.money_words(decision.id),
@@ -271,6 +282,7 @@ def _item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> ItemBrief:
                 spending=_find_status(tx, about, item.meeting) if about else None,
                 ratification=answer_at(tx, item.meeting, facts) if facts else None,
                 answered=answered(tx, facts) if facts else None,
+                awaits_signature=facts is not None and _awaits_signature(tx, facts),
                 dispute=dispute_of(tx, facts) if facts else None,
                 disputed_at=_disputed_at(tx, about) if about else None,
                 funding=funding_of(tx, about, reckon=False) if about else None,
@@ -278,6 +290,14 @@ def _item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> ItemBrief:
         case "minutes":
             return _of_minutes(tx, item, there)
     return ItemBrief(item=item, put=there, in_dispute=dispute_before(tx, put_before(tx, item)))
+
+
+def _awaits_signature(tx: Transaction, facts: DecisionFacts) -> bool:
+    """The rules also call it a wait for a signature while a veto is still possible."""
+    outcome = outcome_now(tx, facts)
+    if outcome is None or Waiting.SIGNATURE not in outcome.waiting_for:
+        return False
+    return tx.signature(facts.decision.id) is None and not any(finding.code == "veto" for finding in outcome.findings)
 
 
 def _find_status(tx: Transaction, decision: Decision, meeting: str) -> SpendingStatus | None:
@@ -298,6 +318,7 @@ def _of_minutes(tx: Transaction, item: AgendaItem, put: tuple[PutBrief, ...]) ->
         minutes_of=tx.meeting(item.decision),
         minutes_sent=theirs is None or theirs.minutes is not MinutesState.NONE,
         minutes_approved=approved is not None and (closed is None or approved <= closed),
+        minutes_amended=any(correction.taken for correction in said),
         open_corrections=sum(1 for one in said if not one.answers) - sum(1 for one in said if one.answers),
     )
 

@@ -8,9 +8,10 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.services.meetings.quorum import quorum_at
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
-from bot.services.record.roll import list_mandates
+from bot.services.record.roll import list_mandates, take_roll
 from storage.facts import ItemState, PlaceKind, PresenceState
 
 if TYPE_CHECKING:
@@ -46,6 +47,8 @@ class Minuted:
     confidential_actions: frozenset[str] = frozenset()
     redrafted_at: tuple[datetime, ...] = ()
     """When each correction was accepted. Everyone may know this, even if they may not read the corrections."""
+    was_always_quorate: bool = False
+    """The members who neither came late nor left were a quorum by themselves."""
 
     @property
     def people(self) -> set[str]:
@@ -67,8 +70,12 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     ]
     confidential = _find_confidential(tx, known)
     second_series = _find_second_series(tx, house.body.id, known) if known else confidential
+    attended = record_attendance(tx, house)
+    stays = attended.attendance.stays if attended.attendance else ()
+    moved = {*came, *(stay.seat for stay in stays if stay.until is not None)}
     return replace(
-        record_attendance(tx, house),
+        attended,
+        was_always_quorate=_is_quorate_without(tx, house, moved),
         action_numbers=_number_in_two_series(known, second_series, house.terms.time_zone),
         confidential_actions=confidential,
         redrafted_at=tuple(entry.at for entry in tx.corrections(house.meeting.id) if entry.answers and entry.taken),
@@ -78,6 +85,14 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         earlier=tuple(sorted(earlier, key=lambda one: (one.due or "9999", one.entered_at))),
         next=next(iter(tx.meetings(house.body.id, after=house.meeting.held_at)), None),
     )
+
+
+def _is_quorate_without(tx: Transaction, meeting: MeetingFacts, seats: set[str]) -> bool:
+    """Proxies are left out too, because their holders may be among those who were away."""
+    record = take_roll(tx, meeting).to_record()
+    deputies = tuple(deputy for deputy in record.alternates if deputy.seat not in seats)
+    record = replace(record, present=record.present - seats, alternates=deputies, proxies=())
+    return quorum_at(meeting.terms, meeting, record=record).met is True
 
 
 def list_open_actions(tx: Transaction, meeting: Meeting, zone: str) -> Minuted:

@@ -47,6 +47,8 @@ class Renderer(Protocol):
 
     def render_draft(self, edition: EditionBrief, language: str) -> Paper: ...
 
+    def update_corrections(self, paper: Paper, edition: EditionBrief, language: str) -> Paper: ...
+
     def render_in_first_layout(self, edition: EditionBrief, language: str) -> Paper: ...
 
     def mark_approved(self, paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | None) -> Paper: ...
@@ -69,7 +71,7 @@ class StoreEarlierMinutes:
 
 
 def store_minutes(tx: Transaction, meeting: str, *, renderer: Renderer) -> None:
-    """Store the draft that is being sent, or mark the stored draft as approved. The caller has locked the meeting."""
+    """Store the draft that is being sent or corrected, or mark it as approved. The caller has locked the meeting."""
     brief = _load_brief(tx, meeting)
     if brief is not None:
         _store(tx, brief, find_stored(tx, brief.body.id, meeting), renderer)
@@ -115,15 +117,15 @@ def _is_approved(brief: MeetingBrief) -> bool:
 
 
 def _store(tx: Transaction, brief: MeetingBrief, draft: StoredMinutes | None, renderer: Renderer) -> None:
-    if not _is_approved(brief):
+    if draft is not None and is_current(tx, draft):
+        stored = _revise(tx, draft, brief, renderer)
+    elif not _is_approved(brief):
         stored = _render_drafts(tx, brief, renderer)
-    elif draft is not None and is_current(tx, draft):
-        stored = _approve(tx, draft, brief, renderer)
     else:
         # No stored draft applies, so members have been reading one that is rendered from the record.
         sitting = replace(brief.sitting, minutes=MinutesState.DRAFT, minutes_approved_at=None)
         draft = _render_drafts(tx, replace(brief, sitting=sitting), renderer)
-        stored = _approve(tx, draft, brief, renderer)
+        stored = _revise(tx, draft, brief, renderer)
         for commitment in {commitment for edition in draft.editions for commitment in edition.hashes.values()}:
             tx.forget_text(commitment)  # These are never logged, so an erasure would not find them.
     log_stored(tx, brief.body.id, stored)
@@ -147,20 +149,33 @@ def _render_drafts(tx: Transaction, brief: MeetingBrief, renderer: Renderer) -> 
     return _describe(tx, brief, editions)
 
 
-def _approve(tx: Transaction, draft: StoredMinutes, brief: MeetingBrief, renderer: Renderer) -> StoredMinutes:
-    checkpoint = latest_checkpoint(tx, brief.body.id)
+def _revise(tx: Transaction, draft: StoredMinutes, brief: MeetingBrief, renderer: Renderer) -> StoredMinutes:
+    """Bring a draft's list of corrections up to date, and mark it approved if it is. The rest stays as it was sent."""
+    is_approved = _is_approved(brief)
+    checkpoint = latest_checkpoint(tx, brief.body.id) if is_approved else None
+    sources = {_identify(edition): edition for edition in list_editions(tx, brief)} if brief.corrections else {}
 
-    def approve_copy(commitment: str) -> str:
-        copy = load_copy(tx, commitment)
+    def revise_copy(edition: Edition, language: str) -> str:
+        copy = load_copy(tx, edition.hashes[language])
         if copy is None:
-            return commitment  # It has been altered, and stays unreadable.
-        return save_copy(tx, replace(copy, tree=packed(renderer.mark_approved(copy.unpack(), brief, checkpoint))))
+            return edition.hashes[language]  # It has been altered, and stays unreadable.
+        paper, source = copy.unpack(), sources.get(_identify(edition))
+        if source is not None and source.brief.corrections:
+            paper = renderer.update_corrections(paper, source, language)
+        if is_approved:
+            paper = renderer.mark_approved(paper, brief, checkpoint)
+        return save_copy(tx, replace(copy, tree=packed(paper)))
 
     editions = tuple(
-        replace(edition, hashes={language: approve_copy(old) for language, old in edition.hashes.items()})
+        replace(edition, hashes={language: revise_copy(edition, language) for language in edition.hashes})
         for edition in draft.editions
     )
-    return replace(draft, is_approved=True, editions=editions)
+    corrections = tuple(correction.id for correction in brief.corrections)
+    return replace(draft, is_approved=is_approved, editions=editions, corrections=corrections)
+
+
+def _identify(edition: Edition | EditionBrief) -> tuple[object, ...]:
+    return edition.readers, edition.part_two, edition.items, edition.decisions
 
 
 def _store_from_before(tx: Transaction, brief: MeetingBrief, renderer: Renderer) -> None:

@@ -58,6 +58,11 @@ class DecisionLine:
         return self.outcome is not None and self.outcome.result is Result.CARRIED and not self.again
 
     @property
+    def is_disputed(self) -> bool:
+        """Whether its result depends on a vote that a member disputes, and no later decision has settled that."""
+        return self.dispute is not None and not self.dispute.stands and not self.again
+
+    @property
     def waits(self) -> frozenset[Waiting]:
         """What it still waits for; nothing once it was decided again, or while it is disputed."""
         stands = not self.again and (self.dispute is None or self.dispute.stands)

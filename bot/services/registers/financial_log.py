@@ -42,6 +42,11 @@ class LogLine:
     """This is the part of a replaced decision that still counts."""
     spending: SpendingStatus | None = None
 
+    @property
+    def disputed(self) -> int:
+        """How much of what counts as committed is disputed, in pence."""
+        return self.pence if self.line.is_disputed else 0
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingLog:
@@ -58,6 +63,8 @@ class MeetingLog:
     added: str | None = None
     withheld: int = 0
     """How many confidential decisions, with or without a cost, are left out of its figures."""
+    disputed: int = 0
+    """How much of `pence` is for decisions that are disputed."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -156,6 +163,7 @@ def _meetings(
             day=asked.day(held[one.meeting].held_at),
             decisions=len(told.get(one.meeting, ())),
             pence=sum(line.pence for line in told.get(one.meeting, ())),
+            disputed=sum(line.disputed for line in told.get(one.meeting, ())),
             by=by.get(one.meeting, "") if one.financial_log is not None else "",
             on=asked.day(one.closed_at) if one.closed_at is not None and one.financial_log is not None else None,
             added=one.financial_log and _added(tx, asked, one),
@@ -165,8 +173,9 @@ def _meetings(
     ]
     if "" in told or "" in hidden:
         rest = told.get("", [])
-        pence = sum(line.pence for line in rest)
-        found.append(MeetingLog(day=None, decisions=len(rest), pence=pence, withheld=len(hidden.get("", ()))))
+        pence, disputed = sum(line.pence for line in rest), sum(line.disputed for line in rest)
+        left_out = len(hidden.get("", ()))
+        found.append(MeetingLog(day=None, decisions=len(rest), pence=pence, disputed=disputed, withheld=left_out))
     return tuple(found)
 
 

@@ -134,6 +134,7 @@ minute-noted = NODWYD.
 minute-deferred = GOHIRIWYD tan y cyfarfod nesaf.
 minute-referred = CYFEIRIWYD.
 minute-by-consensus = { $result }, drwy gonsensws:
+minute-no-one-against = { $result }, heb neb yn erbyn:
 minute-unanimously = { $result }, yn unfrydol:
 minute-by-vote = { $result } ({ $figures }):
 minute-by-casting-vote = { $result }, ar bleidlais fwrw’r { CAP($chair) } ({ $figures }):
@@ -149,6 +150,33 @@ minute-answered-elsewhere = Trafodwyd hyn mewn cyfarfod arall.
 minute-chairs-action = Penderfyniad brys y cadeirydd ({ $who }), { $day }.
 minute-could-not-wait = Pam na allai aros: { $reason }.
 minute-signed = Llofnod ({ CAP($chair) }):
+
+## Disputes, signatures and corrections
+
+paper-short-unsigned = Cadarnhawyd, yn aros am lofnod:
+paper-short-disputed = Mewn anghydfod:
+paper-short-reopened = Wedi’i ailagor:
+paper-short-vetoed = Rhoddwyd feto:
+minute-log-unsigned = Cadarnhawyd, yn aros am lofnod
+minute-log-reopened = Cadarnhawyd, yna ailagorwyd
+minute-awaits-signature = Roedd yn dal i aros am lofnod.
+minute-show-of-hands = Pleidleisiwyd drwy godi dwylo.
+minute-casting-vote-used = Defnyddiwyd pleidlais fwrw am fod y bleidlais yn gyfartal.
+minute-vote-disputed-by = Heriodd { $names } { $count ->
+    [one] y bleidlais a gofnodwyd ar ran yr aelod
+   *[other] y pleidleisiau a gofnodwyd ar eu rhan
+}.
+minute-vote-disputed = Aelodau a heriodd y bleidlais a gofnodwyd ar eu rhan: { $count }.
+minute-result-stands = Ni effeithiodd hyn ar y canlyniad.
+minute-represented-by-proxy = Cynrychiolwyd { $member } drwy brocsi (deiliad: { $holder }).
+minute-presented = Cyflwynwyd yr eitem hon gan { $who }.
+minute-to-approve-amended = cymeradwyo cofnodion cyfarfod { $day }, fel y’u diwygiwyd, yn gofnod cywir.
+minute-correction-unanswered = Heb ei ateb cyn cymeradwyo’r cofnodion.
+draft-changed-withheld = Wedi’i gywiro. Rhestrir y cais yn Rhan II, gyda phob cywiriad arall.
+draft-changed-withheld-under = Wedi’i gywiro o dan { $items }. Rhestrir y cais yn Rhan II, gyda phob cywiriad arall.
+minutes-release-publishes = Mae rhyddhau’r cofnodion hefyd yn eu gwneud yn barod ar gyfer y wefan gyhoeddus, heb ddim byd cyfrinachol.
+register-casting-vote = { $text }. Penderfynwyd drwy bleidlais fwrw
+log-includes-disputed = Yn cynnwys { $amount } sydd mewn anghydfod.
 
 ## Actions
 

@@ -139,6 +139,7 @@ minute-noted = NOTED.
 minute-deferred = DEFERRED to the next meeting.
 minute-referred = REFERRED.
 minute-by-consensus = { $result }, by consensus:
+minute-no-one-against = { $result }, with no one against:
 minute-unanimously = { $result }, unanimously:
 minute-by-vote = { $result } ({ $figures }):
 minute-by-casting-vote = { $result }, on the { CAP($chair) }’s casting vote ({ $figures }):
@@ -154,6 +155,36 @@ minute-answered-elsewhere = This was dealt with at another meeting.
 minute-chairs-action = { CAP($who) } decided this by chair’s action on { $day }.
 minute-could-not-wait = Why it could not wait: { $reason }.
 minute-signed = Signed ({ CAP($chair) }):
+
+## Disputes, signatures and corrections
+
+paper-short-unsigned = Ratified, awaiting signature:
+paper-short-disputed = Disputed:
+paper-short-reopened = Reopened:
+paper-short-vetoed = Vetoed:
+minute-log-unsigned = Ratified, awaiting signature
+minute-log-reopened = Ratified, then reopened
+minute-awaits-signature = It still awaited a signature.
+minute-show-of-hands = A show of hands was taken.
+minute-casting-vote-used = The tie was decided by casting vote.
+minute-vote-disputed-by = { CAP($names) } disputed { $count ->
+    [one] the vote
+   *[other] the votes
+} recorded for them.
+minute-vote-disputed = { $count ->
+    [one] 1 member disputed the vote recorded for them.
+   *[other] { $count } members disputed the votes recorded for them.
+}
+minute-result-stands = This did not affect the result.
+minute-represented-by-proxy = { CAP($member) } was represented by proxy, held by { $holder }.
+minute-presented = { CAP($who) } presented this item.
+minute-to-approve-amended = to approve the minutes of the meeting on { $day }, as amended, as a true record.
+minute-correction-unanswered = Not answered before the minutes were approved.
+draft-changed-withheld = Corrected. The request is listed in Part II, with all other corrections.
+draft-changed-withheld-under = Corrected under { $items }. The request is listed in Part II, with all other corrections.
+minutes-release-publishes = Releasing the minutes also makes them ready for the public site, without anything confidential.
+register-casting-vote = { $text }. Decided by casting vote
+log-includes-disputed = Includes { $amount } that is disputed.
 
 ## Actions
 

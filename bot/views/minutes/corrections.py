@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from bot.services.common.visibility import WITHHELD
 from bot.text import own, own_lines, person
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, button, paragraph, primary, quote, rich
@@ -28,6 +29,11 @@ def _asked(brief: MeetingBrief, ident: str) -> Correction | None:
     return next((one for one in brief.corrections if one.id == ident), None)
 
 
+def _quote(correction: Correction) -> str:
+    """A notification has no correction's words if the meeting has a Part II, whichever item they are about."""
+    return "" if correction.words == WITHHELD else own_lines(correction.words, NOTE)
+
+
 def correction(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Tell the secretary that a member has asked for a correction, with a button until it is answered."""
     request = _asked(brief, text_of(data, "correction"))
@@ -40,7 +46,7 @@ def correction(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
         value = f"{brief.meeting.id} {request.id}"
         buttons.insert(0, primary(button("correction.answer", words.say("button-answer-correction"), value)))
     headline = words.say("headline-correction")
-    return render_message(brief, words, headline, lines, buttons, quoted=own_lines(request.words, NOTE))
+    return render_message(brief, words, headline, lines, buttons, quoted=_quote(request))
 
 
 def answered(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
@@ -51,11 +57,11 @@ def answered(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
         return None
     headline = words.say("headline-correction-accepted" if answer.taken else "headline-correction-declined")
     lines = [
-        words.say("correction-yours", words=own(request.words, 300)),
+        words.say("correction-yours", words=own(request.words, 300)) if _quote(request) else "",
         words.say("correction-answered", who=person(answer.person)),
     ]
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
-    return render_message(brief, words, headline, lines, [show], quoted=own_lines(answer.words, NOTE))
+    return render_message(brief, words, headline, lines, [show], quoted=_quote(answer))
 
 
 def redrafted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:

@@ -11,7 +11,7 @@ from bot.papers import Bullets, Heading, Para, Run, Table
 from bot.services.read_models.report import ReportBrief
 from bot.text import own, person
 from bot.views.meetings.items import find_proposer, item_title, list_summary
-from bot.views.papers.head import also_here, by_name, held, paper_of
+from bot.views.papers.head import also_here, by_name, list_time_and_venue, paper_of
 from bot.views.papers.minute_actions import build_action_table
 from bot.views.papers.minutes import add_part_two
 from bot.views.papers.report import report
@@ -60,7 +60,7 @@ def papers_of(text: str) -> list[tuple[str, str]]:
 
 def _build(brief: MeetingBrief, kind: str, enclosures: dict[str, Paper], words: Words) -> Paper:
     """Part I gives only the number and reason of a confidential item. The rest is on the marked pages of Part II."""
-    parts: list[Part] = [Para(runs=also_here(words), look="lead"), *held(brief, words)]
+    parts: list[Part] = [Para(runs=also_here(words), look="lead"), *list_time_and_venue(brief, words)]
     if chair := brief.holders.get(brief.stand_in or brief.terms.chair or ""):
         parts.append(Para(runs=labelled(words.say("paper-chair"), person(chair), words)))
     parts.append(_heading("items", words))
@@ -76,6 +76,9 @@ def _build(brief: MeetingBrief, kind: str, enclosures: dict[str, Paper], words: 
     if kind == "pack":
         parts += _build_pack(brief.part_one, brief, enclosures, words)
         private += _build_pack(readable, brief, enclosures, words)
+    else:
+        parts += _list_linked_papers(brief.part_one, words)
+        private += _list_linked_papers(readable, words)
     paper = paper_of(brief, kind, _status(brief, words), parts, words)
     return add_part_two(paper, [_as_subsection(part) for part in private], brief, words)
 
@@ -224,20 +227,26 @@ def _list_papers(items: Numbered, enclosures: dict[str, Paper], words: Words, *,
     return Table(about=words.say("paper-papers-about"), columns=heads, widths=(8, 46, 46), rows=tuple(rows))
 
 
+def _list_linked_papers(items: Numbered, words: Words) -> list[Part]:
+    """Return the agenda's section on papers, if there are any."""
+    papers = _list_papers(items, {}, words, has_parts=False)
+    return [_heading("papers", words), papers] if isinstance(papers, Table) else []
+
+
 def _render(enclosure: Enclosure, words: Words) -> Paper:
     document = enclosure.document
     return report(document, words) if isinstance(document, ReportBrief) else current_minutes(document, words)
 
 
 def _enclose(number: int, paper: Paper, words: Words) -> list[Part]:
-    """Return a whole document as a section of the pack, with its own status and small print."""
+    """Return a whole document as a section of the pack, on a new page and with its own status."""
     title = words.say("agenda-enclosure-title", number=number, title=paper.title)
     lines = (Para(runs=runs(line, words)) for line in (paper.body, paper.subtitle, paper.status) if line)
     language_note = Para(runs=also_here(words), look="lead")
     parts = (_as_subsection(part) for part in paper.parts if part != language_note)
-    # The pack's own verification code would replace anything that is set as small print.
-    kept = (replace(part, look="") if isinstance(part, Para) and part.look == "quiet" else part for part in parts)
-    return [Heading(level=1, runs=runs(title, words)), *lines, *kept]
+    # The pack has small print of its own.
+    kept = (part for part in parts if not (isinstance(part, Para) and part.look == "quiet"))
+    return [Heading(level=1, runs=runs(title, words), new_page=True), *lines, *kept]
 
 
 def _as_subsection(part: Part) -> Part:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from bot.papers import Para
+from bot.papers import Heading, Para
 from bot.text import words as get_words
 from bot.views.papers.runs import runs
 from bot.views.papers.verification import add_verification_code
@@ -33,8 +33,27 @@ def mark_approved(paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | No
     approval = Para(runs=runs(words.say("paper-approved-on", day=day), words))
     # Each part of the minutes has its own lines to sign on.
     groups = groupby(parts, key=lambda part: isinstance(part, Para) and part.look == "signature")
-    parts = [part for is_signature, group in groups for part in ([approval] if is_signature else group)]
+    parts = [part for is_signature, group in groups for part in ([approval, *group] if is_signature else group)]
     _, separator, which_parts = paper.status.partition(" · ")
     status = f"{words.say('paper-status-approved', day=day)}{separator}{which_parts}"
     approved = replace(paper, status=status, at=approved_at, parts=tuple(parts))
     return add_verification_code(approved, checkpoint, words)
+
+
+def copy_corrections(paper: Paper, source: Paper) -> Paper:
+    """Return `paper` with the list of corrections from `source`, a later rendering of the same minutes."""
+    start = _find_corrections(source)
+    if start is None:
+        return paper
+    section, following = source.parts[start : start + 2], source.parts[start + 2]
+    if (old := _find_corrections(paper)) is not None:
+        return replace(paper, parts=(*paper.parts[:old], *section, *paper.parts[old + 2 :]))
+    at = max((index for index, part in enumerate(paper.parts) if part == following), default=len(paper.parts))
+    return replace(paper, parts=(*paper.parts[:at], *section, *paper.parts[at:]))
+
+
+def _find_corrections(paper: Paper) -> int | None:
+    """Return the index of the heading, which is followed by one list."""
+    words = get_words_of(paper)
+    title = runs(words.say("paper-corrections"), words)
+    return next((at for at, part in enumerate(paper.parts) if isinstance(part, Heading) and part.runs == title), None)

@@ -9,6 +9,8 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
 from bot.services.record.outcomes import UNDECIDED
 from bot.text import body_words, own
+from bot.views.decisions.hindrances import in_few_words
+from bot.views.decisions.status import has_casting_vote
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -89,6 +91,21 @@ def how(line: DecisionLine, words: Words) -> str:
     return words.say(f"how-{where}-{'agreed' if agreed else 'vote'}")
 
 
+def add_casting_vote(text: str, line: DecisionLine, words: Words) -> str:
+    """Follow the method or the figures with the casting vote, without which the figures contradict the result."""
+    is_used = line.outcome is not None and has_casting_vote(line.outcome)
+    return words.say("register-casting-vote", text=text) if is_used else text
+
+
+def describe_result(line: DecisionLine, words: Words) -> str:
+    """Return how a decision ended, or that this is disputed. It is empty if the decision has no result."""
+    if line.outcome is None:
+        return ""
+    if line.is_disputed:
+        return in_few_words(line.outcome, line.dispute, words)
+    return words.say(f"ended-{line.outcome.result}")
+
+
 def status(line: DecisionLine, words: Words) -> str:
     """What it still needs, or what has come between."""
     decision = line.decision
@@ -97,7 +114,7 @@ def status(line: DecisionLine, words: Words) -> str:
         return words.say("status-corrected", ref=corrected) if corrected else words.say(f"status-{decision.state}")
     if line.again:
         return words.say("status-again", ref=line.again)
-    if line.dispute is not None and not line.dispute.stands:
+    if line.is_disputed:
         return words.say("status-disputed")
     if line.outcome is not None and line.outcome.result in UNDECIDED:
         return words.say("status-undecided")

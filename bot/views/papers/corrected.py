@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.services.common.visibility import WITHHELD
 from bot.text import own, person
 from bot.views.meetings.items import item_title
 
@@ -18,14 +19,16 @@ if TYPE_CHECKING:
 NOTE, CHANGED = 1500, 300
 
 
-def corrections(brief: MeetingBrief, words: Words) -> list[str]:
-    """Each with what became of it."""
+def corrections(brief: MeetingBrief, words: Words, *, is_final: bool = False) -> list[str]:
+    """List each request with its answer. `is_final` means that the minutes are approved, so no answer can follow."""
     asked = (one for one in brief.corrections if not one.answers)
     return [
         words.say(
             "pair",
             first=words.say("correction-line", who=person(one.person), words=own(one.words, NOTE)),
-            second=became(answer_to(brief, one.id), words),
+            second=words.say("minute-correction-unanswered")
+            if is_final and answer_to(brief, one.id) is None
+            else became(answer_to(brief, one.id), words),
         )
         for one in asked
     ]
@@ -55,7 +58,8 @@ def redraft(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> tu
     items = str(data.get("items", "")).split()
     titles = [item_title(one, words) for one in brief.items if one.item.id in items]
     facts = {"words": own(said.words, CHANGED), "items": words.listing(titles)}
-    line = words.say("draft-changed-under" if titles else "draft-changed", **facts)
+    key = "draft-changed-withheld" if said.words == WITHHELD else "draft-changed"
+    line = words.say(f"{key}-under" if titles else key, **facts)
     return put_right(brief).index(answer) + 2, line
 
 

@@ -10,7 +10,7 @@ from bot.papers import Chart
 from bot.text import own, own_lines
 from bot.views.components.earlier import marked
 from bot.views.decisions.funding import add_status, describe_coverage, describe_unbudgeted, facts_of
-from bot.views.papers.books import NAME, book, days, how, sheet, status, title_of_line
+from bot.views.papers.books import NAME, add_casting_vote, book, days, how, sheet, status, title_of_line
 
 if TYPE_CHECKING:
     from bot.papers import Book, Sheet
@@ -87,7 +87,8 @@ def _carried_by(one: LogLine, words: Words) -> str:
     said, outcome = how(one.line, words), one.line.outcome
     if outcome is None or outcome.needed is None or one.line.agreed:
         return said
-    return words.say("log-votes", how=said, votes=outcome.votes_for, needed=outcome.needed)
+    figures = words.say("log-votes", how=said, votes=outcome.votes_for, needed=outcome.needed)
+    return add_casting_vote(figures, one.line, words)
 
 
 def _budgets(log: FinancialLog, words: Words) -> Sheet:
@@ -96,6 +97,7 @@ def _budgets(log: FinancialLog, words: Words) -> Sheet:
     about = " ".join((words.say("budgets-chart.about"), *facts))
     notes = [words.say("budgets-said", day=words.plain_day(log.asked.last)), *describe_coverage(budgets, words)]
     notes += describe_unbudgeted(sum(entry.pence for entry in log.lines if budgets and not entry.budget), words)
+    notes += _describe_disputed(sum(entry.disputed for entry in log.lines if entry.budget), words)
     return sheet(
         "budgets",
         (
@@ -149,4 +151,8 @@ def _note(one: MeetingLog, words: Words) -> str | None:
     else:
         note = "" if one.decisions or one.withheld else words.say("log-nil")
     withheld = words.say("log-withheld", count=one.withheld) if one.withheld else ""
-    return " ".join(filter(None, (withheld, note))) or None
+    return " ".join(filter(None, (*_describe_disputed(one.disputed, words), withheld, note))) or None
+
+
+def _describe_disputed(pence: int, words: Words) -> list[str]:
+    return [words.say("log-includes-disputed", amount=words.money(pence))] if pence else []

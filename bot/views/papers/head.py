@@ -12,6 +12,7 @@ from bot.views.papers.corrected import list_redrafts
 from bot.views.papers.runs import NAME, labelled, runs
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
     from datetime import datetime
 
     from bot.papers.paper import Part, Runs
@@ -62,13 +63,28 @@ def also_here(said: Words) -> Runs:
     return runs(there.say("paper-also-here"), there, lang=f"{there.language}-GB")
 
 
+def describe_moment(moment: datetime, zone: str, words: Words) -> str:
+    """Return a day and a local time, such as "Thursday 17 December 2026, 10am"."""
+    return words.say("day-and-time", day=words.date(moment, zone), time=words.clock(moment, zone))
+
+
+def list_time_and_venue(brief: MeetingBrief, words: Words) -> list[Part]:
+    start = describe_moment(brief.meeting.held_at, brief.meeting.zone, words)
+    return _list_time_and_venue(brief, start, words.clock, words)
+
+
 def held(brief: MeetingBrief, words: Words) -> list[Part]:
-    """When and where, each in a line with its label."""
+    """Like `list_time_and_venue`, for the first layout, which has 24-hour times with their zone."""
+    return _list_time_and_venue(brief, words.moment(brief.meeting.held_at, brief.meeting.zone), words.time, words)
+
+
+def _list_time_and_venue(
+    brief: MeetingBrief, moment: str, format_time: Callable[[datetime, str], str], words: Words
+) -> list[Part]:
     sitting, zone = brief.sitting, brief.meeting.zone
-    moment = words.moment(brief.meeting.held_at, zone)
     over = sitting.closed_at
     if over is not None and brief.meeting.held_at < over < brief.meeting.held_at + HALF_A_DAY:
-        moment = words.say("paper-from-until", **{"from": moment, "until": words.time(over, zone)})
+        moment = words.say("paper-from-until", **{"from": moment, "until": format_time(over, zone)})
     said: list[Part] = [Para(runs=labelled(words.say("paper-when"), moment, words))]
     if sitting.place:
         said.append(Para(runs=labelled(words.say("paper-where"), linked(own(sitting.place, PLACE_LIMIT)), words)))

@@ -1,4 +1,4 @@
-"""What a meeting came to, in at most six lines: busy people read this, and stop."""
+"""Summarise a meeting in one line for each kind of result."""
 
 from __future__ import annotations
 
@@ -6,10 +6,11 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Para
 from bot.rules.facts.findings import Result
+from bot.services.read_models.minutes_editions import without_later_disputes
 from bot.text import own
 from bot.views.meetings.items import item_title
 from bot.views.papers.minute_actions import select_actions
-from bot.views.papers.minute_results import is_unanswered
+from bot.views.papers.minute_results import classify_dispute, classify_ratification, is_unanswered
 from bot.views.papers.runs import labelled, runs
 
 if TYPE_CHECKING:
@@ -23,7 +24,11 @@ if TYPE_CHECKING:
     from storage.facts import Decision
 
 TITLE, MAX_TITLES = 80, 4
-ORDER = ("carried", "waiting", "ratified", "lost", "refused", "undecided", "deferred")
+ORDER = (
+    *("carried", "waiting", "ratified", "unsigned", "disputed", "reopened"),
+    *("lost", "refused", "vetoed", "undecided", "deferred"),
+)
+STOPPED = {Result.NOT_RATIFIED: "refused", Result.VETOED: "vetoed"}
 PUT_OFF = frozenset({Result.DEFERRED, Result.REFERRED, Result.NO_CONSENSUS})
 UNDECIDED = frozenset({Result.INQUORATE, Result.UNDETERMINED, Result.DISPUTED})
 
@@ -32,7 +37,7 @@ def in_short(brief: MeetingBrief, words: Words) -> list[Part]:
     """Summarise Part I's decisions and actions, and say how many confidential items that leaves out."""
     unanswered = {item.item.id for item in brief.items if is_unanswered(item, brief)}
     actions = select_actions(brief.actions, brief, part_two=False)
-    lines = list_outcomes(brief.part_one, len(actions), words, unanswered)
+    lines = list_outcomes(without_later_disputes(brief).part_one, len(actions), words, unanswered)
     if not brief.part_two:
         return [Bullets(items=lines) if lines else Para(runs=runs(words.say("paper-short-none"), words))]
     left_out = words.say("minute-summary-part-two-items", count=len(brief.part_two))
@@ -76,11 +81,11 @@ def _of_item(one: ItemBrief, words: Words) -> Iterator[tuple[str, str]]:
     for put in one.put:
         if put.outcome is not None:
             yield (
-                _how(put.outcome.result, waits=bool(put.outcome.waiting_for)),
+                classify_dispute(put.dispute) or _how(put.outcome.result, waits=bool(put.outcome.waiting_for)),
                 _titled(put.decision, put.spending, words),
             )
     if one.answer is not None and one.about is not None:
-        yield "ratified" if one.answer.ratified else "refused", _titled(one.about, one.spending, words)
+        yield classify_ratification(one, one.answer, one.dispute), _titled(one.about, one.spending, words)
     if not one.put and one.item.state.value in ("deferred", "referred"):
         yield "deferred", item_title(one, words)
 
@@ -88,6 +93,8 @@ def _of_item(one: ItemBrief, words: Words) -> Iterator[tuple[str, str]]:
 def _how(result: Result, *, waits: bool) -> str:
     if result is Result.CARRIED:
         return "waiting" if waits else "carried"
+    if result in STOPPED:
+        return STOPPED[result]
     if result in PUT_OFF:
         return "deferred"
     return "undecided" if result in UNDECIDED or waits else "lost"

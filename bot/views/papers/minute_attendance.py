@@ -108,7 +108,7 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
     details = []
     if since is not None and any(moment < since for moment, _ in finished):
         first = next((number for moment, number in finished if moment >= since), None)
-        time = words.time(since, zone)
+        time = words.clock(since, zone)
         details.append(words.say("minute-from-item", number=first) if first else words.say("minute-from", time=time))
     between = [
         (moment, number)
@@ -118,7 +118,7 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
     if missed := [str(number) for moment, number in between if not any(stay.covers(moment) for stay in stays)]:
         details.append(words.say("minute-missed-items", count=len(missed), numbers=words.listing(missed)))
     if until is not None:
-        key, time = "minute-until" if stays[-1].handed_over else "minute-left", words.time(until, zone)
+        key, time = "minute-until" if stays[-1].handed_over else "minute-left", words.clock(until, zone)
         details.append(
             words.say(f"{key}-after", time=time, number=between[-1][1]) if between else words.say(key, time=time)
         )
@@ -157,7 +157,7 @@ def _list_proxies(brief: MeetingBrief, words: Words) -> list[str]:
 
 
 def _describe_quorum(brief: MeetingBrief, words: Words) -> str:
-    """The quorum is counted at the close, which has to be said if anyone came late or left early."""
+    """The quorum is counted at the close, which has to be said if it depended on someone who came late or left."""
     stays = (stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids)
-    throughout = not any(_describe_times([stay], brief, words) for stay in stays)
+    throughout = brief.minuted.was_always_quorate or not any(_describe_times([stay], brief, words) for stay in stays)
     return quorum_line(brief, brief.quorum, words, over=True, throughout=throughout)

@@ -8,7 +8,7 @@ from bot.papers import Table
 from bot.text import own
 from bot.views.decisions.funding import add_status
 from bot.views.decisions.hindrances import in_few_words
-from bot.views.papers.minute_results import find_dispute, is_unanswered
+from bot.views.papers.minute_results import classify_ratification, find_dispute, is_unanswered
 from bot.views.papers.runs import runs
 from storage.facts import ItemKind, ItemState
 
@@ -22,6 +22,13 @@ if TYPE_CHECKING:
     from storage.facts import Decision
 
 MAX_TITLE = 150
+_ANSWERS = {
+    "ratified": "paper-ratified",
+    "unsigned": "minute-log-unsigned",
+    "disputed": "status-disputed",
+    "reopened": "minute-log-reopened",
+    "refused": "ended-not-ratified",
+}
 
 
 def build_spending_table(items: Iterable[ItemBrief], brief: MeetingBrief, words: Words) -> list[Part]:
@@ -55,7 +62,7 @@ def _find_earlier_result(item: ItemBrief, brief: MeetingBrief) -> str:
     if item.item.kind is ItemKind.NOTING:
         return "how-alone" if item.item.state in (ItemState.ACCEPTED, ItemState.DONE) else ""
     if item.answer is not None:
-        return "paper-ratified" if item.answer.ratified else "ended-not-ratified"
+        return _ANSWERS[classify_ratification(item, item.answer, find_dispute(item.dispute, item.disputed_at, brief))]
     return "status-ratification" if is_unanswered(item, brief) else ""
 
 

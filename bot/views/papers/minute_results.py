@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
@@ -78,6 +79,22 @@ def find_dispute(dispute: Dispute | None, disputed_at: datetime | None, brief: M
     return None if approved is not None and disputed_at is not None and disputed_at > approved else dispute
 
 
+def classify_dispute(dispute: Dispute | None) -> str:
+    """Return "disputed" or "reopened" if a result cannot be relied on, and otherwise ""."""
+    if dispute is None or dispute.stands:
+        return ""
+    return "reopened" if dispute.overtaken else "disputed"
+
+
+def classify_ratification(item: ItemBrief, answer: Ratification, dispute: Dispute | None) -> str:
+    """Return the status that the summary, the item and the financial log all give a meeting's answer."""
+    if dispute is not None and dispute.fallen == answer.meeting:
+        return "disputed"
+    if not answer.ratified:
+        return "refused"
+    return classify_dispute(dispute) or ("unsigned" if item.awaits_signature else "ratified")
+
+
 def _make_paragraph(sentences: Iterable[str], words: Words) -> list[Part]:
     text = " ".join(filter(None, sentences))
     return [Para(runs=runs(text, words))] if text else []
@@ -116,11 +133,12 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     dispute = find_dispute(put.dispute, put.disputed_at, brief)
     is_disputed = dispute is not None and not dispute.stands
     result = _LABELS.get(outcome.result, "no-decision")
-    label = _label(
-        "disputed" if is_disputed and dispute and not dispute.overtaken else result, put, outcome, brief, words
-    )
+    label = _label("disputed" if classify_dispute(dispute) == "disputed" else result, put, outcome, brief, words)
     is_plain = outcome.result in (Result.CARRIED, Result.LOST, Result.REFERRED, Result.DEFERRED, Result.INQUORATE)
-    details = [_describe_amount(decision, words)]
+    details = [_add_amount(decision, words), words.say("minute-show-of-hands") if put.by_show_of_hands else ""]
+    if classify_dispute(dispute) == "disputed" and has_casting_vote(outcome):
+        details.append(words.say("minute-casting-vote-used"))
+    details += _describe_objections(put, dispute, brief, words)
     if is_disputed or outcome.waiting_for or not is_plain:
         details += [words.say("full-stop", sentence=ended_as(outcome, dispute, words)), way_out(dispute, words)]
     if put.agreed and dispute is not None and dispute.denials:
@@ -133,6 +151,24 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     return parts
 
 
+def _describe_objections(put: PutBrief, dispute: Dispute | None, brief: MeetingBrief, words: Words) -> list[str]:
+    """Say who disputes how they were counted in a vote, and whether the result stands all the same."""
+    seats = [] if dispute is None or put.agreed else _list_objectors(dispute)
+    if dispute is None or not seats:
+        return []
+    if put.names_voters:
+        names = words.listing([name_member(seat, brief, words) for seat in seats])
+        sentence = words.say("minute-vote-disputed-by", names=names, count=len(seats))
+    else:
+        sentence = words.say("minute-vote-disputed", count=len(seats))
+    is_unaffected = dispute.stands and not (dispute.refused or dispute.fallen)
+    return [sentence, words.say("minute-result-stands") if is_unaffected else ""]
+
+
+def _list_objectors(dispute: Dispute) -> list[str]:
+    return list(dict.fromkeys((*dispute.seats, *(denial.seat for denial in dispute.denials))))
+
+
 def _label(result: str, put: PutBrief, outcome: Outcome, brief: MeetingBrief, words: Words) -> str:
     """Return the result and how it was reached, such as "RESOLVED (9 for, 2 against):"."""
     label = words.say(f"minute-result-{result}")
@@ -143,13 +179,16 @@ def _label(result: str, put: PutBrief, outcome: Outcome, brief: MeetingBrief, wo
     if put.agreed:
         return words.say("minute-by-consensus" if result == "resolved" else "paper-result", result=label)
     figures = _count(outcome.votes_for, outcome.votes_against, outcome.abstentions, words)
+    if result == "disputed":
+        return words.say("minute-by-vote", result=label, figures=figures)
     if has_casting_vote(outcome):
         seat = next(str(finding.facts["presiding"]) for finding in outcome.findings if finding.code == "casting-vote")
         who = find_occupant(seat, brief, put.decision.closed_at)
         if not who or is_own_chair(who, brief):
             return words.say("minute-by-casting-vote", result=label, figures=figures, **body_words(brief.terms))
         return words.say("minute-by-casting-vote-of", result=label, figures=figures, who=name_person(who, brief, words))
-    is_opposed = outcome.votes_against or outcome.abstentions
+    dispute = find_dispute(put.dispute, put.disputed_at, brief)
+    is_opposed = outcome.votes_against or outcome.abstentions or (dispute is not None and _list_objectors(dispute))
     if result == "resolved" and not is_opposed and outcome.votes_for - len(put.proxies) >= outcome.present:
         return words.say("minute-unanimously", result=label)
     if result != "resolved" and outcome.votes_for > outcome.votes_against and explains_result(outcome):
@@ -186,11 +225,19 @@ def _describe_amount(decision: Decision, words: Words) -> str:
     return words.say("minutes-amount", amount=words.money(decision.amount_pence)) if decision.amount_pence else ""
 
 
-def _describe_proxies(proxies: Mapping[str, str], brief: MeetingBrief, words: Words) -> list[str]:
+def _add_amount(decision: Decision, words: Words) -> str:
+    """Give the amount after a quoted decision, unless the quotation has that very sum."""
+    amount = re.escape(words.money(decision.amount_pence or 0))
+    is_quoted = re.search(rf"{amount}(?![.,]?\w| ?(million|billion|thousand|mil))", decision.text)
+    return "" if is_quoted else _describe_amount(decision, words)
+
+
+def _describe_proxies(
+    proxies: Mapping[str, str], brief: MeetingBrief, words: Words, *, voted: bool = True
+) -> list[str]:
+    key = "minute-voted-by-proxy" if voted else "minute-represented-by-proxy"
     return [
-        words.say(
-            "minute-voted-by-proxy", member=name_member(seat, brief, words), holder=name_person(who, brief, words)
-        )
+        words.say(key, member=name_member(seat, brief, words), holder=name_person(who, brief, words))
         for seat, who in proxies.items()
     ]
 
@@ -215,7 +262,7 @@ def describe_urgency(reason: str, words: Words) -> str:
 def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: MeetingBrief, words: Words) -> list[Part]:
     """Return what the meeting did about a decision that was brought to it to ratify or to note."""
     day = _format_day(decision.closed_at or decision.opened_at, brief, words)
-    subject, details = words.say("minute-the-decision", day=day), [_describe_amount(decision, words)]
+    subject, details = words.say("minute-the-decision", day=day), [_add_amount(decision, words)]
     if item.answer is not None:
         return _describe_ratification(item, item.answer, decision, brief, words)
     if _is_held_up(item, brief) or is_unanswered(item, brief):
@@ -224,7 +271,7 @@ def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: Meeti
         label = words.say("paper-result", result=words.say("minute-result-noted"))
         return [_quote(label, subject, decision, words), *_make_paragraph(details, words)]
     elif item.item.kind is ItemKind.NOTING:
-        return _make_paragraph(details, words)
+        return _make_paragraph([_describe_amount(decision, words)], words)
     else:
         return _make_paragraph([words.say("minute-answered-elsewhere")] if item.ratification else [], words)
     label = words.say("minute-no-decision-on")
@@ -235,24 +282,32 @@ def _describe_ratification(
     item: ItemBrief, answer: Ratification, decision: Decision, brief: MeetingBrief, words: Words
 ) -> list[Part]:
     day, terms, vote = _format_day(decision.closed_at or decision.opened_at, brief, words), brief.terms, answer.vote
-    result = words.say("minute-result-resolved" if answer.ratified else "minute-result-not-ratified")
-    label, details = words.say("paper-result", result=result), [_describe_amount(decision, words)]
+    dispute = find_dispute(item.dispute, item.disputed_at, brief)
+    status = classify_ratification(item, answer, dispute)
+    kind = "disputed" if status == "disputed" else "resolved" if answer.ratified else "not-ratified"
+    result = words.say(f"minute-result-{kind}")
+    label, details = words.say("paper-result", result=result), [_add_amount(decision, words)]
     if vote is not None:
         counts, proxied = heads(vote, terms), count_proxy_votes(terms, vote)
         holders = {proxy.grantor: brief.holders.get(proxy.holder) or "" for proxy in vote.proxies}
         against, abstained = counts["against"], counts["abstained"]
         in_favour = counts["there"] + sum(choice is not None for choice in proxied.values()) - against - abstained
         # A refusal can be recorded without a count, and then no one is listed as against.
-        if vote.against or (answer.ratified and (against or abstained)):
+        voted = bool(vote.against or (answer.ratified and (against or abstained)))
+        if voted:
             label = words.say("minute-by-vote", result=result, figures=_count(in_favour, against, abstained, words))
-        elif answer.ratified:
-            label = words.say("minute-unanimously", result=result)
+        elif kind == "resolved" and not (dispute and dispute.denials):
+            # The record is the same for consensus and for a vote with everyone in favour.
+            label = words.say("minute-no-one-against", result=result)
         details.append(words.say("refused-vote", **counts))
-        details += _describe_proxies({seat: holders[seat] for seat in proxied if proxied[seat]}, brief, words)
+        used = {seat: holders[seat] for seat in proxied if proxied[seat]}
+        details += _describe_proxies(used, brief, words, voted=voted)
+    if status == "unsigned":
+        details.append(words.say("minute-awaits-signature"))
     if answer.note:
         details.append(words.say("ratified-note", note=own(answer.note, MAX_QUOTE)))
     challenge = _describe_challenge(item.dispute, answer, brief, words)
-    is_later = find_dispute(item.dispute, item.disputed_at, brief) is not item.dispute
+    is_later = dispute is not item.dispute
     subject = words.say("minute-to-ratify" if answer.ratified else "minute-the-decision", day=day)
     return [
         _quote(label, subject, decision, words),
@@ -277,7 +332,8 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
     if item.minutes_of is not None and item.minutes_approved:
         day = _format_day(item.minutes_of.held_at, brief, words)
         label = words.say("paper-result", result=words.say("minute-result-resolved"))
-        return [_make_line(label, words.say("minute-to-approve", day=day), words)]
+        approval = "minute-to-approve-amended" if item.minutes_amended else "minute-to-approve"
+        return [_make_line(label, words.say(approval, day=day), words)]
     last = next((put.outcome.result for put in reversed(item.put) if put.outcome is not None), None)
     is_formality = item.item.kind is ItemKind.DECLARATIONS or item.item.standing == "welcome"
     is_covered = state is ItemState.ACCEPTED and _is_held_up(item, brief)

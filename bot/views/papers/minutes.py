@@ -15,7 +15,7 @@ from bot.views.decisions.funding import left_of
 from bot.views.meetings.items import item_title
 from bot.views.meetings.papers import papers_lines
 from bot.views.papers.corrected import corrections, list_redrafts
-from bot.views.papers.head import also_here, by_name, held, paper_of
+from bot.views.papers.head import also_here, by_name, describe_moment, list_time_and_venue, paper_of
 from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_actions import build_action_table, list_action_lines
 from bot.views.papers.minute_attendance import list_attendance
@@ -49,7 +49,7 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     if brief.sitting.minutes is not MinutesState.APPROVED:
         lead = (*runs(words.say("paper-until-approved"), words), SPACE, *lead)
     late_papers = papers_lines(brief, words) if brief.around.papers.late else []
-    parts: list[Part] = [Para(runs=lead, look="lead"), *held(brief, words)]
+    parts: list[Part] = [Para(runs=lead, look="lead"), *list_time_and_venue(brief, words)]
     parts += _section("there", [*list_attendance(brief, words), *_make_paragraphs(late_papers, words)], words)
     parts += _section("short", in_short(brief, words), words)
     parts += _section("discussed", _list_business(brief, words), words)
@@ -66,7 +66,7 @@ def note(brief: MeetingBrief, words: Words) -> Paper:
     """Return the note of decisions, which has the results, actions and attendance but no discussion."""
     words = by_name(brief, words)
     parts: list[Part] = [Para(runs=(*runs(words.say("paper-note-only"), words), SPACE, *also_here(words)), look="lead")]
-    parts += [*held(brief, words), *_section("short", in_short(brief, words), words)]
+    parts += [*list_time_and_venue(brief, words), *_section("short", in_short(brief, words), words)]
     parts += _section("discussed", _list_decisions(brief.part_one, brief, words), words)
     parts += _section("actions", _list_actions(brief, words), words)
     parts += _section("there", list_attendance(brief, words), words)
@@ -167,12 +167,14 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
 
 
 def _describe_people(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
-    """Say who took the chair for this item, and who attended for it."""
+    """Say who took the chair for this item, who presented it, and who attended for it."""
     sentences = []
     chair = find_occupant(item.chair, brief, item.item.settled_at)
     if chair and item.chair != brief.sitting.presiding:
         sentences.append(words.say("minute-took-the-chair", who=name_person(chair, brief, words)))
     came = {stay.person for stay in brief.attendance.stays}
+    if item.item.presenter in came and (item.item.state is ItemState.DONE or item.put):
+        sentences.append(words.say("minute-presented", who=name_person(item.item.presenter, brief, words)))
     if guests := [name_person(who, brief, words) for who in item.invited if who in came]:
         sentences.append(words.say("minute-attended-for-item", names=words.listing(guests)))
     return sentences
@@ -222,7 +224,8 @@ def _quote_added_text(brief: MeetingBrief, words: Words) -> list[Part]:
 
 
 def _list_corrections(brief: MeetingBrief, words: Words) -> list[Part]:
-    lines = tuple(runs(line, words) for line in corrections(brief, words))
+    is_final = brief.sitting.minutes is MinutesState.APPROVED
+    lines = tuple(runs(line, words) for line in corrections(brief, words, is_final=is_final))
     return [Bullets(items=lines)] if lines else []
 
 
@@ -230,15 +233,15 @@ def _describe_next_meeting(brief: MeetingBrief, words: Words) -> Para:
     following = brief.minuted.next
     if following is None:
         return _say("paper-next-none", words)
-    return Para(runs=runs(words.moment(following.held_at, following.zone), words))
+    return Para(runs=runs(describe_moment(following.held_at, following.zone, words), words))
 
 
 def _list_approval(brief: MeetingBrief, words: Words) -> list[Part]:
-    """Say when the minutes were approved or, until then, give the lines to sign on."""
-    if (approved := brief.sitting.minutes_approved_at) is not None:
-        return _make_paragraphs([words.say("paper-approved-on", day=words.date(approved, brief.meeting.zone))], words)
+    """Say when the minutes were approved, if they have been, and give the lines to sign on."""
+    approved, zone = brief.sitting.minutes_approved_at, brief.meeting.zone
+    sentences = [words.say("paper-approved-on", day=words.date(approved, zone))] if approved else []
     labels = (words.say("minute-signed", **body_words(brief.terms)), words.say("paper-when"))
-    return [Para(runs=runs(label, words), look="signature") for label in labels]
+    return [*_make_paragraphs(sentences, words), *(Para(runs=runs(label, words), look="signature") for label in labels)]
 
 
 def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:

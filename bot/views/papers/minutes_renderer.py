@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Para
 from bot.text import words
 from bot.views.papers import first_minutes, minutes
-from bot.views.papers.approval import get_words_of, mark_approved
+from bot.views.papers.approval import copy_corrections, get_words_of, mark_approved
 from bot.views.papers.runs import runs
 
 if TYPE_CHECKING:
@@ -22,6 +22,9 @@ if TYPE_CHECKING:
 class MinutesRenderer:
     def render_draft(self, edition: EditionBrief, language: str) -> Paper:
         return minutes.minutes(edition.brief, words(language))
+
+    def update_corrections(self, paper: Paper, edition: EditionBrief, language: str) -> Paper:
+        return copy_corrections(paper, self.render_draft(edition, language))
 
     def render_in_first_layout(self, edition: EditionBrief, language: str) -> Paper:
         return first_minutes.minutes(edition.brief, words(language))

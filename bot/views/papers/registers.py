@@ -13,7 +13,20 @@ from bot.services.people.came import Came
 from bot.services.registers.taking_part import PartLine
 from bot.text import body_words, own, title_of
 from bot.views.components.earlier import marked
-from bot.views.papers.books import NAME, REASON, TITLE, book, clause, days, how, sheet, status, title_of_line
+from bot.views.papers.books import (
+    NAME,
+    REASON,
+    TITLE,
+    add_casting_vote,
+    book,
+    clause,
+    days,
+    describe_result,
+    how,
+    sheet,
+    status,
+    title_of_line,
+)
 from bot.views.papers.minute_results import describe_urgency
 
 if TYPE_CHECKING:
@@ -101,7 +114,7 @@ def _decision(one: DecisionLine, found: Registers, words: Words) -> tuple[Value,
         *votes,
         outcome.needed if counted and outcome else None,
         outcome.base if counted and outcome else None,
-        words.say(f"ended-{outcome.result}") if outcome is not None else None,
+        describe_result(one, words) or None,
         status(one, words),
         clause(outcome) or None,
     )
@@ -109,7 +122,7 @@ def _decision(one: DecisionLine, found: Registers, words: Words) -> tuple[Value,
 
 def _describe_method(line: DecisionLine, words: Words) -> str:
     urgency = describe_urgency(line.decision.reason, words) if line.decision.channel is Channel.URGENT else ""
-    return f"{how(line, words)}. {urgency}" if urgency else how(line, words)
+    return f"{how(line, words)}. {urgency}" if urgency else add_casting_vote(how(line, words), line, words)
 
 
 def _before(one: EarlierDecision, words: Words) -> tuple[Value, ...]:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Bullets, Heading, Paper, Para, Run, Table
 from bot.text import own
 from bot.views.decisions.funding import describe_coverage, describe_unbudgeted, facts_of
-from bot.views.papers.books import days, status, title_of_line
+from bot.views.papers.books import days, describe_result, status, title_of_line
 from bot.views.papers.head import also_here
 from bot.views.papers.runs import NAME, labelled, runs, typed
 
@@ -85,8 +85,8 @@ def _decided(found: ReportBrief, words: Words) -> list[Part]:
 
 def _line(one: DecisionLine, words: Words) -> tuple[Runs, ...]:
     pence = one.decision.amount_pence
-    ended = words.say(f"ended-{one.outcome.result}") if one.outcome is not None else ""
-    stands = status(one, words) if one.waits or one.again or (one.dispute and not one.dispute.stands) else ""
+    ended = describe_result(one, words)
+    stands = status(one, words) if one.waits or one.again else ""
     said = words.say("report-paper-result", result=ended, status=stands) if stands else ended
     return (
         runs(one.decision.ref, words),

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, TypeAlias
 
 from bot.papers import Bullets, Heading, Paper, Para, Run, Table
 from bot.text import kind_of_meeting, own
-from bot.views.papers.books import status, title_of_line
+from bot.views.papers.books import describe_result, status, title_of_line
 from bot.views.papers.runs import NAME, runs
 
 if TYPE_CHECKING:
@@ -157,12 +157,12 @@ def _listed(lines: Iterable[DecisionLine], site: Site, words: Words) -> Table:
 
 def _line(one: DecisionLine, site: Site, words: Words) -> tuple[Runs, ...]:
     pence = one.decision.amount_pence
-    result = words.say(f"ended-{one.outcome.result}") if one.outcome is not None else ""
+    result, stands = describe_result(one, words), "" if one.is_disputed else status(one, words)
     return (
         runs(words.short_day(site.asked.day(one.at)), words),
         (Run(words=title_of_line(one, words), link=f"decisions/{one.decision.ref}.html"),),
         runs(words.money(pence) if pence else "", words),
-        runs(". ".join(filter(None, (result, status(one, words)))), words),
+        runs(". ".join(filter(None, (result, stands))), words),
     )
 
 

@@ -38,7 +38,7 @@ async def test_a_decision_keeps_its_own_quorum_though_some_have_left_since(world
     assert "7 took part" in said
     assert "The meeting was not quorate when it closed (4 present, 6 required)." in said
     assert "but not decide them" not in said
-    assert said.count("left at 1") == 3, "when each of them left"
+    assert said.count("left at 2") == 3, "when each of them left"
 
 
 async def test_what_the_casting_vote_carried_is_carried_in_the_minutes(world):

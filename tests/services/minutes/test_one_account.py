@@ -112,7 +112,7 @@ async def check_attendance(documents, *texts):
     expected["Minutes taken by"] = [f"Person {SECRETARY}"]
     expected["Proxies"] = [f"{name('lead')} for {name(seat)}" for seat in habits if habits[seat] == "proxy"]
     for text in texts:
-        found = {group: re.sub(r"\d\d:\d\d GMT", "TIME", find(text, f"{group}: ")) for group in expected}
+        found = {group: re.sub(r"\d+(:\d\d)?[ap]m|midday", "TIME", find(text, f"{group}: ")) for group in expected}
         assert found == {group: f"{group}: {', '.join(names)}" if names else "" for group, names in expected.items()}
 
     columns = ("Present", "Deputy present", "Apologies", "Absent")

@@ -132,6 +132,38 @@ async def test_an_accepted_correction_is_in_the_approved_text_and_an_open_one_is
     assert "The library is free." in await text(world, held, readers=Readers.PUBLIC)
 
 
+@pytest.mark.parametrize("confidential", [True, False])
+async def test_the_approved_text_has_every_correction_with_its_answer_and_is_otherwise_as_sent(world, confidential):
+    async def request(typed, **answer):
+        world.now += timedelta(minutes=1)
+        await world.do(correct, Correct, DENTIST, meeting=held.meeting, words=typed)
+        if answer:
+            asked = (await look(world, held.meeting, SECRETARY)).corrections[-1]
+            await world.do(
+                answer_and_store, AnswerCorrection, SECRETARY, meeting=held.meeting, correction=asked.id, **answer
+            )
+
+    held = await hold_meeting(world, confidential=confidential)
+    await send(world, held)
+    await request("I left early.", taken=False, words="You stayed.")
+    draft = await text(world, held, SECRETARY, part_two=True)
+    assert ("You stayed." in draft, "Recorded since" in draft) == (True, False)
+    await request("It was the library.", taken=True)
+    await change(world, lambda tx: tx.update_item(held.open_item, note="Members objected strongly."))
+    await request("It cost more.", taken=False, words="The invoice says not.")
+    await request("I spoke twice.")
+    following = await approve(world, held)
+
+    approved = await text(world, held, SECRETARY, part_two=True)
+    assert "The invoice says not." in approved
+    assert "I spoke twice. Not answered before the minutes were approved." in approved
+    assert [word for word in ("Not yet answered", "objected", "Recorded since") if word in approved] == []
+    assert approved.count("Signed (Lead):") == 1 + confidential
+    assert "invoice" not in await text(world, held, readers=Readers.PUBLIC)
+    assert ("invoice" in await text(world, held, SECRETARY)) is not confidential
+    assert ", as amended, as a true record." in said_in(layout.minutes(await look(world, following), words("en")))
+
+
 async def test_each_reader_gets_only_the_confidential_items_that_they_may_read(world):
     held = await approved_meeting(world)
     secrets = (DISPUTE_NOTE, "Ring the solicitor", STAFFING_NOTE)

@@ -26,7 +26,7 @@ async def test_after_a_meeting_the_chair_and_the_secretary_are_asked_to_write_do
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     taken = await latest(world)
     before = await asked(world, meeting, SECRETARY)
-    assert f"with the signed minutes: {taken.words}" in " ".join(read(before.blocks))
+    assert f"on paper: {taken.words}. The minutes will carry a later one." in " ".join(read(before.blocks))
     assert "minutes.witness" in [one["action_id"] for one in buttons(before.blocks)]
 
     told = [await world.do(witness_record, WitnessRecord, SECRETARY, meeting=meeting) for _ in range(2)]

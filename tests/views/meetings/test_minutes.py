@@ -14,6 +14,7 @@ from bot.slack_simulator.blocks.surfaces import check_view
 from bot.text import words
 from bot.views.duties.buttons import duty_buttons
 from bot.views.meetings import forms as meeting_forms
+from bot.views.meetings.confidences import redact_for_notification
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import drafted as minutes
 from bot.views.minutes import notes as minutes_acts
@@ -146,11 +147,11 @@ def test_the_minutes_say_where_it_was_held_when_it_ended_and_the_sum_of_what_was
     said = read(minutes.minutes_blocks(held, SAY))
     assert {"Venue: Town hall", "Amount: £2,400."} <= set(said)
     over = dataclasses.replace(held.sitting, closed_at=at.HELD + timedelta(minutes=95))
-    ended = "Date: Thursday 3 December 2026 at 14:00 GMT to 15:35 GMT"
+    ended = "Date: Thursday 3 December 2026, 2pm to 3:35pm"
     assert ended in read(minutes.minutes_blocks(dataclasses.replace(held, sitting=over), SAY))
     later = dataclasses.replace(held.sitting, closed_at=at.HELD + timedelta(days=2))
     entered = read(minutes.minutes_blocks(dataclasses.replace(held, sitting=later), SAY))
-    assert "Date: Thursday 3 December 2026 at 14:00 GMT" in entered
+    assert "Date: Thursday 3 December 2026, 2pm" in entered
 
 
 def corrected(times=1, **changes):
@@ -173,3 +174,36 @@ def test_whoever_has_a_draft_reads_in_a_line_what_is_different_in_the_next(items
 def test_of_another_draft_nothing_is_said_once_the_minutes_are_approved():
     told = {"correction": "C1", "items": ""}
     assert AT_MEETINGS["minutes-redrafted"](corrected(state=MinutesState.APPROVED), told, SAY) is None
+
+
+def test_a_notification_does_not_call_a_correction_to_part_one_confidential():
+    brief = corrected()
+    first, *others = brief.items
+    private = dataclasses.replace(first, item=dataclasses.replace(first.item, confidential="Staffing"))
+    brief = redact_for_notification(dataclasses.replace(brief, items=(private, *others)))
+    told = {"correction": "C1", "items": "I2"}
+    for kind in ("minutes-correction", "minutes-corrected", "minutes-redrafted"):
+        said = " ".join(read(AT_MEETINGS[kind](brief, told, SAY).blocks))
+        assert "confidential matter" not in said
+    assert "Corrected under Winter pressures. The request is listed in Part II" in said
+
+
+@pytest.mark.parametrize(
+    ("text", "is_repeated"), [("Pay £12,500.", False), ("Pay £12,500,000.", True), ("Pay £12,500.50.", True)]
+)
+def test_the_amount_is_given_unless_the_motion_has_that_very_sum(text, is_repeated):
+    (item,) = (brief := ratified()).items
+    item = dataclasses.replace(item, about=dataclasses.replace(item.about, text=text))
+    said = " ".join(read(minutes.minutes_blocks(dataclasses.replace(brief, items=(item,)), SAY)))
+    assert ("Amount: £12,500." in said) is is_repeated
+
+
+@pytest.mark.parametrize("is_public", [True, False])
+def test_the_secretary_is_told_that_released_minutes_go_to_the_public_site(is_public):
+    brief = at.closed(state=MinutesState.APPROVED)
+    brief = dataclasses.replace(
+        brief,
+        body=dataclasses.replace(brief.body, public=is_public),
+        sitting=dataclasses.replace(brief.sitting, released_at=None),
+    )
+    assert ("ready for the public site" in " ".join(read(minutes.minutes(brief, SAY)["blocks"]))) is is_public

@@ -78,8 +78,8 @@ def test_attendance_says_who_came_late_left_early_or_missed_an_item(draw):
     assert told[told.index("# Attendance") + 1 :][:2] == [
         (
             "Present: Holder of lead (Lead), Holder of gp (from item 3), Holder of pharmacy (except item 2), "
-            "Ffion Morris (deputy for Holder of pharmacy; from item 2; until 14:21 GMT, after item 2), "
-            "Holder of dental (left at 14:22 GMT, after item 2)"
+            "Ffion Morris (deputy for Holder of pharmacy; from item 2; until 2:21pm, after item 2), "
+            "Holder of dental (left at 2:22pm, after item 2)"
         ),
         "Apologies: Holder of optometry",
     ]
@@ -110,7 +110,7 @@ def test_an_action_stands_as_it_did_on_the_day_of_the_paper_however_late_that_is
 @pytest.mark.parametrize(
     ("state", "status", "ends"),
     [
-        ("none", "First draft: not yet sent to members", "Date:"),
+        ("none", "First draft: not yet sent to members", "Approval"),
         (
             "approved",
             "Approved on Thursday 3 December 2026",
@@ -118,10 +118,10 @@ def test_an_action_stands_as_it_did_on_the_day_of_the_paper_however_late_that_is
         ),
     ],
 )
-def test_the_status_says_how_final_they_are_and_only_a_draft_is_to_be_signed(state, status, ends):
+def test_the_status_says_how_final_they_are_and_they_can_be_signed(state, status, ends):
     paper = minutes.minutes(at.closed(state=MinutesState(state)), EN)
     assert paper.status == status
-    assert said(paper.parts[-2].runs) == ends
+    assert [said(part.runs) for part in paper.parts[-4:-1]] == [ends, "Signed (Lead):", "Date:"]
     assert ("until the next meeting approves" in said(paper.parts[0].runs)) == (state != "approved")
 
 
@@ -171,8 +171,9 @@ def test_what_waits_or_was_left_off_is_not_on_the_agenda():
     items.append(at.item("I3", ItemKind.DECLARATIONS))
     brief = dataclasses.replace(at.called(), items=tuple(ItemBrief(item=one, put=()) for one in items))
     paper = agenda.agenda(brief, EN)
-    (table,) = (part for part in paper.parts if isinstance(part, Table) and "Item" in part.columns)
+    table, papers = (part for part in paper.parts if isinstance(part, Table) and "Item" in part.columns)
     assert [[cell[0].words for cell in row] for row in table.rows] == [["1", "Declarations of interest"]]
+    assert ("Paper" in papers.columns, {said(row[0]) for row in papers.rows}) == (True, {"1"})
 
 
 def test_the_two_languages_never_share_a_files_name():

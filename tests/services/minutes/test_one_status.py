@@ -1,0 +1,117 @@
+"""The summary, the item, the financial log and the registers give a decision the same status."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bot.papers.kept import said_in
+from bot.services.common.visibility import Readers
+from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.text import words
+from bot.views.papers.documents import drawn
+from bot.views.papers.minutes import minutes
+from storage.facts import PresenceState
+from tests.model.counting import CLUSTER_SEATS
+from tests.model.life import Life
+from tests.model.product import SECRETARY
+from tests.services.meetings.test_show_of_hands import MATTER, OTHER_LEADS, Motion
+from tests.views.papers.reading import lines
+
+EN = words("en")
+
+
+def load(life, kind, about="", **facts):
+    body = life.database.read().decision(next(iter(life.ids.values()))).body
+    return life.run(document, DocumentQuery, SECRETARY, document=kind, body=body, about=about, **facts)
+
+
+def read(life, kind, meeting, **facts):
+    return "\n".join(lines(drawn(load(life, kind, meeting, **facts), EN))).replace("\u00a0", " ")
+
+
+def close(life):
+    meeting = life.meeting_id
+    assert life.close_meeting()
+    return meeting
+
+
+def test_a_disputed_decision_is_disputed_everywhere():
+    motion = Motion(amount=4000)
+    motion.record(motion.enter(against=CLUSTER_SEATS[9:]))
+    motion.dispute("dental")
+    meeting = close(motion.life)
+    for kind, readers in (
+        (Document.MINUTES, Readers.MEMBERS),
+        (Document.MINUTES, Readers.PUBLIC),
+        (Document.NOTE, Readers.MEMBERS),
+    ):
+        text = read(motion.life, kind, meeting, readers=readers)
+        assert f"Disputed: {MATTER}, £4,000" in text
+        assert "DISPUTED (9 for, 3 against):" in text
+        assert "disputed the vote recorded for them." in text
+        assert [wrong for wrong in ("Carried:", "not yet final:", "did not affect") if wrong in text] == []
+    assert "Disputed (announced as “Carried”)" in said_in(drawn(load(motion.life, Document.DECISIONS), EN))
+    meetings = drawn(load(motion.life, Document.LOG), EN).sheets[-1]
+    assert "Includes £4,000 that is disputed." in said_in(meetings)
+
+
+def test_a_vote_is_not_unanimous_while_a_member_disputes_their_hand():
+    motion = Motion()
+    motion.record(motion.enter())
+    meeting = close(motion.life)
+    assert "RESOLVED, unanimously:" in read(motion.life, Document.MINUTES, meeting)
+    motion.dispute("dental")
+    text = read(motion.life, Document.MINUTES, meeting)
+    assert "RESOLVED (12 for, 0 against):" in text
+    assert f"Carried: {MATTER}" in text
+    brief = load(motion.life, Document.MINUTES, meeting).about
+    ending = "disputed the vote recorded for them. This did not affect the result."
+    assert f"a show of hands was taken. {brief.names['dental']} {ending}".lower() in text.lower()
+    items = tuple(
+        replace(item, put=tuple(replace(put, names_voters=False) for put in item.put)) for item in brief.items
+    )
+    assert f"1 member {ending}" in said_in(minutes(replace(brief, items=items), EN))
+
+
+def test_a_casting_vote_is_in_the_decision_log_and_is_not_given_as_the_cause_of_a_dispute():
+    motion = Motion("pcpg")
+    life = motion.life
+    assert life.show_hands(life.chair, "for", dict.fromkeys(OTHER_LEADS[:3], "against") | {OTHER_LEADS[3]: "none"})
+    assert life.give_casting_vote("motion", life.chair, "for")
+    meeting = close(life)
+    assert "At a meeting, by vote. Decided by casting vote" in said_in(drawn(load(life, Document.DECISIONS), EN))
+    motion.dispute("county-director")
+    text = read(life, Document.MINUTES, meeting)
+    assert "DISPUTED (3 for, 3 against):" in text
+    assert "The tie was decided by casting vote." in text
+
+
+@pytest.mark.parametrize("is_signed", [True, False])
+def test_a_ratification_claims_no_vote_and_says_if_a_signature_is_awaited(is_signed):
+    life = Life("cluster")
+    assert life.start_vote("clinic", MATTER, "financial", 12_500, False)
+    assert life.vote("for", list(CLUSTER_SEATS))
+    life.close_vote()
+    assert not is_signed or life.sign("clinic", True)
+    assert life.open_meeting([], [], [])
+    assert life.ratify("clinic", [], [])
+    text = read(life, Document.MINUTES, close(life))
+    status = "Ratified" if is_signed else "Ratified, awaiting signature"
+    assert f"{status}: {MATTER}, £12,500" in text
+    assert f"£12,500 | {status}\n" in text
+    assert ("It still awaited a signature." in text) is not is_signed
+    assert "RESOLVED, with no one against: to ratify" in text
+
+
+@pytest.mark.parametrize(("one_leaves", "when"), [(False, ""), (True, " when it closed")])
+def test_the_quorum_is_qualified_only_if_it_depended_on_latecomers(one_leaves, when):
+    """The cluster's quorum is 6 of its 12 members."""
+    motion = Motion(absent=CLUSTER_SEATS[-6:])
+    motion.record(motion.enter())
+    if one_leaves:
+        motion.mark("dental", PresenceState.LEFT)
+    for seat in CLUSTER_SEATS[-6:]:
+        motion.mark(seat, PresenceState.PRESENT)
+    assert f"The meeting was quorate{when} (" in read(motion.life, Document.MINUTES, close(motion.life))
