@@ -68,4 +68,5 @@ def became(answer: Correction | None, words: Words) -> str:
     if answer is None:
         return words.say("correction-open")
     said = words.say("correction-taken" if answer.taken else "correction-left")
-    return words.say("pair", first=said, second=own(answer.words, NOTE)) if answer.words else said
+    has_reply = answer.words not in ("", WITHHELD)
+    return words.say("pair", first=said, second=own(answer.words, NOTE)) if has_reply else said

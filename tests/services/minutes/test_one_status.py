@@ -8,6 +8,7 @@ import pytest
 
 from bot.papers.kept import said_in
 from bot.services.common.visibility import Readers
+from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
@@ -23,8 +24,9 @@ EN = words("en")
 
 
 def load(life, kind, about="", **facts):
-    body = life.database.read().decision(next(iter(life.ids.values()))).body
-    return life.run(document, DocumentQuery, SECRETARY, document=kind, body=body, about=about, **facts)
+    tx = life.database.read(SECRETARY)
+    body = tx.decision(next(iter(life.ids.values()))).body
+    return document(tx, DocumentQuery(act=tx.act, document=kind, body=body, about=about, **facts))
 
 
 def read(life, kind, meeting, **facts):
@@ -33,7 +35,7 @@ def read(life, kind, meeting, **facts):
 
 def close(life):
     meeting = life.meeting_id
-    assert life.close_meeting()
+    life.run(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)
     return meeting
 
 
