@@ -46,7 +46,7 @@ def test_a_disputed_decision_is_disputed_everywhere():
     meeting = close(motion.life)
     for kind, readers in (
         (Document.MINUTES, Readers.MEMBERS),
-        (Document.MINUTES, Readers.PUBLIC),
+        (Document.MINUTES, Readers.OUTSIDE),
         (Document.NOTE, Readers.MEMBERS),
     ):
         text = read(motion.life, kind, meeting, readers=readers)
