@@ -58,8 +58,10 @@ def redraft(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> tu
     items = str(data.get("items", "")).split()
     titles = [item_title(one, words) for one in brief.items if one.item.id in items]
     facts = {"words": own(said.words, CHANGED), "items": words.listing(titles)}
-    key = "draft-changed-withheld" if said.words == WITHHELD else "draft-changed"
-    line = words.say(f"{key}-under" if titles else key, **facts)
+    if said.words == WITHHELD:
+        line = words.say("draft-changed-withheld-under" if titles else "draft-changed-withheld", **facts)
+    else:
+        line = words.say("draft-changed-under" if titles else "draft-changed", **facts)
     return put_right(brief).index(answer) + 2, line
 
 
