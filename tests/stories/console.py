@@ -124,11 +124,9 @@ class Console:
 
     async def next_item(self, notes: str = "") -> str:
         """Finish the current item without deciding anything more."""
-        if self.submit_label == "Confirm result":
-            await self.submit()
         answers = {"interests": "none", "next": "note", "unfinished": "done"}
         values = {name: value for name, value in answers.items() if self.field(name)}
-        assert values or self.submit_label == "Next item", self.text
+        assert values or self.submit_label in ("Next item", "Confirm and move on"), self.text
         return await self.submit(**values, **({"notes": notes} if notes else {}))
 
     async def open_business(self) -> str:
@@ -142,8 +140,6 @@ class Console:
 
     async def discuss(self) -> str:
         """Get to the fields for a motion on the current item, even if one has been decided already."""
-        if self.submit_label == "Confirm result":
-            await self.submit()
         if not self.field("next"):
             await self.press("console.discuss")
         return self.text if self.field("text") else await self.choose("next", "put")

@@ -20,7 +20,14 @@ from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.declaration_options import DeclarationQuery
-from bot.services.console.commands import AskToDeclare, SetProgress, TakeStep, ask_to_declare, set_progress, take_step
+from bot.services.console.commands import (
+    AskToDeclare,
+    SetProgress,
+    TakeStep,
+    ask_to_declare,
+    change_progress,
+    take_step,
+)
 from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
@@ -175,13 +182,13 @@ async def change_stage(desk: HandlerContext, tap: Interaction) -> Answer:
     """Go back to discussion, or switch between a show of hands and a vote in Slack."""
     act, notes = tap.act_on_page, _find_notes(tap) or {}
     command = SetProgress(act=act, item=notes.get("block_id", "").removeprefix(NOTES), stage=_STAGE_BY_ACTION[tap.name])
-    step = TakeStep(act=act, meeting=_get_meeting(tap), shown=tap.value, service=set_progress, command=command)
+    step = TakeStep(act=act, meeting=_get_meeting(tap), shown=tap.value, service=change_progress, command=command)
     await redraw_console(desk, tap, await desk.run(take_step, step))
     return None
 
 
 async def go_to_item(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(take_item, TakeItem(act=tap.act, item=tap.entered("go_to")))
+    result = await desk.run(take_item, TakeItem(act=tap.act, item=tap.entered("go_to"), reopen=True))
     return await respond_to_meeting_form(desk, tap, result, "item-taken-done")
 
 

@@ -25,10 +25,8 @@ from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.console.steps import Stage
 from bot.services.decisions.casting_vote import (
     Confirmed,
-    ConfirmResult,
     DeclineCastingVote,
     GiveCastingVote,
-    confirm_result,
     decline_casting_vote,
     give_casting_vote,
 )
@@ -47,7 +45,7 @@ from bot.services.votes.show_of_hands import RecordHands, allows_show_of_hands
 from bot.text import body_words, own, plainly
 from bot.views.components import form
 from bot.views.console import forms, motions
-from bot.views.console.business import PRESENT, list_ticked
+from bot.views.console.business import PRESENT, WELCOME, list_ticked
 from bot.views.console.parts import get_item, get_motion
 from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_step
 from bot.views.decisions.money import MONEY
@@ -182,7 +180,8 @@ def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:
     if (both := next((entry for entry in came if not entry.is_deputy and entry.seat in covered), None)) is not None:
         field = next(name for name, value in tap.all_entered.items() if both.key in value.split(","))
         return Mistake(field, plainly(words.say("console-member-and-deputy", name=own(both.name), **own_words)))
-    return Call(start_meeting, StartMeeting(act=tap.act, meeting=tap.value, present=tuple(ticked)))
+    command = StartMeeting(act=tap.act, meeting=tap.value, present=tuple(ticked), notes=tap.entered(WELCOME))
+    return Call(start_meeting, command)
 
 
 async def _add_others(desk: HandlerContext, tap: Interaction) -> object:
@@ -219,11 +218,18 @@ def _plan_ruling(console: Console, tap: Interaction, _words: Words) -> Plan:
 
 
 def _finish(console: Console, tap: Interaction, *, is_deferred: bool = False) -> Plan:
-    item = get_item(console).item
-    outcome = ItemState.DONE if item.state is ItemState.ACCEPTED else item.state
-    return Call(
-        finish_item, FinishItem(act=tap.act, item=item.id, outcome=ItemState.DEFERRED if is_deferred else outcome)
-    )
+    outcome = _choose_outcome(console, is_deferred=is_deferred)
+    return Call(finish_item, FinishItem(act=tap.act, item=console.step.item, outcome=outcome))
+
+
+def _choose_outcome(console: Console, *, is_deferred: bool) -> ItemState:
+    state = get_item(console).item.state
+    return ItemState.DEFERRED if is_deferred else ItemState.DONE if state is ItemState.ACCEPTED else state
+
+
+def _was_inquorate(console: Console) -> bool:
+    outcome = get_motion(console).outcome
+    return outcome is not None and outcome.result is Result.INQUORATE
 
 
 def _plan_noting(console: Console, tap: Interaction, _words: Words) -> Plan:
@@ -235,8 +241,7 @@ def _plan_not_quorate(console: Console, tap: Interaction, _words: Words) -> Plan
 
 
 def _plan_result(console: Console, tap: Interaction, _words: Words) -> Plan:
-    outcome = get_motion(console).outcome
-    return _finish(console, tap, is_deferred=outcome is not None and outcome.result is Result.INQUORATE)
+    return _finish(console, tap, is_deferred=_was_inquorate(console))
 
 
 def _plan_minutes(console: Console, tap: Interaction, _words: Words) -> Plan:
@@ -334,7 +339,9 @@ def _plan_tie(console: Console, tap: Interaction, _words: Words) -> Plan:
 
 
 def _plan_confirmation(console: Console, tap: Interaction, _words: Words) -> Plan:
-    return Call(confirm_result, ConfirmResult(act=tap.act, decision=console.step.decision))
+    step, outcome = console.step, _choose_outcome(console, is_deferred=_was_inquorate(console))
+    command = commands.ConfirmAndFinish(act=tap.act, decision=step.decision, item=step.item, outcome=outcome)
+    return Call(commands.confirm_and_finish, command)
 
 
 def _plan_end(_console: Console, tap: Interaction, _words: Words) -> Plan:

@@ -20,8 +20,8 @@ from bot.rules.facts.findings import Refusal
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.meetings import agenda_editing as editing
-from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
-from bot.services.people.meeting_facts import ItemQuery
+from bot.services.meetings.agenda_sending import SendAgenda, is_with_others, send_agenda
+from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.views.components import pages
 from bot.views.meetings import edit_agenda as views
@@ -41,12 +41,15 @@ if TYPE_CHECKING:
 _STEPS = {"agenda.move-up": -1, "agenda.move-down": 1}
 
 
-def _render(brief: MeetingBrief | None, words: Words, outcome: str = "") -> Block:
+async def _render(desk: HandlerContext, tap: Interaction, brief: MeetingBrief | None, outcome: str = "") -> Block:
     """Render Edit agenda, or the Agenda page if the reader can't edit it or the meeting has begun."""
+    words = await desk.words(tap)
     if brief is None:
         return pages.not_found(words)
-    can_edit = brief.reader is not None and brief.reader.edits_agenda
-    return (views.edit_agenda if can_edit else meeting_pages.agenda)(brief, words, outcome)
+    if brief.reader is None or not brief.reader.edits_agenda:
+        return meeting_pages.agenda(brief, words, outcome)
+    is_asked = await desk.read(is_with_others, MeetingQuery(act=tap.act, meeting=brief.meeting.id))
+    return views.edit_agenda(brief, words, outcome, is_asked=is_asked)
 
 
 async def open_editor(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -56,7 +59,7 @@ async def open_editor(desk: HandlerContext, tap: Interaction) -> Answer:
         await desk.run(editing.prepare_agenda, editing.PrepareAgenda(act=tap.act, meeting=tap.value))
         brief = await read_meeting_brief(desk, tap)
     show = desk.update_modal if tap.view.get("callback_id") == "page.agenda" else desk.open_modal
-    await show(tap, _render(brief, await desk.words(tap)))
+    await show(tap, await _render(desk, tap, brief))
     return None
 
 
@@ -69,7 +72,8 @@ async def _refresh(desk: HandlerContext, tap: Interaction, result: object, key: 
     outcome = words.say(key) if key else ""
     if isinstance(result, Refusal):
         outcome = knowing(words, brief).reason(result.finding, brief.terms)
-    await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, _render(brief, words, outcome)))
+    view = await _render(desk, tap, brief, outcome)
+    await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, view))
 
 
 async def move(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -104,7 +108,7 @@ async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: 
     parent = tap.view.get("previous_view_id")
     if parent and not isinstance(result, Refusal | FieldErrors):
         words = await desk.words(tap)
-        view = _render(await read_meeting_brief(desk, tap, meeting), words, words.say(key))
+        view = await _render(desk, tap, await read_meeting_brief(desk, tap, meeting), words.say(key))
         with suppress(SlackApiError, TimeoutError):
             await desk.call_with_deadline(desk.client.views_update(view_id=str(parent), view=view))
             return None
@@ -163,6 +167,15 @@ async def change_part(desk: HandlerContext, tap: Interaction) -> Answer:
     return await _respond(desk, tap, result, "confidential-done" if to_part_two else "confidential-ended")
 
 
+async def ask_to_remove(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Ask for confirmation only if the item can be removed."""
+    refusal = await desk.read(editing.check_removal, ItemQuery(act=tap.act, about=tap.value))
+    if refusal is None or tap.view.get("type") != "modal":
+        return await _make_form_opener(views.remove_item)(desk, tap)
+    await _refresh(desk, tap, refusal)
+    return None
+
+
 async def remove(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(editing.remove_item, editing.RemoveItem(act=tap.act, item=tap.value))
     return await _respond(desk, tap, result, "agenda-item-removed", getattr(result, "meeting", ""))
@@ -174,7 +187,7 @@ ACTIONS = {
     "agenda.edit-item": _make_form_opener(views.edit_item),
     "agenda.part-two": _make_form_opener(views.move_to_part_two),
     "agenda.part-one": _make_form_opener(views.move_to_part_one),
-    "agenda.remove": _make_form_opener(views.remove_item),
+    "agenda.remove": ask_to_remove,
     **dict.fromkeys(_STEPS, move),
     "agenda.send": send,
 }

@@ -12,7 +12,7 @@ from bot.services.agenda.agreement import (
     anything_on,
     ask_setters,
     asked_about,
-    get_change_time,
+    find_last_change,
     has_unagreed_changes,
     note_edit,
     proposed,
@@ -160,8 +160,7 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
 
 def agreed_seats(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
     """Seats that have agreed to the agenda as it stands now, and those that nobody holds, which are not waited for."""
-    typed = (item for item in tx.items(house.meeting.id) if item.kind is ItemKind.MATTER or item.renamed_at)
-    added = max(map(get_change_time, typed), default=None)
+    added = find_last_change(tx, house)
     given = {
         seat
         for one in tx.agreements(house.meeting.id)

@@ -70,6 +70,17 @@ def get_change_time(item: AgendaItem) -> datetime:
     return item.renamed_at or item.proposed_at
 
 
+def find_last_change(tx: Transaction, meeting: MeetingFacts) -> datetime | None:
+    """Return when the agenda last changed in a way that needs agreement.
+
+    A late item that was left off again leaves an agreed agenda as it was.
+    """
+    items = [item for item in tx.items(meeting.meeting.id) if item.kind is ItemKind.MATTER or item.renamed_at]
+    if meeting.sitting.agenda_agreed_at is not None:
+        items = [item for item in items if not (item.late and item.left_off_by and item.notified_at is None)]
+    return max(map(get_change_time, items), default=None)
+
+
 def has_unagreed_changes(tx: Transaction, meeting: MeetingFacts) -> bool:
     """Return whether a late item or a new title awaits agreement."""
     listed = (item for item in tx.items(meeting.meeting.id) if item.state is ItemState.ACCEPTED)

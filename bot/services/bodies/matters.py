@@ -81,6 +81,7 @@ def matters(tx: Transaction, query: MattersQuery) -> MattersBrief | None:
     body = found[0]
     meetings = tx.meetings(body.id)[-LAST_MEETINGS:]
     items = (item for meeting in reversed(meetings) for item in tx.items(meeting.id) if item.kind is ItemKind.MATTER)
+    items = (item for item in items if not item.left_off_by)
     return MattersBrief(
         body=body,
         marks=marks_told(tx, tx.marks_open(body.id), query.act.person),

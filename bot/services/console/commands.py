@@ -11,6 +11,7 @@ from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, cle
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.steps import Stage, find_step
+from bot.services.decisions.casting_vote import Confirmed, ConfirmResult, confirm_result
 from bot.services.meetings.running import ItemSettled, SettleItem, settle_item
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
@@ -60,6 +61,14 @@ class FinishItem:
     act: Act
     item: str
     outcome: ItemState = ItemState.DONE
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ConfirmAndFinish:
+    act: Act
+    decision: str
+    item: str
+    outcome: ItemState
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -127,6 +136,27 @@ def finish_item(tx: Transaction, command: FinishItem) -> ItemSettled | Refusal |
     item = tx.item(command.item)
     note = item.note if item else ""
     return settle_item(tx, SettleItem(act=command.act, item=command.item, outcome=command.outcome, note=note))
+
+
+def confirm_and_finish(tx: Transaction, command: ConfirmAndFinish) -> Confirmed | Refusal | FieldErrors:
+    """Confirm a result and move to the next item. The confirmation stands even if the item can't be finished."""
+    confirmed = confirm_result(tx, ConfirmResult(act=command.act, decision=command.decision))
+    if not isinstance(confirmed, Confirmed):
+        return confirmed
+    finished = finish_item(tx, FinishItem(act=command.act, item=command.item, outcome=command.outcome))
+    return confirmed if isinstance(finished, ItemSettled) else finished
+
+
+def change_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refusal | FieldErrors:
+    """Like `set_progress`, but if the result on the screen awaits the actor's confirmation, confirm it first."""
+    item = tx.item(command.item)
+    meeting = load_meeting(tx, item.meeting) if item else None
+    step = find_step(tx, meeting) if meeting else None
+    if step is not None and step.stage is Stage.CONFIRMATION and step.actor == command.act.person:
+        confirmed = confirm_result(tx, ConfirmResult(act=command.act, decision=step.decision))
+        if not isinstance(confirmed, Confirmed):
+            return confirmed
+    return set_progress(tx, command)
 
 
 def ask_to_declare(tx: Transaction, command: AskToDeclare) -> AskedToDeclare | Refusal:

@@ -16,10 +16,12 @@ from bot.services.people.meeting_facts import ItemQuery
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.read_models.meeting import brief_of_house, meeting_known_to
 from bot.services.read_models.register import BriefQuery, brief
+from bot.services.read_models.withheld import actions_shown
 from bot.services.record.budgets import budgets_now
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.show_of_hands import HandsQuery, ShowOfHands, find_show_of_hands
+from storage.facts import StandingItem
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts, MeetingQuery
@@ -27,6 +29,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.ratification_votes import MeetingAsked
+    from storage.facts import ActionPoint, AgendaItem
     from storage.transaction import Transaction
 
 _SHOWS_DECISION = frozenset({Stage.VOTE, Stage.TIE, Stage.CONFIRMATION, Stage.RESULT})
@@ -52,6 +55,10 @@ class Console:
     ratification: MeetingAsked | None = None
     hands: ShowOfHands | None = None
     """The list for a show of hands, if the reader can record one on the open motion."""
+    open_actions: tuple[ActionPoint, ...] = ()
+    """Those from earlier meetings, when matters arising are taken."""
+    corrections_made: int = 0
+    """How many corrections to the minutes that are up for approval were accepted."""
 
     @property
     def is_waiting(self) -> bool:
@@ -85,6 +92,8 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
     step, reader, entry = console.step, console.reader, console.item
     if step.stage is Stage.START:
         return replace(console, expected=list_expected(tx, meeting, reader))
+    if entry is not None and (entry.item.kind == "minutes" or entry.item.standing == StandingItem.MATTERS_ARISING):
+        return _add_matters_arising(tx, console, entry.item)
     if step.stage is Stage.RATIFICATION:
         asked = find_ratifying_meeting(tx, AskedToRatify(act=query.act, decision=step.decision))
         return replace(console, ratification=asked)
@@ -109,3 +118,13 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
             unheard=still_to_ask(tx, ItemQuery(act=query.act, about=vote.id)),
         )
     return console
+
+
+def _add_matters_arising(tx: Transaction, console: Console, item: AgendaItem) -> Console:
+    earlier = (action for action in tx.actions(item.body) if action.meeting != item.meeting and action.done_at is None)
+    corrections = tx.corrections(item.decision) if item.decision else ()
+    return replace(
+        console,
+        open_actions=actions_shown(tx, tuple(earlier), console.reader),
+        corrections_made=sum(bool(entry.answers and entry.taken) for entry in corrections),
+    )

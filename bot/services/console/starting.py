@@ -6,7 +6,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
+from bot.services.agenda.order import is_listed
 from bot.services.common.refusals import refuse_unknown
+from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.people.at_meeting import load_meeting, named_for
@@ -43,6 +45,8 @@ class StartMeeting:
     act: Act
     meeting: str
     present: tuple[str, ...]
+    notes: str = ""
+    """For the minutes of the first item, which is usually the welcome."""
 
 
 def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[Expected, ...]:
@@ -108,6 +112,8 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:
         if entry.is_deputy
     ]
     _fill_chair(tx, command)
+    if command.notes and (first := next(filter(is_listed, tx.items(command.meeting)), None)) is not None:
+        save_notes(tx, SaveNotes(act=act, item=first.id, shown="", typed=command.notes))
     return next((result for result in results if isinstance(result, Refusal)), results[-1])
 
 

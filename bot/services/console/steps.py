@@ -17,6 +17,7 @@ from bot.services.people.at_meeting import open_at
 from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.presiding import presider, presiding_over
 from bot.services.record.dispute_stage import still_in_dispute
+from bot.services.record.disputes import disputed
 from bot.services.record.outcomes import ended, opened_again, put_before
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import asked_at
@@ -145,7 +146,7 @@ def _find_result_step(tx: Transaction, motion: Decision) -> MeetingStep:
             return MeetingStep(stage=Stage.TIE, decision=motion.id, actor=voter.person)
     elif wants_confirmation(terms, motion.outcome) and confirmation_of(facts) is None:
         chair = presider(tx, motion, terms)
-        if chair is not None:
+        if chair is not None and disputed(tx, facts, "confirmation") is None:
             return MeetingStep(stage=Stage.CONFIRMATION, decision=motion.id, actor=chair.person)
     return MeetingStep(stage=Stage.RESULT, decision=motion.id)
 

@@ -191,5 +191,8 @@ def _tell_concerned(
     terms = tx.terms_on(decision)
     presiding = presider(tx, decision, terms)
     people = {vote.recorded_by, *tx.officers(decision.body, SECRETARIAT), *([presiding.person] if presiding else [])}
+    tabled = tx.tabled(decision.id)
+    is_meeting_open = tabled is not None and tx.sitting_now(decision.body) == tabled.meeting
+    prompt = {**data, "prompt": "meeting" if is_meeting_open else "vote"}
     for person in sorted(people - {vote.person}):
-        notify(tx, "vote-objected", decision, person, about, data=data)
+        notify(tx, "vote-objected", decision, person, about, data=prompt)

@@ -27,7 +27,7 @@ from storage.queries.inbox import service_result
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.people.meeting_facts import ItemQuery, MeetingFacts
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
 
@@ -165,7 +165,7 @@ def move_item(tx: Transaction, command: MoveItem) -> AgendaEdited | Refusal:
 
 
 def remove_item(tx: Transaction, command: RemoveItem) -> LeftOut | Refusal:
-    """Leave an item off. Once anyone has agreed the agenda, only those who set it can do so."""
+    """Leave an item off. Only those who set the agenda can remove an agreed item or someone else's late item."""
     loaded = _load_item(tx, command.item)
     if isinstance(loaded, Refusal):
         return loaded
@@ -173,6 +173,16 @@ def remove_item(tx: Transaction, command: RemoveItem) -> LeftOut | Refusal:
     if (finding := _check_removable(tx, meeting, item)) is not None:
         return refuse_at(tx, EDIT, finding, meeting)
     return leave_off(tx, meeting, item)
+
+
+def check_removal(tx: Transaction, query: ItemQuery) -> Refusal | None:
+    """Return why someone who can edit an agenda can't remove this item from it. Read-only."""
+    item = tx.item(query.about)
+    meeting = load_meeting(tx, item.meeting, lock=False) if item else None
+    if item is None or meeting is None or unfit_at(tx, EDIT, meeting, query.act.person) is not None:
+        return None
+    finding = _check_removable(tx, meeting, item)
+    return None if finding is None else Refusal(finding=finding)
 
 
 def load_editable(tx: Transaction, meeting_id: str) -> MeetingFacts | Refusal:
@@ -251,8 +261,10 @@ def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
         return not_met(meeting.terms, "item-required", "meeting")
     if _is_carried_over(tx, item):
         return not_met(meeting.terms, "item-carried-over", "meeting")
-    is_agreed = any(agreement.about is Consent.AGENDA for agreement in tx.agreements(item.meeting))
-    if (is_agreed or not is_listed(item)) and check_may_agree(tx, meeting, tx.act.person) is not None:
+    agreed_at = [agreement.at for agreement in tx.agreements(item.meeting) if agreement.about is Consent.AGENDA]
+    is_own_and_unagreed = item.proposed_by == tx.act.person and all(at <= item.proposed_at for at in agreed_at)
+    needs_setter = bool(agreed_at) if is_listed(item) else not is_own_and_unagreed
+    if needs_setter and check_may_agree(tx, meeting, tx.act.person) is not None:
         return not_met(meeting.terms, "removal-needs-setter", "meeting")
     return _check_not_in_notice(meeting, item)
 

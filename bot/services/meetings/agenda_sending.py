@@ -8,16 +8,16 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.agenda import AgreeAgenda, agenda_waits_for, agree_agenda, check_may_agree
-from bot.services.agenda.agreement import anything_on, get_change_time, has_unagreed_changes, setters
+from bot.services.agenda.agreement import anything_on, find_last_change, get_change_time, has_unagreed_changes, setters
 from bot.services.agenda.coming import prepared
 from bot.services.common.permissions import not_met
 from bot.services.meetings.agenda_editing import EDIT, load_editable
-from bot.services.people.at_meeting import post_agenda, refuse_at, tell_at
+from bot.services.people.at_meeting import load_meeting, post_agenda, refuse_at, tell_at
 from storage.facts import Act
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.people.meeting_facts import MeetingFacts, MeetingQuery
     from storage.transaction import Transaction
 
 
@@ -52,8 +52,7 @@ def send_agenda(tx: Transaction, command: SendAgenda) -> AgendaSent | Refusal:
     if is_update and not missing and not has_unagreed_changes(tx, meeting):
         return _send_update(tx, meeting)
 
-    is_awaited = not missing or not set(missing).isdisjoint(meeting.seats_of(command.act.person))
-    if not is_awaited or check_may_agree(tx, meeting, command.act.person) is not None:
+    if not _can_agree(tx, meeting, missing, command.act.person):
         _ask_for_agreement(tx, meeting, missing)
         return AgendaSent(meeting=command.meeting, sent=Sent.FOR_AGREEMENT)
     agreed = agree_agenda(tx, AgreeAgenda(act=command.act, meeting=command.meeting))
@@ -61,6 +60,26 @@ def send_agenda(tx: Transaction, command: SendAgenda) -> AgendaSent | Refusal:
         return agreed
     sent = Sent.UPDATE if is_update else Sent.AGENDA
     return AgendaSent(meeting=command.meeting, sent=Sent.FOR_AGREEMENT if agreed.missing else sent)
+
+
+def _can_agree(tx: Transaction, meeting: MeetingFacts, missing: tuple[str, ...], person: str) -> bool:
+    is_awaited = not missing or not set(missing).isdisjoint(meeting.seats_of(person))
+    return is_awaited and check_may_agree(tx, meeting, person) is None
+
+
+def is_with_others(tx: Transaction, query: MeetingQuery) -> bool:
+    """Return whether the agenda as it stands has been sent for agreement, and the reader has nothing to add to that."""
+    meeting = load_meeting(tx, query.meeting, lock=False)
+    if meeting is None or _can_agree(tx, meeting, agenda_waits_for(tx, meeting), query.act.person):
+        return False
+    changed_at = find_last_change(tx, meeting)
+    moments = {*map(get_change_time, tx.items(query.meeting)), *(given.at for given in tx.agreements(query.meeting))}
+    return any(
+        tx.posted_at(f"agenda-asked:{query.meeting}:{moment.isoformat()}:{person}") is not None
+        for moment in moments
+        if changed_at is None or moment >= changed_at
+        for person in setters(meeting)
+    )
 
 
 def _send_update(tx: Transaction, meeting: MeetingFacts) -> AgendaSent | Refusal:

@@ -12,6 +12,7 @@ from bot.services.agenda.from_below import answer_below
 from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import AFTER_A_VOTE, note_outcome
 from bot.services.agenda.leftovers import next_agenda
+from bot.services.agenda.unfinished import is_unfinished
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.files import Wanted, send_file
 from bot.services.common.permissions import not_met
@@ -39,14 +40,17 @@ from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.meeting_notices import show_as_over
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.missed_told import tell_missed
-from bot.services.record.outcomes import decided_under, led_to
+from bot.services.record.outcomes import A_WORD, decided_under, ended, led_to, list_motions
 from bot.services.record.ratification_meetings import name_next_meeting
-from storage.facts import Act, ItemState, PresenceState, SittingState
+from storage.facts import Act, ItemKind, ItemState, PresenceState, SittingState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
     from datetime import datetime
 
+    from bot.rules.facts.findings import Outcome
+    from storage.facts import AgendaItem
     from storage.transaction import Transaction
 
 NOTE_LIMIT = 1500
@@ -78,6 +82,8 @@ class ItemSettled:
 class TakeItem:
     act: Act
     item: str
+    reopen: bool = False
+    """Go back to the item even if it has been completed, where `can_reopen` allows that."""
 
 
 @service_result
@@ -147,16 +153,38 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
     if item is None or house is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "item", house, command.act.person) or _still_voting(tx, house)
-    if finding is None and item.state is not ItemState.ACCEPTED:
+    is_reopened = command.reopen and _can_go_back(tx, item)
+    if finding is None and item.state is not ItemState.ACCEPTED and not is_reopened:
         finding = not_met(house.terms, "item-settled", "meeting", title=item.title)
     if finding is not None:
         return refuse_at(tx, "item", finding, house)
 
+    if is_reopened:
+        tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None)
     house = return_seats(tx, change(tx, house, item=item.id), item.id)
-    tx.log(house.body.id, "slack:agenda:item-taken", {"item": item.id})
+    tx.log(house.body.id, "slack:agenda:item-taken", {"item": item.id, **({"reopened": True} if is_reopened else {})})
+    if is_reopened:
+        update_agendas(tx, house.body.id)
+        retell_invited(tx, house, item.id)
 
     refresh_panel(tx, house)
     return ItemTaken(item=item.id, meeting=house.meeting.id)
+
+
+def can_reopen(item: AgendaItem, outcomes: Iterable[Outcome | None]) -> bool:
+    """Return whether a meeting can go back to an item, given the outcomes of its motions.
+
+    It can't if the item has moved on to another meeting or procedure, or if a result is still to be settled.
+    """
+    if item.state is not ItemState.DONE or item.kind not in (ItemKind.MATTER, ItemKind.STANDING):
+        return False
+    results = filter(None, outcomes)
+    return all(result.result not in AFTER_A_VOTE and result.waiting_for.isdisjoint(A_WORD) for result in results)
+
+
+def _can_go_back(tx: Transaction, item: AgendaItem) -> bool:
+    outcomes = (ended(tx, motion) for motion in list_motions(tx, item))
+    return can_reopen(item, outcomes) and not is_unfinished(tx, item, is_over=False)
 
 
 def not_yet(tx: Transaction, house: MeetingFacts) -> Finding | None:

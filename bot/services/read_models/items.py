@@ -173,6 +173,12 @@ class ItemBrief:
         return replace(self, declared=withhold(self.declared), put=motions)
 
     @property
+    def is_disputed(self) -> bool:
+        """Whether its last motion's result turns on something that a member disputes, and no new vote has begun."""
+        dispute = self.put[-1].dispute if self.put else None
+        return dispute is not None and not dispute.stands and not dispute.again
+
+    @property
     def decided(self) -> bool:
         """Whether a decision that was put under it has dealt with it."""
         return settled_by(one.outcome for one in self.put)

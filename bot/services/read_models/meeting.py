@@ -131,6 +131,12 @@ class MeetingBrief:
         return list(enumerate(listed, 1))
 
     @property
+    def left_off(self) -> list[ItemBrief]:
+        """The items that were removed after an agenda was sent with them in Part I. No other removed item is shown."""
+        removed = (entry for entry in self.items if entry.item.state == "not-taken" and entry.item.left_off_by)
+        return [entry for entry in removed if entry.item.notified_at is not None and entry.confidential is None]
+
+    @property
     def part_one(self) -> list[tuple[int, ItemBrief]]:
         return [(number, entry) for number, entry in self.agenda if entry.confidential is None]
 

@@ -15,6 +15,9 @@ console-following = Nesaf: { $item }
 console-late-items = Eitemau hwyr i’w cytuno: { $count }
 console-defer = Gohirio’r eitem hon
 console-go-to-item = Mynd i’r eitem
+console-reopen = Ailagor: { $item }
+console-disputed = Anghydfod: { $items }
+console-disputed-how = I roi’r cynnig eto, dewiswch Mynd i eitem arall.
 console-notes-saved = Mae’r nodiadau wedi’u cadw.
 console-notes-unsaved = Ni chafodd eich nodiadau ar gyfer y cofnodion eu cadw. Copïwch nhw o’r fan hon.
 console-withdrawn = Ni allwch gymryd rhan yn yr eitem gyfrinachol hon.
@@ -54,6 +57,12 @@ console-ruling = Eich dyfarniad
 ## Minutes and ratification
 
 console-read-minutes = Darllen y cofnodion
+console-minutes-corrected = { $count ->
+    [0] Ni wnaed unrhyw gywiriadau i’r drafft.
+    [one] Gwnaed 1 cywiriad i’r drafft.
+   *[other] Gwnaed { $count } o gywiriadau i’r drafft.
+ }
+console-more-actions = { $count } arall ym mhecyn yr agenda
 console-minutes-unsent = Nid yw’r drafft wedi’i anfon at yr aelodau, felly ni ellir ei gymeradwyo eto.
 console-minutes-approved = Cymeradwywyd fel cofnod cywir
     .gloss = Ni allwch ddadwneud hyn
@@ -75,6 +84,7 @@ console-moves-on = Bydd yr eitem hon yn symud i’r cyfarfod nesaf.
 console-next = Y cam nesaf
 console-next-put = Rhoi cynnig
 console-next-note = Nodi’r eitem a symud ymlaen
+console-cost = Cost: { $amount }
 console-change-motion = Newid y cynnig
 console-another-motion = Rhoi cynnig arall
 console-how-agreed = Cytunwyd drwy gonsensws
@@ -96,7 +106,9 @@ console-tied = Cyfartal, { $ayes }–{ $noes }. Chi sydd â’r bleidlais fwrw.
 console-casting = Sut ydych chi’n pleidleisio?
 console-falls = Mae’r cynnig yn methu
 console-confirm = Cadarnhau
-console-confirm-result = Cadarnhau canlyniad
+console-confirm-result = Cadarnhau a symud ymlaen
+console-confirm-and-stay = Cadarnhau ac aros
+console-put-again = Rhoi’r cynnig eto
 
 ## End
 

@@ -15,6 +15,9 @@ console-following = Next: { $item }
 console-late-items = Late items to agree: { $count }
 console-defer = Defer this item
 console-go-to-item = Go to item
+console-reopen = Reopen: { $item }
+console-disputed = Disputed: { $items }
+console-disputed-how = To put the motion again, choose Go to another item.
 console-notes-saved = Notes saved.
 console-notes-unsaved = Your notes for the minutes were not saved. Copy them from here.
 console-withdrawn = You can’t take part in this confidential item.
@@ -54,6 +57,12 @@ console-ruling = Your ruling
 ## Minutes and ratification
 
 console-read-minutes = Read minutes
+console-minutes-corrected = { $count ->
+    [0] No corrections have been made to the draft.
+    [one] 1 correction has been made to the draft.
+   *[other] { $count } corrections have been made to the draft.
+ }
+console-more-actions = { $count } more in the agenda pack
 console-minutes-unsent = The draft has not been sent to the members, so it can’t be approved yet.
 console-minutes-approved = Approved as an accurate record
     .gloss = You can’t undo this
@@ -75,6 +84,7 @@ console-moves-on = This item will move to the next meeting.
 console-next = Next step
 console-next-put = Put a motion
 console-next-note = Note the item and move on
+console-cost = Cost: { $amount }
 console-change-motion = Change motion
 console-another-motion = Put another motion
 console-how-agreed = Agreed by consensus
@@ -96,7 +106,9 @@ console-tied = Tied { $ayes }–{ $noes }. You have the casting vote.
 console-casting = How do you vote?
 console-falls = The motion falls
 console-confirm = Confirm
-console-confirm-result = Confirm result
+console-confirm-result = Confirm and move on
+console-confirm-and-stay = Confirm and stay
+console-put-again = Put motion again
 
 ## End
 

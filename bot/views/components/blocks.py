@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from bot.text import as_markup, as_text, cut, elements, plainly, width
+from bot.text import as_markup, as_text, cut, elements, pieces, plainly, width
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -137,8 +137,10 @@ def plain(text: str, most: int) -> Block:
     return {"type": "plain_text", "text": cut(plainly(text), most) or "–", "emoji": False}
 
 
-def context(text: str) -> Block:
-    return {"type": "context", "elements": [plain(text, CONTEXT)]}
+def context(text: str, *, marked: bool = False) -> Block:
+    """Return small print. It is plain text unless it is `marked` or mentions someone, who would show as a bare ID."""
+    has_mention = any(kind == "person" for kind, _ in pieces(text))
+    return {"type": "context", "elements": [section(text)["text"] if marked or has_mention else plain(text, CONTEXT)]}
 
 
 def divider() -> Block:

@@ -16,11 +16,13 @@ from bot.views.console.parts import MAX_NAME, Entered, Middle, ask, get_item, li
 from bot.views.decisions.hindrances import way_out
 from bot.views.meetings.before_vote import dispute_line
 from bot.views.meetings.closing import render_log, render_ties
+from bot.views.meetings.forms import NOTE
 from bot.views.meetings.items import declared_on, item_title
 from bot.views.meetings.meeting import state_of
 from bot.views.meetings.pages import waiting
 from bot.views.meetings.recalled import mark_line, missing_lines
 from bot.views.meetings.who_is_there import describe_shortfall, presence, who
+from bot.views.minutes.actions import point
 from bot.views.votes.decision_forms import ask_how_ratified, describe_proxies_against
 from storage.facts import Conflict, StandingItem
 
@@ -33,7 +35,8 @@ if TYPE_CHECKING:
 
 PRESENT = "present"
 """The checkboxes at the start are named `present.0`, `present.1` and so on."""
-GROUP_SIZE, MAX_MARKS = 10, 5
+WELCOME = "welcome"
+GROUP_SIZE, MAX_MARKS, MAX_OPEN_ACTIONS = 10, 5, 10
 _RULING_LABELS = {
     Ruling.TAKE_PART: "button-take-part",
     Ruling.SPEAK: "button-speak",
@@ -66,6 +69,10 @@ def render_start(console: Console, entered: Entered, words: Words) -> Middle:
         )
     if "deputy" in entered.values:
         blocks += _ask_about_others(console, entered, words)
+    first = next((entry.item for _, entry in brief.agenda), None)
+    if first is None or (first.standing == StandingItem.WELCOME and not first.title):
+        notes = Field(name=WELCOME, label=words.say("settle-note"), optional=True)
+        blocks.append(form.typed(notes, entered=entered.values.get(WELCOME, ""), lines=True, most=NOTE))
     return Middle(blocks=blocks, submit="button-begin")
 
 
@@ -115,7 +122,7 @@ def render_declarations(console: Console, _entered: Entered, words: Words) -> Mi
     declared = [
         words.say("colon", label=item_title(item, words), said=line)
         for item in brief.items
-        if (line := declared_on(item, brief, words))
+        if item.item.state != "not-taken" and (line := declared_on(item, brief, words))
     ]
     field = Field(name="interests", label=words.say("console-interests-more" if declared else "console-interests"))
     blocks = [form.picked(field, list_choices("console-interests", ("none", "yes"), words))]
@@ -166,6 +173,7 @@ def render_noting(console: Console, _entered: Entered, words: Words) -> Middle:
     elif item.minutes_of is not None:
         buttons.append(button("minutes.show", words.say("title-minutes"), item.minutes_of.id))
     blocks = [section(*lines)] if any(lines) else []
+    blocks += _render_open_actions(console, words)
     if item.item.standing == StandingItem.OTHER_BUSINESS:
         late = waiting(brief, words)
         buttons = [] if late else [button("agenda.add", words.say("submit-item"), brief.meeting.id)]
@@ -196,15 +204,25 @@ def render_not_quorate(console: Console, _entered: Entered, words: Words) -> Mid
 
 def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
     item = get_item(console)
-    lines = [] if item.minutes_sent else [words.say("console-minutes-unsent")]
+    corrected = words.say("console-minutes-corrected", count=console.corrections_made)
+    lines = [corrected if item.minutes_sent else words.say("console-minutes-unsent")]
     lines += [words.say("approve-minutes-open", count=item.open_corrections)] if item.open_corrections else []
     choices = list_choices("console-minutes", ("approved" if item.minutes_sent else "send", "deferred"), words)
-    blocks = [section(*lines)] if lines else []
-    blocks.append(form.picked(Field(name="minutes", label=words.say("settle-outcome")), choices))
+    outcome = form.picked(Field(name="minutes", label=words.say("settle-outcome")), choices)
+    blocks = [section(*lines), outcome, *_render_open_actions(console, words)]
     read = button("minutes.show", words.say("console-read-minutes"), item.item.decision)
     return Middle(
         blocks=blocks, submit="console-record-outcome" if item.minutes_sent else "console-continue", buttons=[read]
     )
+
+
+def _render_open_actions(console: Console, words: Words) -> list[Block]:
+    """List the matters arising, with the earliest deadline first."""
+    due_first = sorted(console.open_actions, key=lambda action: (not action.due, action.due))
+    lines = [point(action, words) for action in due_first[:MAX_OPEN_ACTIONS]]
+    if len(due_first) > MAX_OPEN_ACTIONS:
+        lines.append(words.say("console-more-actions", count=len(due_first) - MAX_OPEN_ACTIONS))
+    return [rich(paragraph(words.say("agenda-open-actions"), bold=True), bullets(lines))] if lines else []
 
 
 def render_ratification(console: Console, entered: Entered, words: Words) -> Middle:

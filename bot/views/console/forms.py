@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.services.meetings.running import can_reopen
 from bot.text import title_of
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, bullets, button, message, rich, section
@@ -23,12 +24,17 @@ if TYPE_CHECKING:
 
 
 def render_agenda(brief: MeetingBrief, words: Words, notice: str = "") -> Block:
-    """Offer the items that are still to be taken, above the whole agenda. No item can be chosen during a vote."""
+    """Offer the items that are still to be taken or can be reopened, above the whole agenda. None during a vote."""
     words, meeting = words.naming(brief.held), brief.meeting.id
     choices = [
         (item.item.id, number_item(item, brief, words))
         for item in brief.items
         if item.item.state == "accepted" and item.item.id != brief.sitting.item and not brief.open_votes
+    ]
+    choices += [
+        (item.item.id, words.say("console-reopen", item=number_item(item, brief, words)))
+        for item in brief.items
+        if can_reopen(item.item, (motion.outcome for motion in item.put)) and not brief.open_votes
     ]
     blocks = [section(notice)] if notice else []
     blocks += [form.chosen(Field(name="go_to", label=words.say("column-item")), choices)] if choices else []
@@ -36,7 +42,7 @@ def render_agenda(brief: MeetingBrief, words: Words, notice: str = "") -> Block:
     numbers = number_items(brief)
     lines = [item_line(item, brief, words) for item in brief.items if item.item.id in numbers]
     blocks += [rich(bullets(lines, numbered=True))] if lines else []
-    left_off = [item_line(item, brief, words) for item in brief.items if item.item.state == "not-taken"]
+    left_off = [item_line(item, brief, words) for item in brief.left_off]
     blocks += [rich(bullets(left_off))] if left_off else []
     blocks += [*waiting(brief, words), *recalled(brief, words)]
     submit = words.say("console-go-to-item") if choices else ""

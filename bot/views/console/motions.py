@@ -7,10 +7,11 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice
 from bot.rules.terms.by_class import as_for
+from bot.services.common.fields import parse_amount
 from bot.services.console.steps import Stage
 from bot.services.record.matter_links import FIELD_PREFIX
 from bot.services.votes.show_of_hands import allows_show_of_hands
-from bot.text import holder_of, own, strong
+from bot.text import holder_of, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, section
 from bot.views.components.fields import asked_how
@@ -83,7 +84,8 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     hint = words.say("console-how-consensus") if terms.consensus is not None else ""
     how = Field(name="how", label=words.say("consensus-asked"), hint=hint)
     blocks = [render_quote(item.item.motion_text or "")]
-    blocks += [section(words.say("colon", label=words.say("open-amount"), said=own(cost, AMOUNT)))] if cost else []
+    if cost and isinstance(pence := parse_amount(cost), int):
+        blocks.append(section(words.say("console-cost", amount=words.money(pence))))
     blocks.append(form.picked(how, choices, entered=SLACK if len(choices) == 1 else ""))
     if len(terms.classes) > 1:
         field = Field(name="class", label=words.say("open-class"))
@@ -207,20 +209,16 @@ def render_result(console: Console, _entered: Entered, words: Words) -> Middle:
     lines = [strong(get_headline(decision, outcome, words).text), describe_figures(decision, outcome, words)]
     blocks = [render_quote(decision.text), section(*lines, *list_notes(decision, outcome, words))]
     details = NextSteps(decision, outcome, words).list_lines()
-    if console.step.stage is Stage.CONFIRMATION and not console.is_waiting:
-        return Middle(blocks=blocks, submit="console-confirm-result", details=[words.say("confirmation-how")])
     if console.is_waiting:
         blocks.append(section(describe_wait(console, words)))
         return Middle(blocks=blocks, submit="console-save-notes", buttons=[finish_button(item, words)])
     if outcome.result is Result.INQUORATE:
         details = [words.say("console-moves-on")]
-    another = button("console.discuss", words.say("console-another-motion"), console.step.key)
-    return Middle(
-        blocks=blocks,
-        submit="console-next-item",
-        buttons=[another] if item.item.state == "accepted" else [],
-        details=details,
-    )
+    submit, label = "console-next-item", "console-put-again" if item.is_disputed else "console-another-motion"
+    if console.step.stage is Stage.CONFIRMATION:
+        submit, label, details = "console-confirm-result", "console-confirm-and-stay", [words.say("confirmation-how")]
+    buttons = [button("console.discuss", words.say(label), console.step.key)] if item.item.state == "accepted" else []
+    return Middle(blocks=blocks, submit=submit, buttons=buttons, details=details)
 
 
 def describe_wait(console: Console, words: Words) -> str:

@@ -69,7 +69,7 @@ def render_console(console: Console, words: Words, entered: Entered | None = Non
     words = words.naming(brief.held)
     middle = _render_middle(console, entered, words)
     blocks = [{**section(notice), "block_id": NOTICE}] if notice else []
-    blocks += _render_top(console, words)
+    blocks += [*_render_top(console, words), *_render_disputes(console, words)]
     blocks += [_bind(block, console.step.key, entered.nonce) for block in middle.blocks]
     background = [*render_details(middle.details), *_render_about_item(console, words)]
     notes = [_ask_notes(console.item, words)] if console.item is not None and not console.is_hidden else []
@@ -122,7 +122,7 @@ def _render_middle(console: Console, entered: Entered, words: Words) -> Middle:
     else:
         wait = motions.describe_wait(console, words) if console.is_waiting else words.say("console-handed-over")
         middle = Middle(blocks=[section(strong(wait))], submit="console-save-notes")
-    if stage in (Stage.CHAIR, Stage.RULING, Stage.TIE) and not is_voting and middle.submit != "console-confirm":
+    if stage in (Stage.CHAIR, Stage.RULING) and not is_voting:
         return replace(middle, buttons=[motions.finish_button(get_item(console), words)])
     return middle
 
@@ -134,11 +134,25 @@ def _render_top(console: Console, words: Words) -> Iterator[Block]:
         return
     motion = next(iter(brief.open_votes), None)
     quorum = (motion and motion.quorum) or (item and item.quorum) or brief.quorum
-    facts = [own(brief.body.name, MAX_NAME), "" if stage is Stage.NOT_QUORATE else describe_quorum(quorum, words)]
+    facts = [own(brief.body.name, MAX_NAME)]
+    facts += [] if stage is Stage.NOT_QUORATE else [strong(describe_quorum(quorum, words))]
     facts += [words.say("console-part-two")] if item is not None and item.item.confidential is not None else []
-    yield context(" · ".join(filter(None, facts)))
+    yield context(" · ".join(facts), marked=True)
     if item is not None:
         yield header(number_item(item, brief, words))
+
+
+def _render_disputes(console: Console, words: Words) -> list[Block]:
+    """Point to each earlier item whose result is disputed, while the meeting can still put its motion again."""
+    brief = console.meeting
+    titles = [
+        item_title(entry, words) for entry in brief.items if entry.is_disputed and entry.item.id != console.step.item
+    ]
+    if not titles or brief.open_votes:
+        return []
+    return [
+        section(strong(words.say("console-disputed", items=words.listing(titles))), words.say("console-disputed-how"))
+    ]
 
 
 def number_item(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:

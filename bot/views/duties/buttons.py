@@ -161,7 +161,8 @@ def _rulings(one: Duty, asked: ToRule, words: Words) -> list[Block]:
 
 
 def _about(one: Duty, action: str, key: str, words: Words) -> Block:
-    label = words.say(key, **own_words(one.words))
+    is_question = (one.name, action) == ("held", "duty.done")  # There is no work to mark as done.
+    label = words.say("button-task-respond" if is_question else key, **own_words(one.words))
     value = f"{one.body}:{one.key}" if action in {"duty.done", "report.up"} else one.subject or one.body
     value = f"meeting:{value}" if action == "away.open" else value
     spoken = words.say("button-about", label=label, ref=one.ref or duty_name(one, words))

@@ -27,18 +27,23 @@ PAGE = "page.edit-agenda"
 NAME = 100
 
 
-def edit_agenda(brief: MeetingBrief, words: Words, outcome: str = "") -> Block:
-    """Render the agenda with a menu beside each item. `outcome` says what the last action did."""
+def edit_agenda(brief: MeetingBrief, words: Words, outcome: str = "", *, is_asked: bool = False) -> Block:
+    """Render the agenda with a menu beside each item.
+
+    `outcome` says what the last action did, and `is_asked` that others have been asked to agree it as it stands.
+    """
+    is_waiting = is_asked and needs_agreement(brief)
     words = words.naming(brief.held)
     when = words.deadline(brief.meeting.held_at, brief.meeting.zone)
-    blocks = [context(join_facts(own(brief.body.name, NAME), when, _describe_status(brief, words)))]
+    status = words.say("agenda-awaiting") if is_waiting else _describe_status(brief, words)
+    blocks = [context(join_facts(own(brief.body.name, NAME), when, status))]
     blocks += [section(outcome)] if outcome else []
     blocks += render_rows(
         brief, words, lambda entry: _describe(entry, brief, words), lambda entry: _render_menu(entry, brief, words)
     )
     add = button("agenda.add-items", words.say("title-add-items"), brief.meeting.id)
-    blocks.append(actions("agenda", add, _render_send(brief, words)))
-    blocks += [context(note)] if (note := _describe_next(brief, words)) else []
+    blocks.append(actions("agenda", add, None if is_waiting else _render_send(brief, words)))
+    blocks += [context(note)] if (note := _describe_next(brief, words, is_waiting=is_waiting)) else []
     title, close = words.say("button-home-edit-agenda"), words.say("agenda-done")
     return form.modal(PAGE, title, blocks, close=close, about=brief.meeting.id)
 
@@ -53,15 +58,15 @@ def _has_news(brief: MeetingBrief) -> bool:
     return needs_agreement(brief) or brief.sitting.agenda_edited_at is not None
 
 
-def _describe_next(brief: MeetingBrief, words: Words) -> str:
-    """Say who must agree the agenda before it goes out, and when the papers are due."""
+def _describe_next(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> str:
+    """Say who must agree the agenda before it goes out, or else when the papers are due."""
     others = [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits if seat not in brief.mine]
-    notes = [words.say("agenda-goes-to", people=words.listing(others))] if others else []
+    if others:
+        return words.say("agenda-waiting-for" if is_waiting else "agenda-goes-to", people=words.listing(others))
     papers = brief.around.papers
-    if papers.due is not None and papers.sent_at is None:
-        notes.append(words.say("agenda-papers-due", day=words.plain_day(papers.due)))
-        notes += [words.say("papers-wait")] if brief.sitting.agenda_agreed_at is None else []
-    return " ".join(notes)
+    if papers.due is None or papers.sent_at is not None:
+        return ""
+    return words.say("agenda-papers-due", day=words.due(papers.due))
 
 
 def _render_send(brief: MeetingBrief, words: Words) -> Block:

@@ -210,7 +210,8 @@ def panel(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     now += [vote_line(brief, put, words) for put in brief.open_votes]
     now.append(quorum_line(brief, brief.quorum, words, over=over))
     there = presence(brief, words, seats=False)
-    agenda = [item_line(one, brief, words) for one in brief.items if one.item.state != "proposed"]
+    agenda = [item_line(entry, brief, words) for _, entry in brief.agenda]
+    left_off = [item_line(entry, brief, words) for entry in brief.left_off]
     row = _during(brief, words) if brief.sitting.state == "sitting" else None
     blocks = [
         header(heading(brief, words)),
@@ -220,8 +221,9 @@ def panel(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     ]
     if agenda:
         blocks.append(rich(paragraph(words.say("title-agenda"), bold=True), bullets(agenda, numbered=True)))
+    blocks += [rich(bullets(left_off))] if left_off else []
     shown = fitted(blocks, BLOCKS_IN_MESSAGE, TEXT_IN_MESSAGE, words.say("cut-agenda"))
-    return Message(top_text([heading(brief, words), *now, *there, *agenda]), shown)
+    return Message(top_text([heading(brief, words), *now, *there, *agenda, *left_off]), shown)
 
 
 def vote_line(brief: MeetingBrief, put: PutBrief, words: Words) -> str:

@@ -85,7 +85,8 @@ def _how_far(brief: MeetingBrief, words: Words) -> str:
     """Whether the agenda is set; if not, whose agreement it needs, once there is something to agree to."""
     if brief.agenda_waits and _anything_on(brief):
         waits = [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits]
-        return words.say("agenda-waits", seats=words.listing(waits))
+        key = "agenda-waits" if brief.sitting.agenda_agreed_at is None else "agenda-change-waits"
+        return words.say(key, seats=words.listing(waits))
     unset = brief.agenda_waits or brief.sitting.agenda_agreed_at is None
     return words.say("agenda-not-set" if unset else "agenda-complete")
 

@@ -40,7 +40,7 @@ def notes(brief: MeetingBrief, words: Words) -> Block:
 
 def note_fields(brief: MeetingBrief, words: Words) -> list[Block]:
     """A field for the note under each agenda item; where the body reads both languages, one for each of them."""
-    items = [one for one in brief.items if one.item.state != "proposed"][:MAX_ITEMS]
+    items = [entry for _, entry in brief.agenda][:MAX_ITEMS]
     twice = MAX_ITEMS - len(items) if brief.body.language == BOTH else 0
     fields = []
     for at, one in enumerate(items):
@@ -66,6 +66,6 @@ def untranslated(brief: MeetingBrief, words: Words) -> list[str]:
     """How many notes are in one language only, where the body reads both: a line for each that is missing."""
     if brief.body.language != BOTH:
         return []
-    alone = [one.item.note for one in brief.items if one.item.note and not elsewhere_of(one.item.note)]
+    alone = [one.item.note for _, one in brief.agenda if one.item.note and not elsewhere_of(one.item.note)]
     missing = Counter(_other(note, words) for note in alone)
     return [words.say(f"notes-not-in-{language}", count=missing[language]) for language in sorted(missing)]

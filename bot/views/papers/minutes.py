@@ -135,11 +135,9 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
         was_reached = item.item.state is not ItemState.ACCEPTED or bool(item.put)
         key = "minute-taken-in-part-two" if was_reached else "minute-listed-for-part-two"
         parts.append(_make_heading(number, words.say(key, reason=_format_reason(item.confidential)), words))
-    for item in brief.items:
-        was_known = item.item.late or item.item.notified_at is not None
-        if item.item.state is ItemState.NOT_TAKEN and item.item.left_off_by and was_known and item.confidential is None:
-            facts = {"title": item_title(item, words), "who": name_person(item.item.left_off_by, brief, words)}
-            parts += _make_paragraphs([words.say("minute-left-off", **facts)], words)
+    for item in brief.left_off:
+        facts = {"title": item_title(item, words), "who": name_person(item.item.left_off_by or "", brief, words)}
+        parts += _make_paragraphs([words.say("minute-left-off", **facts)], words)
     return parts or [_say("paper-no-items", words)]
 
 

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.record import Channel
 from bot.text import Words, own
-from bot.views.components.blocks import Block, Message, actions, asking_first, quote, rich
+from bot.views.components.blocks import Block, Message, actions, asking_first, button, quote, rich
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import by_when
@@ -114,4 +115,17 @@ def vote_objected(brief: DecisionBrief, data: Data, words: Words) -> Message | N
     objected = words.say("vote-objected", who=who)
     reason = [rich(quote(own(vote.objection, MAX_EVIDENCE_LENGTH)))] if vote.objection else []
     effect = effect.removeprefix(objected).lstrip()  # a sole objection is described in the same sentence
-    return render_notice(brief, words, [objected, effect or words.say("recorded-objected-late")], *reason)
+    lines = [objected, effect or words.say("recorded-objected-late")]
+    return render_notice(brief, words, lines, *reason, *_offer_new_vote(brief, text_of(data, "prompt"), words))
+
+
+def _offer_new_vote(brief: DecisionBrief, prompt: str, words: Words) -> list[Block]:
+    """Give an officer the way to end a dispute: at the open meeting, by a new vote, or at the next meeting."""
+    if not prompt or brief.dispute is None or brief.dispute.stands or brief.dispute.again:
+        return []
+    if prompt == "meeting" and brief.room is not None:
+        return [actions("again", button("meeting.run", words.say("button-run"), brief.room.meeting))]
+    if not brief.terms.channels[Channel.REMOTE].allowed:
+        meeting = brief.next_meeting
+        return [actions("again", button("agenda.add", words.say("submit-item"), meeting.id))] if meeting else []
+    return [actions("again", buttons.about(brief, "decision.again", words.say("button-again"), words))]

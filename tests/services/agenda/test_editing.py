@@ -193,6 +193,17 @@ async def test_after_agreement_new_items_are_late_and_only_a_setter_removes_one(
     assert FLU not in await agenda(world, meeting)
 
 
+async def test_the_secretary_removes_her_own_late_item_until_someone_agrees_it(world):
+    meeting, _ = await agreed(world)
+    world.now += timedelta(minutes=1)
+    parking = (await add(world, meeting, by=SECRETARY, title="Parking")).item
+    assert (await remove(world, parking)).item == parking
+    assert (await look(world, meeting, SECRETARY)).agenda_waits == ()
+    signs = (await add(world, meeting, by=SECRETARY, title="Signs")).item
+    await send(world, meeting, LEAD)
+    refused(await remove(world, signs), "removal-needs-setter")
+
+
 async def test_what_an_extraordinary_meeting_was_called_for_stays_as_it_is(world):
     await partners(world)
     meeting = await extraordinary(world, "Home care overspend")

@@ -260,11 +260,55 @@ async def test_the_casting_vote_and_the_confirmation_are_steps_for_the_chair(wor
     assert "You have the casting vote." in await chair.submit()
     assert "initial_option" not in chair.field("casting")["element"]
     assert "Waiting for Dr Kwame Boateng’s casting vote." in await secretary.open()
+    assert "meeting.settle" not in str(secretary.view)
+    assert chair.field("casting")["element"]["options"][-1]["description"]["text"] == "The motion falls"
     assert result in await chair.submit(casting=casting)
     assert "to confirm the result" in await secretary.submit()
-    assert chair.submit_label == "Confirm result"
+    assert chair.submit_label == "Confirm and move on"
+    workspace.meeting, stays = chair.view["private_metadata"], casting == "Against"
+    await (chair.press("console.discuss") if stays else chair.submit())
+    assert chair.title.endswith("Falls service") is stays
+    (motion,) = await list_motions(workspace)
+    assert "confirmed" in [step.kind for step in await read_store(workspace, lambda tx: tx.steps(motion.id))]
+
+
+async def test_an_item_that_was_finished_by_mistake_can_be_reopened_but_a_deferred_one_cannot(workspace, chair):
+    await chair.next_item("Beds are short.")
+    await chair.fill_in("console.defer")
+    await chair.press("console.agenda")
+    assert not any("Flu clinics" in option or "Declarations" in option for option in chair.options("go_to"))
+    await chair.submit(go_to="Winter pressures")
+    assert chair.field("notes")["element"]["initial_value"] == "Beds are short."
+    assert "Cost: £18,000" in await chair.submit(text=MOTION, amount="18000")
+    assert (await read_item(workspace, "Winter pressures")).state == "accepted"
+
+
+async def test_a_motion_whose_result_is_disputed_can_be_put_again_at_the_meeting(workspace, chair):
+    await chair.put(MOTION, "hands")
+    await chair.choose("most", "For")
+    await chair.choose("against", ["gp", "pharmacy", "optometry"])
+    assert "Carried" in await chair.submit()
     await chair.submit()
-    assert chair.submit_label == "Next item"
+    await workspace.answer("U0DENTAL", "recorded your vote", "vote.object")
+    await workspace.fill_in("U0DENTAL", words="I voted against.")
+    await workspace.slack.close(LEAD)
+    await workspace.answer(LEAD, "I voted against.", "meeting.run")
+    assert "Disputed: Winter pressures" in chair.text
+    await chair.go_to("Winter pressures")
+    assert "Put motion again" in str(chair.view)
+    await chair.put(MOTION, "agreed")
+    assert "Disputed" not in await chair.next_item()
+
+
+async def test_notes_typed_at_the_start_belong_to_the_welcome(workspace):
+    await at_start(workspace)
+    screen = console(workspace)
+    await screen.open()
+    await screen.press("console.everyone")
+    await screen.submit(welcome="The Chair welcomed Ann.")
+    meeting = screen.view["private_metadata"]
+    items = await read_store(workspace, lambda tx: tx.items(meeting))
+    assert [(item.standing, item.note) for item in items if item.note] == [("welcome", "The Chair welcomed Ann.")]
 
 
 async def test_a_ratification_can_be_voted_on(workspace):

@@ -35,7 +35,9 @@ async def open_editor(workspace):
 
 async def send_and_agree(workspace):
     await workspace.slack.press_view(SECRETARY, "agenda.send")
-    assert "Sent for agreement" in words(workspace.slack.view(SECRETARY))
+    shown = words(workspace.slack.view(SECRETARY))
+    assert "Sent for agreement" in shown
+    assert not any(text in shown for text in ("Not sent yet", "agenda.send"))
     for person in (LEAD, MANAGER):
         await workspace.answer(person, "Agree the agenda", "agenda.agree")
     await workspace.said("Agenda agreed")
@@ -89,3 +91,12 @@ async def test_an_item_that_moves_to_part_two_leaves_every_agenda_that_was_poste
     await workspace.until(
         lambda: "Contract dispute" not in json.dumps(workspace.slack.messages(CHANNEL, GP)), "the title to go"
     )
+
+
+async def test_a_removal_that_is_not_allowed_is_refused_before_it_is_confirmed(workspace):
+    await called(workspace)
+    await open_editor(workspace)
+    await send_and_agree(workspace)
+    await choose(workspace, "Flu clinics", "Remove")
+    assert workspace.slack.view(SECRETARY)["callback_id"] == "page.edit-agenda"
+    assert "Only those who agree the agenda can remove" in words(workspace.slack.view(SECRETARY))

@@ -19,6 +19,7 @@ from bot.views.meetings import pages as meeting_pages
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import actions as points
 from bot.views.minutes import drafted as minutes
+from bot.views.minutes.notes import note_fields
 from bot.views.votes import decision_forms
 from storage.facts import ItemState, MinutesState
 from tests.views import briefs as b
@@ -136,16 +137,23 @@ def test_the_minutes_hold_items_decisions_money_actions_and_corrections():
     assert "Not reached at this meeting." in said
 
 
-def test_an_item_that_was_left_off_the_agenda_is_shown_as_that_and_by_whom():
-    off = ItemBrief(item=item("I7", own="Parking", state=ItemState.NOT_TAKEN, left_off_by="U0LEAD", late=True), put=())
-    moved = ItemBrief(item=item("I8", own="Signs", state=ItemState.NOT_TAKEN), put=())
-    held, over = (dataclasses.replace(at, items=(*at.items, off, moved)) for at in (brief(), closed()))
+def test_an_item_that_was_left_off_the_agenda_is_shown_only_if_it_had_been_sent_in_part_one():
+    removed, sent_at = {"state": ItemState.NOT_TAKEN, "left_off_by": "U0LEAD"}, brief().now
+    items = (
+        item("I7", own="Parking", notified_at=sent_at, **removed),
+        item("I8", own="Secret draft", **removed),
+        item("I9", own="Secret late item", late=True, **removed),
+        item("I10", own="Secret Part II item", notified_at=sent_at, confidential="Staffing", **removed),
+    )
+    off = tuple(ItemBrief(item=entry, put=()) for entry in items)
+    held, over = (dataclasses.replace(at, items=(*at.items, *off)) for at in (brief(), closed()))
     for shown in (AT_MEETINGS["meeting-panel"](held, {}, SAY).blocks, render_agenda(held, SAY)["blocks"]):
-        said = read(shown)
-        assert "- Parking – left off the agenda by @U0LEAD" in said
-        assert "- Signs – left off the agenda" in said
+        assert "- Parking – left off the agenda by @U0LEAD" in read(shown)
+        assert "Secret" not in str(shown)
+    assert "Secret" not in AT_MEETINGS["meeting-panel"](held, {}, SAY).text
+    assert note_fields(over, SAY) == note_fields(closed(), SAY)
     kept = read(minutes.minutes(over, SAY)["blocks"])
-    assert [line for line in kept if "Parking" in line or "Signs" in line] == [
+    assert [line for line in kept if "Parking" in line or "Secret" in line] == [
         "Left off the agenda by @U0LEAD: Parking."
     ]
     asked = AT_MEETINGS["agenda-asked"](held, {**DATA, "item": "I7"}, SAY)
