@@ -34,7 +34,7 @@ from bot.views.votes.refused import knowing
 from storage.facts import SittingState
 
 _PAGE_BY_STATE = {SittingState.CALLED: meeting_pages.agenda, SittingState.CLOSED: drafted.minutes}
-_PAGE_BY_CALLBACK = {
+_PAGE_BY_CALLBACK: dict[str, Callable[[MeetingBrief, Words, str], Block]] = {
     "page.agenda": meeting_pages.agenda,
     "page.minutes": drafted.minutes,
     EDITOR: edit_agenda,
