@@ -37,7 +37,17 @@ if TYPE_CHECKING:
     from bot.services.record.disputes import Dispute
     from bot.services.record.facts import DecisionFacts
     from bot.services.record.spending import SpendingStatus
-    from storage.facts import AgendaItem, Conflict, Decision, ItemConflict, Meeting, MoneyWord, Nomination, Ratification
+    from storage.facts import (
+        AgendaItem,
+        Conflict,
+        Decision,
+        ItemConflict,
+        Meeting,
+        MoneyWord,
+        Nomination,
+        Ratification,
+        Tabled,
+    )
     from storage.facts.between import SentUp
     from storage.transaction import Transaction
 
@@ -200,6 +210,31 @@ def _find_counted_proxies(tx: Transaction, decision: Decision, outcome: Outcome 
     return {seat: holders[seat] for seat in map(str, seats) if seat in holders}
 
 
+def _load_motion(tx: Transaction, house: MeetingFacts, tabled: Tabled, decision: Decision) -> PutBrief:
+    running, outcome = decision.state is DecisionState.OPEN, ended(tx, decision)
+    return PutBrief(
+        decision=with_cost(tx, decision),
+        spending=_find_status(tx, decision, house.meeting.id),
+        item=tabled.item,
+        agreed=tabled.agreed,
+        looked_at=tabled.looked_at or "",
+        supported_by=tuple(tabled.supported_by.split(",")) if tabled.supported_by else (),
+        voted=_count_votes(tx, decision),
+        quorum=quorum_on(tx, house, decision) if running else None,
+        outcome=outcome,
+        proxies=_find_counted_proxies(tx, decision, outcome),
+        by_show_of_hands=any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id)),
+        names_voters=tx.terms_on(decision).ballots.shown != "never",
+        conflicts=tx.conflicts(decision.id),
+        nominations=tx.nominations(decision=decision.id),
+        money=tx.money_words(decision.id),
+        too_few=out_of_reach_now(tx, decision) if running else None,
+        dispute=dispute_on(tx, decision),
+        disputed_at=_disputed_at(tx, decision),
+        funding=funding_of(tx, decision, reckon=False),
+    )
+
+
 def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
     """The agenda in its order, with what was put to the meeting under each item."""
     put: dict[str, list[PutBrief]] = {}
@@ -207,29 +242,7 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
         decision = tx.decision(tabled.decision)
         if decision is None:
             continue
-        running, outcome = decision.state is DecisionState.OPEN, ended(tx, decision)
-        brief = PutBrief(
-            decision=with_cost(tx, decision),
-            spending=_find_status(tx, decision, house.meeting.id),
-            item=tabled.item,
-            agreed=tabled.agreed,
-            looked_at=tabled.looked_at or "",
-            supported_by=tuple(tabled.supported_by.split(",")) if tabled.supported_by else (),
-            voted=_count_votes(tx, decision),
-            quorum=quorum_on(tx, house, decision) if running else None,
-            outcome=outcome,
-            proxies=_find_counted_proxies(tx, decision, outcome),
-            by_show_of_hands=any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id)),
-            names_voters=tx.terms_on(decision).ballots.shown != "never",
-            conflicts=tx.conflicts(decision.id),
-            nominations=tx.nominations(decision=decision.id),
-            money=tx.money_words(decision.id),
-            too_few=out_of_reach_now(tx, decision) if running else None,
-            dispute=dispute_on(tx, decision),
-            disputed_at=_disputed_at(tx, decision),
-            funding=funding_of(tx, decision, reckon=False),
-        )
-        put.setdefault(tabled.item, []).append(brief)
+        put.setdefault(tabled.item, []).append(_load_motion(tx, house, tabled, decision))
     received = {sent.item: sent for sent in tx.sent_here(house.body.id) if sent.item}
     guests, declared = tx.invitations(house.meeting.id), tx.item_conflicts(house.meeting.id)
     # An item that moved or no longer applies is kept only for the messages that were sent about it.
