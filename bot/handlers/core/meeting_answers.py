@@ -22,7 +22,7 @@ from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
 from bot.text import Words, own
 from bot.views.components import pages
-from bot.views.components.blocks import note
+from bot.views.components.blocks import Block, note
 from bot.views.console.forms import render_agenda
 from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.edit_agenda import PAGE as EDITOR
