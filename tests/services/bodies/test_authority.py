@@ -232,6 +232,8 @@ def test_every_code_that_a_service_gives_is_listed_with_its_meaning_and_no_other
         "matter-too-long",
     }
     measured |= {"words-empty", "words-too-long", "agreed-empty", "agreed-too-long"}
+    measured |= {"hands-most", "hands-proxy", "hands-twice", "hands-unseen"}  # These are kept in variables.
+    measured |= {"minutes-altered", "minutes-now-confidential"}
     given |= {row.otherwise for row in PERMISSIONS.values()} | {matter.value for matter in Matter} | measured
     assert given - RULES_CODES.keys() == CODES.keys() - RULES_CODES.keys()
 
@@ -241,7 +243,7 @@ def _codes(node):
     written = []
     if isinstance(node, ast.Call):
         place = (
-            {"not_met": 1, "found": 1, "refuse_unknown": 0, "_at": 0}.get(node.func.id)
+            {"not_met": 1, "found": 1, "refuse_unknown": 0, "_at": 0, "_mistake": 0}.get(node.func.id)
             if isinstance(node.func, ast.Name)
             else None
         )
