@@ -116,6 +116,7 @@ async def _ratify(demo, window):
     await window.picture("ratification-asked")
     await window.tap(prompt, "ratification.record")
     await window.dialog.get_by_label("Ratified by consensus").check()
+    await window.dialog.get_by_role("checkbox").first.check()
     await window.send()
     await expect(window.field("present")).to_contain_text("6 were needed for a quorum")
     await window.picture("ratification-alone")
