@@ -79,10 +79,13 @@ def refresh_mandate_messages(tx: Transaction, body: Body, mandate: Mandate) -> N
     if tx.posted_at(f"cover-requested:{mandate.id}:{mandate.given_by}") is not None:
         tell_mandate(tx, "cover-requested", body, mandate, mandate.given_by, anew=True)
     for meeting in tx.meetings_at_hand(body.id):
-        if meeting.held_at > tx.now() - timedelta(days=1) and lasts(mandate, meeting.held_at, meeting.id):
+        if not lasts(mandate, meeting.held_at, meeting.id):
+            continue
+        is_current = meeting.held_at > tx.now() - timedelta(days=1)
+        if (is_current or has_lapsed(tx, mandate)) and (facts := load_meeting(tx, meeting.id, lock=False)):
+            tx.redraw(key=f"{day_before(tx, facts)}:{mandate.given_by}")
+        if is_current:
             tx.redraw(key=f"absent-asked:{meeting.id}:{mandate.given_by}")
-            if (facts := load_meeting(tx, meeting.id, lock=False)) is not None:
-                tx.redraw(key=f"{day_before(tx, facts)}:{mandate.given_by}")
             refresh_chair_warning(tx, body, meeting.id, mandate.given_by)
 
 
