@@ -112,8 +112,8 @@ def _to_wait(tx: Transaction, line: DutyLine) -> Waits:
             id="" if duty.subject == decision.id else duty.subject, amount_pence=decision.amount_pence,
             closes_at=decision.closes_at if decision.state is DecisionState.OPEN else None, to_rule=duty.to_rule,
         )  # fmt: skip
-    if act in _MANDATE_ACTS:
-        return replace(wait, title=f"{body.name}, {duty.title}")
+    if act in _MANDATE_ACTS and (mandate := tx.mandate(wait.id)):
+        return replace(wait, title=f"{body.name}, {tx.terms(body.terms).seat(mandate.seat).title}")
     if act in MEETING_BUTTONS or act == "rule-on-item":
         meeting = tx.meeting(wait.id)
         return replace(

@@ -19,7 +19,7 @@ from bot.services.read_models.meeting import MeetingBrief
 from bot.text import HOME_ZONE, Words, own, person, stress
 from bot.text.naming import title_of
 from bot.views.components import form
-from bot.views.components.blocks import Block, actions, bullets, by_own_clock, header, paragraph, rich
+from bot.views.components.blocks import Block, actions, bullets, button, by_own_clock, header, paragraph, rich
 from bot.views.decisions.buttons import about
 from bot.views.decisions.details import deadline as deadline_lines
 from bot.views.decisions.money import by_money, keyed
@@ -147,6 +147,8 @@ def due_here(lines: Sequence[DutyLine], words: Words) -> list[Block]:
 
 
 def render_wait_buttons(wait: Waits, words: Words) -> list[Block]:
+    if wait.act == "meeting-agenda":  # The task now opens the editor, which is only for those who set the agenda.
+        return [button("agenda.show", words.say("button-agenda"), wait.id)]
     return duty_buttons(to_duty(wait), words)
 
 
