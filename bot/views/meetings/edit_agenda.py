@@ -62,7 +62,9 @@ def _describe_next(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> st
     """Say who must agree the agenda before it goes out, or else when the papers are due."""
     others = [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits if seat not in brief.mine]
     if others:
-        return words.say("agenda-waiting-for" if is_waiting else "agenda-goes-to", people=words.listing(others))
+        note = words.say("agenda-waiting-for" if is_waiting else "agenda-goes-to", people=words.listing(others))
+        is_held_up = brief.around.papers.due is not None and brief.sitting.agenda_agreed_at is None
+        return words.say("pair", first=note, second=words.say("papers-wait")) if is_held_up else note
     papers = brief.around.papers
     if papers.due is None or papers.sent_at is not None:
         return ""
