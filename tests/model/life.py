@@ -412,7 +412,8 @@ class Life:
         self.seen["outcome: show of hands with a free proxy"] += bool(decision.recorded_proxies)
         # The vote stays open for anyone who could still vote but was not listed, until the Chair has asked them.
         is_complete = not decision.disputed_hands and all(
-            proxy.choice or proxy.holder in self.meeting.attendance for proxy in self.meeting.proxies
+            proxy.choice or self.meeting.attendance.get(proxy.holder) == self.model.get_holder(proxy.holder)
+            for proxy in self.meeting.proxies
         )
         if by == SECRETARY or is_complete:
             check("a show of hands closes the vote", by != SECRETARY, bool(response.result))

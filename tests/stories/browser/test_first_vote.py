@@ -118,7 +118,7 @@ async def _ratify(demo, window):
     await window.dialog.get_by_label("Ratified by consensus").check()
     await window.dialog.get_by_role("checkbox").first.check()
     await window.send()
-    await expect(window.field("present")).to_contain_text("6 were needed for a quorum")
+    await expect(window.field("present").first).to_contain_text("6 were needed for a quorum")
     await window.picture("ratification-alone")
     for member in await window.dialog.get_by_role("checkbox").all():
         await member.check()
