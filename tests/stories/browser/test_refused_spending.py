@@ -30,7 +30,7 @@ async def test_the_lead_records_what_was_committed_before_a_refusal(demo, visit)
     await play(
         window, [Step(who=LEAD, at=MESSAGES, on=("Did the meeting on",), taps="ratification.record", keeps=True)]
     )
-    await expect(window.field("present")).to_be_visible()
+    await expect(window.field("present").first).to_be_visible()
     for member in await window.dialog.get_by_role("checkbox").all():
         await member.check()
     await window.dialog.get_by_label("Not ratified").check()
