@@ -188,6 +188,9 @@ class Player:
 
     async def answer_ratification(self, number, item):
         result = self.random.choice(("ratified", "refused", "unanswered"))
+        in_favour = len(self.room) + ("proxy" in self.played.habits and self.proxy_choice == "for")
+        if result == "ratified" and in_favour < 9:  # Spending needs 75% of the twelve members (clause 3.2.4).
+            result = "unanswered"
         if result != "unanswered":
             against = tuple(self.room)[1:] if result == "refused" else ()
             facts = {"ratified": result == "ratified", "present": tuple(self.room), "against": against}
