@@ -24,7 +24,7 @@ MAX_ROWS, MAX_CHARACTERS = 95, 60_000
 
 
 def describe_declaration(declaration: Declaration, words: Words) -> str:
-    """Return the details of an interest that would be published."""
+    """Return an interest's type, nature and organisation."""
     nature = own(declaration.nature, MAX_NATURE_LENGTH).removesuffix(".")
     line = words.say("interest-entry", kind=words.say(f"conflict-kind-{declaration.kind}"), nature=nature)
     if isinstance(declaration, Interest) and declaration.organisation:

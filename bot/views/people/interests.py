@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.interests.form import late
 from bot.text import HOME_ZONE, Words, body_words, own, person, titles_of
-from bot.views.bodies.publication import render_review_button
+from bot.views.bodies.publication import describe_declaration, render_review_button
 from bot.views.components import form, pages
 from bot.views.components.blocks import (
     Block,
@@ -103,10 +103,7 @@ def entry(interest: Interest, words: Words, terms: Terms | None = None) -> str:
 
     With the `terms`: whether it was declared later than they ask.
     """
-    kind = words.say(f"conflict-kind-{interest.kind}")
-    said = [words.say("interest-entry", kind=kind, nature=own(interest.nature, NATURE).removesuffix("."))]
-    if interest.organisation:
-        said.append(words.say("interest-organisation.named", organisation=own(interest.organisation, ORGANISATION)))
+    said = [describe_declaration(interest, words)]
     if interest.starts_on is not None:
         said.append(words.say("interest-since", date=words.past(interest.starts_on)))
     if interest.ends_on is not None:
