@@ -74,7 +74,7 @@ def get_declarer(declaration: Declaration) -> str:
 
 
 def list_public_register(tx: Transaction, body: str, day: date) -> list[Interest]:
-    """Return the current members' register entries that still stand on a day, or ended recently."""
+    """Return the current members' register entries that are current on a day, or ended recently."""
     seated = set(tx.holders(body).values())
     entries = (*tx.interests(body), *tx.interests_ended(body))
     return [

@@ -42,7 +42,7 @@ def item_title(one: ItemBrief, words: Words) -> str:
 
 
 def find_proposer(entry: ItemBrief) -> str:
-    """Return who suggested an item. For a sub-committee's report it is the sender, whoever put it on the agenda."""
+    """Return who suggested an item. For a sub-committee's report it is the sender, even if someone else added it."""
     return entry.item.proposed_by if entry.report is None else entry.report.sent_by
 
 
