@@ -101,8 +101,6 @@ class ShowOfHands:
     """The name of the member who holds each listed seat."""
     votes_in: int = 0
     """How many votes are already in, from Slack, instructed proxies or an earlier show of hands."""
-    was_recorded: bool = False
-    """True if a show of hands has already been recorded on this motion, so that the next step is to close the vote."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -225,7 +223,6 @@ def _build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> S
         names={ident: person.name for ident, person in people.items()},
         members={seat: people[holder].name for seat, holder in holders.items() if holder in people},
         votes_in=len(build_roll(terms, build_record(facts)).votes),
-        was_recorded=any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id)),
     )
 
 
