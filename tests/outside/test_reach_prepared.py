@@ -146,6 +146,7 @@ async def committee(request, tmp_path, monkeypatch):
         facts["meetings"] = (("ordinary", (now + timedelta(days=3)).isoformat()),)
         body = (await act(workspace, LEAD, adopt_body, AdoptBody, **facts)).body
         (meeting,) = await read_store(workspace, lambda tx: tx.meetings(body))
+        await workspace.demo.bot.sweep()  # The job asks members to confirm their membership.
         watch = Watch().start(monkeypatch)
         yield Committee(workspace, watch, body, meeting.id, await sign_in_without_slack(workspace, MEMBER))
 

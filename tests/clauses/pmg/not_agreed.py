@@ -14,11 +14,16 @@ async def begun(room, moment):
     await room.console(CHAIR).start("chief-operating-officer", "council-chief-executive", "ccg-chief-finance-officer")
 
 
-async def voted(room, title, *, ccg="against"):
-    """Hold a vote on the named item, with the council in favour, and return the Chair's screen."""
+async def voted(room, title, *, ccg="against", card=""):
+    """Hold a vote on the named item, with the council in favour, and return the Chair's screen.
+
+    `card` is what the card in the channel must say while the vote is open.
+    """
     await room.console(CHAIR).go_to(title)
     await room.taps(CHAIR, "meeting.put")
     await room.sends(CHAIR, title=title, text=f"That we agree to the {title.lower()}.", **{"class": "ordinary"})
+    if card:
+        assert title in await room.said(card)
     await room.taps(COUNCIL, "vote.for", on=title)
     await room.taps(CCG, f"vote.{ccg}", on=title)
     return await room.console(CHAIR).close_vote()
@@ -75,8 +80,7 @@ async def a_vote_after_the_dispute_procedure_ends_the_dispute(room):
     await room.sends(CHAIR, duty=room.choice(CHAIR, "Falls pilot"), note="The council pays a third.")
     moment = await called(room, 30)
     await begun(room, moment)
-    await voted(room, "Falls pilot", ccg="for")
-    assert "Falls pilot" in await room.said("This vote settles the dispute about")
+    await voted(room, "Falls pilot", ccg="for", card="This vote settles the dispute about")
     await closed(room)
 
 
