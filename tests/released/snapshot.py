@@ -20,6 +20,8 @@ from pathlib import Path
 PACKAGES = ("bot", "storage")
 SCRIPTS = {"bot.__main__", "storage.migrations.env"}
 """These run when imported, and offer no names."""
+API = "bot.api"
+"""It offers the members of the classes that it imports, wherever they are defined."""
 POSITIONAL = (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD)
 VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
 
@@ -156,7 +158,7 @@ def list_public_names(root):
                 continue
             value = getattr(module, attribute)
             yield f"{name}:{attribute} {format_signature(value)}".rstrip()
-            if inspect.isclass(value) and value.__module__ == name:
+            if inspect.isclass(value) and name in (value.__module__, API):
                 for member in list_members(value):
                     yield f"{name}:{attribute}.{member} {format_signature(getattr(value, member, None))}".rstrip()
 

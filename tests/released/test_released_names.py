@@ -15,10 +15,10 @@ from types import ModuleType
 import pytest
 
 from bot.moved import GONE, NOW, Finder
-from tests.released.snapshot import find_break, format_signature, has_member
+from tests.released.snapshot import API, find_break, format_signature, has_member
 
 HERE = Path(__file__).parent
-FIRST, SECOND = "066c955", "fab34837"
+FIRST, SECOND, THIRD = "066c955", "fab34837", "f93654ed"
 MISSING = object()
 
 
@@ -32,14 +32,26 @@ def read_release(commit):
     return modules
 
 
-RELEASES = {commit: read_release(commit) for commit in (FIRST, SECOND)}
+RELEASES = {commit: read_release(commit) for commit in (FIRST, SECOND, THIRD)}
+
+
+def list_offered_names(commit):
+    """Every name of 0.1 is offered, with the parameters that it gained later. Newer names are only if in the API."""
+    offered = {}
+    for module, names in RELEASES[commit].items():
+        earlier = [RELEASES[old][module] for old in (FIRST, SECOND) if module in RELEASES[old]]
+        if module == API:
+            offered[module] = names
+        elif earlier:
+            offered[module] = {name: names[name] for name in names if any(name in old for old in earlier)}
+    return offered
 
 
 def find_breaks(commit):
     """What no longer works as it did in that release, by `module:name`."""
     breaks = {}
     with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
-        for module_name, names in RELEASES[commit].items():
+        for module_name, names in list_offered_names(commit).items():
             module = import_module(module_name)
             for name, signature in names.items():
                 if reason := explain_break(module, name, signature, commit):
@@ -72,8 +84,17 @@ def run_python(code):
     return done.returncode, done.stderr
 
 
-def test_every_name_of_the_second_release_works():
-    assert find_breaks(SECOND) == {}
+@pytest.mark.parametrize("commit", [SECOND, THIRD])
+def test_every_name_that_a_release_offered_works(commit):
+    assert find_breaks(commit) == {}
+
+
+def test_a_name_newer_than_0_1_is_offered_only_by_the_python_api():
+    offered = list_offered_names(THIRD)
+    assert {"decide", "Record", "Record.ballots", "Outcome.votes_for"} <= offered[API].keys()
+    assert "Store.run" in offered["storage.store"]
+    assert "bot.portal.routes" in RELEASES[THIRD].keys() - offered.keys()
+    assert all(list_offered_names(commit) == RELEASES[commit] for commit in (FIRST, SECOND))
 
 
 def test_the_changelog_lists_exactly_the_broken_names_of_the_first_release():
