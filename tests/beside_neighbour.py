@@ -11,6 +11,8 @@ from tests import databases
 from tests.neighbour import NEIGHBOUR, add_neighbour, list_changed_tables, read_neighbour
 from tests.storage.released import kept
 
+NEIGHBOUR_RELEASE = "0062"
+"""Fixed, so that keeping another release neither changes nor enlarges the database of every test."""
 _populated: set[str] = set()
 """Every database that has the neighbour, including those that are built once and copied by later tests."""
 
@@ -65,7 +67,7 @@ def _without_neighbour(list_everywhere):
 @cache
 def _get_template(kind: str) -> str:
     url = databases.copy_of(databases.empty_template(kind), databases.run_folder())
-    add_neighbour(kept.upgraded(kept.RELEASES[-1], "sqlite", databases.run_folder()), url)
+    add_neighbour(kept.upgraded(NEIGHBOUR_RELEASE, "sqlite", databases.run_folder()), url)
     _populated.add(url)
     return url
 

@@ -11,17 +11,24 @@ from bot.evidence.verifier.main import verify
 from tests.evidence import tampering
 from tests.storage.released.kept import HERE, upgraded
 
-CLUSTER, VALLEY = (HERE / "0062" / f"{body}-evidence.zip" for body in ("cluster", "valley"))
+
+def get_bundle(release, body):
+    return HERE / release / f"{body}-evidence.zip"
 
 
 @pytest.mark.parametrize(
-    ("bundle", "entries", "checkpoints", "has_erasure"),
-    [(CLUSTER, 184, 16, False), (VALLEY, 160, 17, True)],
-    ids=["cluster", "valley"],
+    ("release", "body", "entries", "checkpoints", "has_missing_text"),
+    [
+        ("0062", "cluster", 184, 16, False),
+        ("0062", "valley", 160, 17, True),
+        ("0085", "cluster", 187, 16, False),
+        ("0085", "valley", 174, 18, False),
+    ],
 )
 def test_a_released_bundle_gets_the_verdict_that_its_own_verifier_gave(
-    bundle, entries, checkpoints, has_erasure, capsys
+    *, release, body, entries, checkpoints, has_missing_text, capsys
 ):
+    bundle = get_bundle(release, body)
     code = tampering.read(bundle)[1]["checkpoints.txt"].decode().splitlines()[-1].split()[2]
     assert main(["verify", str(bundle), "--words", code]) == 0
     output = capsys.readouterr().out
@@ -30,11 +37,12 @@ def test_a_released_bundle_gets_the_verdict_that_its_own_verifier_gave(
         "5 decisions counted again from votes and terms: all as announced.",
     ]
     assert f"The words {code} fit this record." in output
-    assert ("Not checked: 1 missing text" in output) == has_erasure
+    assert ("Not checked: 1 missing text" in output) == has_missing_text
 
 
-def test_an_erasure_by_a_released_version_does_not_excuse_a_later_missing_text():
-    log, files = tampering.read(VALLEY)
+@pytest.mark.parametrize("release", ["0062", "0085"])
+def test_an_erasure_by_a_released_version_does_not_excuse_a_later_missing_text(release):
+    log, files = tampering.read(get_bundle(release, "valley"))
     erased_at = max(entry["seq"] for entry in log if entry["type"].endswith(":record:erased"))
     texts = tampering.lines(files, "texts.jsonl")
     marks = {text["commitment"] for text in texts}
@@ -51,9 +59,10 @@ def test_an_erasure_by_a_released_version_does_not_excuse_a_later_missing_text()
 
 
 @pytest.mark.e2e
-def test_an_export_after_the_upgrade_continues_the_released_bundle(tmp_path, capsys):
-    url = upgraded("0062", "sqlite", tmp_path)
+@pytest.mark.parametrize("release", ["0062", "0085"])
+def test_an_export_after_the_upgrade_continues_the_released_bundle(release, tmp_path, capsys):
+    url, earlier = upgraded(release, "sqlite", tmp_path), get_bundle(release, "cluster")
     assert main(["export", "--body", "cluster", "--out", str(tmp_path), "--database", url]) == 0
     (bundle,) = tmp_path.glob("*-evidence.zip")
-    assert main(["verify", str(bundle), "--against", str(CLUSTER)]) == 0
-    assert f"It begins with everything that stands in {CLUSTER.name}." in capsys.readouterr().out
+    assert main(["verify", str(bundle), "--against", str(earlier)]) == 0
+    assert f"It begins with everything that stands in {earlier.name}." in capsys.readouterr().out

@@ -168,7 +168,7 @@ async def test_a_target_that_a_bot_is_connected_to_is_refused(source, copy, monk
 
 
 def test_a_source_of_an_earlier_version_must_be_migrated_first(copy, tmp_path):
-    assert_refused(copy(opened(RELEASES[-1], "sqlite", tmp_path), postgres_url()), "quorate migrate")
+    assert_refused(copy(opened("0062", "sqlite", tmp_path), postgres_url()), "quorate migrate")
 
 
 @pytest.mark.parametrize(

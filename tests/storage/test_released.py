@@ -51,7 +51,7 @@ def empty_tables(url):
 
 
 def test_the_database_of_each_release_is_kept():
-    assert {"0025", "0062"} <= set(RELEASES)
+    assert {"0025", "0062", "0085"} <= set(RELEASES)
 
 
 @pytest.mark.parametrize(("release", "kind"), EACH)
@@ -73,6 +73,7 @@ def test_every_row_of_every_table_is_kept_by_todays_revisions_and_by_a_later_one
 
 
 def test_verify_finds_nothing_wrong(kept, capsys):
+    ((revision,),) = execute(kept, "SELECT version_num FROM alembic_version")
     assert main(["migrate", "--database", kept]) == 0
     capsys.readouterr()
     assert main(["verify", "--database", kept]) == 0
@@ -81,9 +82,11 @@ def test_verify_finds_nothing_wrong(kept, capsys):
     ((events,),) = execute(kept, "SELECT sum(size) FROM heads WHERE body IS NOT NULL")
     summary, *notes = output.out.splitlines()
     assert (summary, output.err) == (f"{bodies} committees, {events} events, {decisions} decisions checked.", "")
-    imported = count(kept, "earlierdecisions")
-    assert ["not recounted" in note for note in notes] == ([True, False] if imported else [False])
-    assert "predate the upgrade and were not checked" in notes[-1]
+    expected = ["not recounted"] if count(kept, "earlierdecisions") else []
+    if revision < "0085":  # Earlier releases wrote no fingerprints.
+        expected.append("predate the upgrade and were not checked")
+    assert len(notes) == len(expected), notes
+    assert all(phrase in note for phrase, note in zip(expected, notes, strict=True)), notes
 
 
 @pytest.mark.parametrize("statement", ["DELETE FROM ballots", "UPDATE events SET type = 'x'"])

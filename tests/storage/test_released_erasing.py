@@ -25,6 +25,8 @@ from tests.traces import find_traces, read_columns
 
 NEVER_ERASED = {"bodies.name", "drafts.name", "people.name", "formernames.name", "statements.organisation"}
 """Short columns that hold the name of a committee, a person in Slack, or an organisation in the terms."""
+NOT_WORDS = {"addresses.email", "sittings.agenda_posts"}
+"""An address is deleted with its person, and `agenda_posts` is a list of times."""
 
 
 @pytest.fixture(params=since("0062"), ids="-".join)
@@ -32,6 +34,7 @@ async def world(request, tmp_path):
     url = upgraded(*request.param, tmp_path)
     world = await World.start(url)
     world.url, world.now = url, datetime(2026, 12, 5, tzinfo=UTC)
+    world.release, _ = request.param
     world.requests = count(100_000)
     yield world
     await world.store.stop()
@@ -65,7 +68,7 @@ async def test_one_text_from_every_typed_column_goes_from_every_table(world, tmp
     after = await read_columns(world.store, TEAM)
     left = {(text, name) for text in texts for name, content in after.items() if f"{text}".lower() in content}
     assert left == {(text, "events.bytes") for text in in_log}
-    assert in_log, "this release logged why someone left"
+    assert bool(in_log) == (world.release == "0062"), "only that release logged why someone left"
     assert (await world.ask(verify, VerifyQuery)).problems == ()
     for body in bodies:
         path = await world.ask(export, Export, body=body.key, folder=tmp_path)
@@ -88,6 +91,15 @@ async def test_a_former_members_name_goes_from_every_table(world):
     assert (await world.ask(verify, VerifyQuery)).problems == ()
 
 
+@pytest.mark.parametrize("world", since("0085"), indirect=True, ids="-".join)
+async def test_an_address_goes_with_its_person(world):
+    (person,) = await read_values(world, "addresses", "person")
+    assert await read_values(world, "addresses", "email") == ["nia@dental.example"]
+    for body in await world.look(lambda tx: tx.bodies()):
+        await world.do(erase, Erase, "", body=body.id, words="", person=person, reason="Requested", instead="[Erased]")
+    assert not await find_traces(world.store, TEAM, "", "@dental.example")
+
+
 async def test_no_short_column_holds_free_text_that_erasure_does_not_know(world):
     unknown = []
     for table in METADATA.sorted_tables:
@@ -96,7 +108,7 @@ async def test_no_short_column_holds_free_text_that_erasure_does_not_know(world)
         known = {*TYPED.get(table.name, ()), *OF_TEAM.get(table.name, ()), "key", "answer_type"}
         for column in table.c:
             is_short = type(column.type).__name__ in ("AutoString", "String")
-            if is_short and column.name not in known and f"{table.name}.{column.name}" not in NEVER_ERASED:
+            if is_short and column.name not in known and f"{table.name}.{column.name}" not in NEVER_ERASED | NOT_WORDS:
                 values = await read_values(world, table.name, column.name)
                 unknown += [f"{table.name}.{column.name}"] if find_free_text(values, column.name) else []
     assert unknown == []

@@ -96,6 +96,10 @@ def since_0062(fixture):
     return pytest.mark.parametrize(fixture, since("0062"), indirect=True, ids="-".join)
 
 
+def only_0062(fixture):
+    return pytest.mark.parametrize(fixture, [each for each in EACH if each[0] == "0062"], indirect=True, ids="-".join)
+
+
 async def resume(url):
     """Start in the cluster, an hour after the story ended."""
     world = await Told.start(url)
@@ -234,7 +238,7 @@ async def test_the_chair_breaks_a_tie(world):
     assert await state(world, tie) == ("carried", {"signature", "ratification"})
 
 
-@since_0062("world")
+@only_0062("world")
 async def test_a_tie_that_was_waiting_does_not_lapse_and_can_be_declined(world):
     world.body = await body(world, "valley")
     tie = await any_decision(world, TIED)
@@ -243,6 +247,16 @@ async def test_a_tie_that_was_waiting_does_not_lapse_and_can_be_declined(world):
     assert await state(world, tie) == ("tied", {"casting-vote"})
 
     await world.do(decline_casting_vote, DeclineCastingVote, LEAD, decision=tie)
+    assert await state(world, tie) == ("lost", set())
+
+
+@pytest.mark.parametrize("world", since("0085"), indirect=True, ids="-".join)
+async def test_a_tie_that_was_given_a_deadline_lapses(world):
+    world.body = await body(world, "valley")
+    tie = await any_decision(world, TIED)
+    assert await state(world, tie) == ("tied", {"casting-vote"})
+    world.now += timedelta(days=60)
+    await jobs.sweep(world.store)
     assert await state(world, tie) == ("lost", set())
 
 
@@ -280,7 +294,7 @@ async def test_a_request_that_was_answered_then_gets_the_same_answer_now(reader)
     adapter_for = cache(TypeAdapter)
     answers = await reader.store._read(lambda link: [find_result(link, reader.act("", row[0])).value for row in rows])
     for (_, class_name, stored), answer in zip(rows, answers, strict=True):
-        assert type(answer).__name__ == class_name
+        assert ("None" if answer is None else type(answer).__name__) == class_name
         assert holds(adapter_for(type(answer)).dump_python(answer, mode="json"), json.loads(stored)), class_name
 
 

@@ -8,9 +8,10 @@ from bot.doctor.rulings import check_rulings
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.matters.interests import list_interests
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from tests.services.world import PEOPLE, World
+from tests.services.world import PEOPLE, World, refused
+from tests.storage.released.kept import since
 from tests.storage.released.valley import AMENDED, PUT_AGAIN
-from tests.storage.test_released_go_on import DEADLINE, body, decision, since_0062, world
+from tests.storage.test_released_go_on import DEADLINE, body, decision, only_0062, since_0062, world
 
 __all__ = ["world"]
 pytestmark = pytest.mark.e2e
@@ -48,7 +49,15 @@ async def test_a_ruling_that_was_copied_to_an_amendment_is_one_interest(world):
     assert (interest.declared_by, interest.ruling) == (PEOPLE["pharmacy"], Ruling.WITHDRAW)
 
 
-@since_0062("world")
+@pytest.mark.parametrize("world", since("0085"), indirect=True, ids="-".join)
+async def test_a_ruling_that_the_release_carried_over_still_bars_the_member(world):
+    world.body = await body(world, "valley")
+    again = await decision(world, PUT_AGAIN)
+    answer = await World.do(world, cast_ballot, CastBallot, PEOPLE["pharmacy"], decision=again, choice=Choice.FOR)
+    refused(answer, "recused")
+
+
+@only_0062("world")
 async def test_a_vote_despite_an_earlier_ruling_is_reported_and_does_not_carry_an_open_decision(world):
     """The ruled-out member's vote would be the sixth, which makes the quorum."""
     world.body = await body(world, "valley")

@@ -15,7 +15,7 @@ from storage.tables import METADATA
 from tests.services.decisions.test_explaining import problems, tamper
 from tests.services.world import PEOPLE, SECRETARY, TEAM, World
 from tests.storage.raw import count, execute
-from tests.storage.released.kept import EACH, upgraded
+from tests.storage.released import kept
 
 MARK_BACKLOG = f"INSERT INTO fingerprints VALUES ('{TEAM}', '', '', '', '')"  # noqa: S608 - a constant
 ADD_OFFICER = "INSERT INTO offices SELECT team, id, 'secretariat', 'U99' FROM bodies"
@@ -76,9 +76,9 @@ async def test_a_vote_writes_no_fingerprint_and_its_voter_is_still_checked(world
 
 
 @pytest.mark.e2e
-@pytest.mark.parametrize(("release", "kind"), EACH)
+@pytest.mark.parametrize(("release", "kind"), kept.before("0085"))
 async def test_rows_from_an_earlier_release_are_covered_from_the_upgrade(release, kind, tmp_path):
-    url = upgraded(release, kind, tmp_path)
+    url = kept.upgraded(release, kind, tmp_path)
     world = await World.start(url)
     try:
         before = await world.ask(verify, VerifyQuery, "")
@@ -90,6 +90,20 @@ async def test_rows_from_an_earlier_release_are_covered_from_the_upgrade(release
         after = await world.ask(verify, VerifyQuery, "")
         assert (after.problems, after.unchecked_rows) == ((), 0)
         assert after.adopted_rows == before.unchecked_rows > count(url, "agendaitems")
+        execute(url, "UPDATE agendaitems SET note = 'Members objected strongly.'")
+        execute(url, ADD_OFFICER.replace("'U99'", "'U03'"))
+        assert {problem.split(": ")[1] for problem in await problems(world)} == {"agendaitems", "offices"}
+    finally:
+        await world.store.stop()
+
+
+@pytest.mark.e2e
+@pytest.mark.parametrize(("release", "kind"), kept.since("0085"))
+async def test_fingerprints_that_a_release_wrote_still_match_and_still_reveal_an_edit(release, kind, tmp_path):
+    url = kept.upgraded(release, kind, tmp_path)
+    world = await World.start(url)
+    try:
+        assert await problems(world) == ()
         execute(url, "UPDATE agendaitems SET note = 'Members objected strongly.'")
         execute(url, ADD_OFFICER.replace("'U99'", "'U03'"))
         assert {problem.split(": ")[1] for problem in await problems(world)} == {"agendaitems", "offices"}

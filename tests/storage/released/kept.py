@@ -22,6 +22,11 @@ def since(first_release):
     return tuple((release, kind) for release, kind in EACH if release >= first_release)
 
 
+def before(later_release):
+    """Return the kept databases of earlier releases, for what an upgrade to this one must repair or add."""
+    return tuple((release, kind) for release, kind in EACH if release < later_release)
+
+
 def opened(release, kind, tmp_path):
     """Return the URL of a fresh copy of the database as that release left it."""
     return copy_of(_restored(release, kind), tmp_path)
