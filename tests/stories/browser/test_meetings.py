@@ -28,7 +28,7 @@ async def test_a_meeting_is_called_and_run_in_a_window(demo, visit):
     await window.sees("Meeting called.")
     await window.sees("For discussion", "Winter pressures")
     await window.picture("meeting-notice")
-    await demo.move(seconds=int((datetime.fromisoformat(f"{days[1]}T14:00:00+00:00") - now).total_seconds()))
+    await demo.move(to=f"{days[1]}T14:00:00+00:00")
     await window.type("/quorate run")
     here = ("Carys Llewellyn", "Dr Rhodri Pugh", "Anita Desai", "Huw Bevan", "Siân Maddocks", "Margaret Osei")
     await window.fill(present=here)

@@ -66,7 +66,7 @@ async def begun(workspace):
     """Call a meeting, move the clock to its start time, and start it with seven members present."""
     await called(workspace)
     moment = f"{day(workspace, 10)}T14:00:00+00:00"
-    await workspace.move(seconds=int((datetime.fromisoformat(moment) - workspace.now).total_seconds()))
+    await workspace.move(to=moment)
     await console(workspace).start("lead", *THERE)
     await workspace.said("In the chair: ")
 

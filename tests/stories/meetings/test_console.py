@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import datetime
-
 import pytest
 
 from bot.services.console.notes import merge_notes
@@ -30,8 +28,7 @@ async def list_motions(workspace):
 
 async def at_start(workspace):
     await called(workspace)
-    moment = datetime.fromisoformat(f"{day(workspace, 10)}T14:00:00+00:00")
-    await workspace.move(seconds=int((moment - workspace.now).total_seconds()))
+    await workspace.move(to=f"{day(workspace, 10)}T14:00:00+00:00")
 
 
 @pytest.fixture
