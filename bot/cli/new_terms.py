@@ -9,7 +9,15 @@ from typing import Any, TextIO
 
 from bot.cases.run import check
 from bot.cli.lint import run_lint
-from bot.cli.new_terms_answers import FLAGS, format_answers, list_defaults, read_answers, to_fields
+from bot.cli.new_terms_answers import (
+    FLAGS,
+    format_answers,
+    list_defaults,
+    list_unused,
+    merge_flags,
+    read_answers,
+    to_fields,
+)
 from bot.cli.new_terms_run import Run
 from bot.cli.new_terms_terminal import Ask, Terminal
 from bot.cli.output import stage_files
@@ -20,6 +28,7 @@ from bot.interview.state import Interview
 from bot.interview.steps import MAX_DOCUMENTS, add_document
 from bot.interview.summary import list_pairs
 from bot.interview.terms import build_terms
+from bot.interview.topics import select_answers
 from bot.rules.facts.problems import Problem
 from bot.terms.flow_yaml import flow
 from bot.terms.reading import calendar_problem, terms_of
@@ -53,8 +62,7 @@ def new_terms(
     """
     wording = words()
     try:
-        typed = dict(read_answers(answers)) if answers is not None else {}
-        typed |= {name: value for name, value in given.items() if value is not None}
+        typed = merge_flags(dict(read_answers(answers)) if answers is not None else {}, given)
         if file is not None:
             _check_new_path(file)
         run = _prepare_run(typed, documents, None if ask is None else Terminal(ask, out, wording), out, wording)
@@ -75,6 +83,9 @@ def new_terms(
         (staging / path.name).write_text(text, encoding="utf-8")
         lines = [f"# {wording.say('asked-comment-cases')}", *_format_yaml(cases), ""]
         (staging / _get_cases_path(path).name).write_text("\n".join(lines), encoding="utf-8")
+    for name in list_unused(typed, run.interview.answers):
+        flag = f"--{name.replace('_', '-')}"
+        print(wording.say("interview-terminal.unused", flag=flag, answer=typed[name]), file=err)
     return _report_written(run, path, err)
 
 
@@ -159,12 +170,20 @@ def _report_written(run: Run, path: Path, err: TextIO) -> int:
     wording, out, names = run.words, run.out, {"terms": str(path), "cases": str(_get_cases_path(path))}
     passed = sum(verdict.agrees for verdict in check(_get_cases_path(path)))
     print(wording.say("asked-written", count=passed, **names), file=out)
-    titles = {wording.say(f"interview-rule-{rule}") for rule in run.assumed_rules}
-    if assumed := [f"  - {pair.rule}" for pair in list_pairs(run.interview, wording) if pair.title in titles]:
+    if assumed := [f"  - {rule}" for rule in _describe_assumed(run)]:
         print(wording.say("interview-terminal.assumed"), *assumed, sep="\n", file=out)
     status = run_lint(str(path), out=out, err=err)
     print(wording.say("interview-terminal.next", **names), file=out)
     return status
+
+
+def _describe_assumed(run: Run) -> Iterator[str]:
+    """Yield each rule that was left to its default. Having no majority for spending is one of them."""
+    titles = {run.words.say(f"interview-rule-{rule}") for rule in run.assumed_rules}
+    yield from (pair.rule for pair in list_pairs(run.interview, run.words) if pair.title in titles)
+    is_unanswered = run.is_assuming and run.known.get("vote_other") != "no" and "money_share" not in run.known
+    if is_unanswered and "money_share" not in select_answers(run.interview.answers):
+        yield run.words.say("interview-rule-money.same")
 
 
 def _get_cases_path(path: Path) -> Path:

@@ -6,17 +6,20 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+from bot.compatibility import Compatibility, read_compatibility
 from bot.interview import optional_rules
-from bot.interview.earlier import DEFAULTS, UNASKED, translate
-from bot.interview.roles import parse_roles
+from bot.interview.earlier import DEFAULTS, UNASKED, Fields, translate
+from bot.interview.roles import Role, parse_roles
 from bot.interview.rule_data import PLACE
-from bot.interview.topics import TOPICS
+from bot.interview.topics import TOPICS, select_answers
 from bot.rules.facts.problems import Problem, near
 from bot.terms.flow_yaml import flow
 from bot.terms.strict_yaml import ReadingError, read_file, read_yaml
 from bot.text import Words
 
 FLAGS = ("name", "members", "chair", "quorum", "vote", "money", "money_from", "tie", "between", "notice", "conflicts")
+SAME = "same"
+"""As the share for spending, this stands for the ordinary majority, which may not be known yet."""
 _MAJORITIES = (
     *("majority", "majority-present", "majority-members", "two-thirds", "two-thirds-members"),
     *("three-quarters", "three-quarters-members", "all", "all-members"),
@@ -24,7 +27,7 @@ _MAJORITIES = (
 _CHOICES: Mapping[str, tuple[str, ...]] = {
     "quorum": ("majority", "half", "third", "quarter", "two-thirds"),
     "vote": _MAJORITIES,
-    "money": ("same", *_MAJORITIES),
+    "money": (SAME, *_MAJORITIES),
     "tie": ("casting", "lost"),
     "between": ("no",),
     "notice": ("no",),
@@ -32,6 +35,7 @@ _CHOICES: Mapping[str, tuple[str, ...]] = {
 }
 """The named answers to each flag. The start of an answer's label is accepted for it too."""
 _EXAMPLES = {"quorum": ("4", "40%", "4 including the Chair"), "between": ("7",), "notice": ("7", "5 working days")}
+_DEFAULT_MONEY = {Compatibility.V0_1: "two-thirds", Compatibility.V0_2: SAME}
 _NOTICE = "notice_period"
 """The interview's `notice` field goes by this name in a file, because the flag `notice` counts clear days."""
 _FIELDS = (*(question.field for questions in TOPICS.values() for question in questions), optional_rules.FIELD)
@@ -66,6 +70,13 @@ def _to_text(value: Any, separator: str) -> str:
     return ("yes" if value else "no") if isinstance(value, bool) else "" if value is None else str(value)
 
 
+def merge_flags(from_file: Mapping[str, str], flags: Mapping[str, str | None]) -> dict[str, str]:
+    """Return a file's answers with the flags in place of those that they override."""
+    given = {name: value for name, value in flags.items() if value is not None}
+    overridden = {"vote_other"} if given.get("money") or given.get("money_from") else set()
+    return {name: value for name, value in from_file.items() if name not in overridden} | given
+
+
 def to_fields(given: Mapping[str, str], members: str, words: Words) -> dict[str, str]:
     """Return the answers under the interview's field names. Raises ReadingError listing those it can't understand."""
     fields = {"notice" if name == _NOTICE else name: value for name, value in given.items() if name not in FLAGS}
@@ -73,7 +84,7 @@ def to_fields(given: Mapping[str, str], members: str, words: Words) -> dict[str,
     for name in FLAGS:
         if not (answer := _normalise(name, given.get(name, ""), words)):
             continue
-        translated = translate(name, answer, roles)
+        translated = _translate_flag(name, answer, roles)
         if translated is not None:
             if name == "quorum":
                 fields |= {"quorum_number": "", "quorum_share": ""}
@@ -85,8 +96,7 @@ def to_fields(given: Mapping[str, str], members: str, words: Words) -> dict[str,
             problems.append(
                 Problem((name,), words.say("finding-asked-answer-unreadable", answer=answer, answers=answers))
             )
-    if fields.get("money_share") or fields.get("special_share"):
-        fields.setdefault("vote_other", "yes")
+    _settle_other_majorities(fields)
     if optional_rules.FIELD in fields and (in_use := optional_rules.list_in_use(fields)):
         # A rule that is spelt out must not be lost because the list leaves it out.
         listed = [name for name in fields[optional_rules.FIELD].split(",") if name not in {"", optional_rules.NONE}]
@@ -94,6 +104,29 @@ def to_fields(given: Mapping[str, str], members: str, words: Words) -> dict[str,
     if problems:
         raise ReadingError("answers", [(0, problem) for problem in problems])
     return fields
+
+
+def _translate_flag(name: str, answer: str, roles: tuple[Role, ...]) -> Fields | None:
+    if (name, answer) == ("money", SAME):
+        return {"money_share": SAME, "money_of": ""}
+    return translate(name, answer, roles)
+
+
+def _settle_other_majorities(fields: Fields) -> None:
+    """Answer whether any decision has its own majority, so that no answer about one is left unread."""
+    is_same = fields.get("money_share") == SAME
+    if is_same and not fields.get("money_from"):
+        fields |= {"money_share": "", "money_of": ""}
+    if any(fields.get(name) for name in ("money_share", "money_from", "special_share")):
+        fields.setdefault("vote_other", "yes")
+    elif is_same:
+        fields["vote_other"] = "no"
+
+
+def list_unused(given: Mapping[str, str], answers: Mapping[str, str]) -> list[str]:
+    """Return the flags whose questions turned out not to apply, given the interview's final `answers`."""
+    applied = select_answers(answers)
+    return [name for name in FLAGS if name in _FIELDS and given.get(name, "").strip() and name not in applied]
 
 
 def _normalise(name: str, typed: str, words: Words) -> str:
@@ -105,7 +138,7 @@ def _normalise(name: str, typed: str, words: Words) -> str:
     if (choice := {"casting vote": "casting"}.get(plain, plain).replace(" ", "-")) in _CHOICES[name]:
         return choice
     for choice in _CHOICES[name]:
-        label = words.say(f"asked-{'vote' if name == 'money' and choice != 'same' else name}.{choice}")
+        label = words.say(f"asked-{'vote' if name == 'money' and choice != SAME else name}.{choice}")
         if label.casefold().startswith(plain) and plain != "everyone":
             return choice
     return typed.strip()
@@ -123,8 +156,10 @@ def _explain_chair(answer: str, titles: list[str], words: Words) -> str:
 def list_defaults(members: str, known: Mapping[str, str], words: Words) -> dict[str, str]:
     """Return the answers that apply without a document, leaving out any that would mix with a known rule."""
     defaults = {"name": words.say("asked-name.usual"), "members": members, **UNASKED}
-    for name, answer in DEFAULTS.items():
+    for name, answer in {**DEFAULTS, "money": _DEFAULT_MONEY[read_compatibility()]}.items():
         defaults |= translate(name, answer, tuple(parse_roles(members))) or {}
+    if known.get("money_from"):
+        defaults.setdefault("money_share", SAME)
     if known.get("quorum_number"):
         del defaults["quorum_share"]
     return defaults

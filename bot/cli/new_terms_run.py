@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TextIO
 
-from bot.cli.new_terms_answers import get_file_key
+from bot.cli.new_terms_answers import SAME, get_file_key
 from bot.cli.new_terms_terminal import Terminal, format_open_step, format_summary, match_options
 from bot.interview.example_steps import UNSAID
 from bot.interview.examples import EXAMPLE_STEPS
@@ -20,6 +20,9 @@ from bot.interview.topics import TOPICS, list_rules
 from bot.rules.facts.problems import Problem
 from bot.terms.strict_yaml import ReadingError
 from bot.text import Words
+
+_NOT_RULES = frozenset({"name", "vote_other", "money_from"})
+"""An answer to one of these leaves the rest of its rule to the defaults."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -36,6 +39,11 @@ class Run:
     """Every value that was accepted, so that the run can be replayed."""
     assumed_rules: set[str] = field(default_factory=set)
     _replayed: set[tuple[str, ...]] = field(default_factory=set)
+
+    @property
+    def is_assuming(self) -> bool:
+        """Whether unanswered questions take their defaults, because no one can be asked."""
+        return bool(self.defaults) and self.terminal is None
 
     def finish(self) -> bool:
         """Answer every step that can be answered, and return whether none is left. Raises ReadingError."""
@@ -84,6 +92,8 @@ class Run:
         if self._is_outdated(step):
             return False
         needed = [entry.name for entry in step.fields if entry.is_required or entry.value]
+        if step.name == "majorities" and self.known.get("money_from"):
+            needed.append("money_share")
         for entry in step.fields:
             if entry.name.startswith("sources-"):
                 # Answers that were given for other sentences say nothing about these.
@@ -95,16 +105,18 @@ class Run:
 
     def _get_values(self, step: Step) -> dict[str, str]:
         known = {} if self._is_outdated(step) else self.known
-        return {
+        values = {
             entry.name: match_options(entry, known.get(entry.name, entry.value or self.defaults.get(entry.name, "")))
             for entry in step.fields
         }
+        if values.get("money_share") == SAME:
+            values |= {f"money_{part}": self.interview.answers[f"vote_{part}"] for part in ("share", "of")}
+        return values
 
     def _replay(self, step: Step) -> bool:
         """Submit a step from the known answers, or from defaults if no one can be asked. Each is tried only once."""
         attempt = (step.name, *(entry.name for entry in step.fields), *(key for key in self.interview.marks))
-        assumes = bool(self.defaults) and self.terminal is None
-        if attempt in self._replayed or not (assumes or self._is_covered(step)):
+        if attempt in self._replayed or not (self.is_assuming or self._is_covered(step)):
             return False
         self._replayed.add(attempt)
         values = self._get_values(step)
@@ -114,8 +126,8 @@ class Run:
             problems = (Problem((get_file_key(name),), text.removesuffix(".")) for name, text in errors.items())
             raise ReadingError("answers", [(0, problem) for problem in problems])
         questions = TOPICS.get(step.name, ())
-        answered = {question.rule for question in questions if question.field in self.known.keys() - {"name"}}
-        self.assumed_rules |= {question.rule for question in questions if assumes} - answered
+        answered = {question.rule for question in questions if question.field in self.known.keys() - _NOT_RULES}
+        self.assumed_rules |= {question.rule for question in questions if self.is_assuming} - answered
         return True
 
     def _ask(self, terminal: Terminal, step: Step) -> None:
