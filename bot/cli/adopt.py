@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import io
+import sys
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
@@ -55,7 +57,7 @@ async def adopt(
 
     If one fails, the others get empty FieldErrors and are not set up either. Terms are a shipped name, or a path
     relative to the folder `beside`. `on_list` is called with each list of people once it has been read. Returns no
-    results if the preview of earlier records is declined.
+    results if the preview of earlier records is declined. Without a `previewer`, only its warnings are printed.
     """
     act = Act(team=team, person="", request="", via="file")
     commands = tuple([(await _add_people(store, _build_command(act, body, beside), body, beside)) for body in bodies])
@@ -71,7 +73,8 @@ async def adopt(
     }
     adoption = AdoptBodies(act=act, bodies=named, earlier=workbooks)
     try:
-        if workbooks and previewer is not None:
+        if workbooks:
+            previewer = previewer or Previewer(io.StringIO(), err=sys.stderr)
             adoption = replace(adoption, earlier=await previewer.review(store, adoption, workbooks))
         return await store.run(adopt_bodies, adoption)
     except DeclinedError:
@@ -171,7 +174,7 @@ def adopt_file(
     async def run() -> Sequence[Adopted | FieldErrors]:
         async with open_existing_store(database) as store:
             on_list = partial(_print_unused, out)
-            return await adopt(store, team, bodies, path.parent, on_list, previewer=Previewer(out, ask))
+            return await adopt(store, team, bodies, path.parent, on_list, previewer=Previewer(out, ask, err))
 
     return _report(asyncio.run(run()), bodies, document, path, out=out, err=err)
 

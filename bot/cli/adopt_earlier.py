@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, TextIO
 
 from bot.imports.earlier import Lines, Workbook, lines_in
 from bot.services.bodies.adoption import AdoptBodies, PreviewOnlyError, preview_adoption
 from bot.text import plainly, words
-from bot.views.bodies.earlier_preview import describe_option, describe_question, list_sections
+from bot.views.bodies.earlier_preview import describe_option, describe_presumed, describe_question, list_sections
 
 if TYPE_CHECKING:
     from bot.imports.review import Question
@@ -23,10 +23,14 @@ class DeclinedError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Previewer:
-    """Prints each preview. `ask` reads an answer at a terminal; without it, a question stops the import."""
+    """Prints each preview. `ask` reads an answer at a terminal.
+
+    Without it, a question takes its presumed answer with a warning on `err`, or stops the import if it has none.
+    """
 
     out: TextIO
     ask: Callable[[str], str] | None = None
+    err: TextIO | None = None
 
     async def review(self, store: Store, command: AdoptBodies, books: Mapping[str, Workbook]) -> dict[str, Lines]:
         """Preview the workbooks, ask any questions, and return each committee's rows to import.
@@ -34,28 +38,50 @@ class Previewer:
         Raises DeclinedError if the administrator does not confirm.
         """
         answers: dict[str, dict[str, str]] = {key: {} for key in books}
+        presumed: list[tuple[str, Question]] = []
         while True:
             lines = {key: lines_in(book, dict(answers[key])) for key, book in books.items()}
             previews = await _load_previews(store, replace(command, earlier=lines))
             if any(preview.problems for preview in previews.values()):
                 return lines
-            waiting = {key: preview for key, preview in previews.items() if preview.review.open_questions}
-            if self.ask is not None and waiting:
-                for key, preview in waiting.items():
-                    answers[key] |= self._ask_questions(key, preview, preview.review.open_questions)
-                continue
-            for key, preview in previews.items():
-                self._print(key, preview)
-            if self.ask is None or not any(preview.changes for preview in previews.values()):
+            if self.ask is not None:
+                if self._consult(previews, answers):
+                    return lines
+            elif presumable := [(key, q) for key in previews for q in _list_presumable(lines[key], previews[key])]:
+                for key, question in presumable:
+                    answers[key][question.key] = question.presumed
+                presumed += presumable
+            else:
+                self._report(previews, presumed)
                 return lines
-            chosen = {
-                key: self._ask_questions(key, preview, preview.review.questions) for key, preview in previews.items()
-            }
-            if all(q.default == chosen[key][q.key] for key in chosen for q in previews[key].review.questions):
-                if self._read(words().say("preview-confirm")).casefold() not in {"y", "yes"}:
-                    raise DeclinedError
-                return lines
-            answers = {key: answers[key] | chosen[key] for key in answers}
+
+    def _consult(self, previews: Mapping[str, Preview], answers: Mapping[str, dict[str, str]]) -> bool:
+        """Ask at the terminal, and add to `answers`. Return False if the workbooks must be read again with them."""
+        if waiting := {key: preview for key, preview in previews.items() if preview.review.open_questions}:
+            for key, preview in waiting.items():
+                answers[key].update(self._ask_questions(key, preview, preview.review.open_questions))
+            return False
+        self._report(previews, ())
+        if not any(preview.changes for preview in previews.values()):
+            return True
+        chosen = {key: self._ask_questions(key, preview, preview.review.questions) for key, preview in previews.items()}
+        if all(q.default == chosen[key][q.key] for key in chosen for q in previews[key].review.questions):
+            if self._read(words().say("preview-confirm")).casefold() not in {"y", "yes"}:
+                raise DeclinedError
+            return True
+        for key, values in chosen.items():
+            answers[key].update(values)
+        return False
+
+    def _report(self, previews: Mapping[str, Preview], presumed: Sequence[tuple[str, Question]]) -> None:
+        """Print the previews. Warn of what was presumed only if the import can go ahead."""
+        for key, preview in previews.items():
+            self._print(key, preview)
+        if any(preview.review.open_questions for preview in previews.values()):
+            return
+        for key, question in presumed:
+            for text in describe_presumed(question, previews[key], words()):
+                print(plainly(words().say("preview-warning", key=key, text=text)), file=self.err or self.out)
 
     def _say(self, text: str) -> None:
         print(plainly(text), file=self.out, flush=True)
@@ -91,6 +117,11 @@ class Previewer:
                 typed = self._read(words().say("preview-choose"))
             answers[question.key] = choices[typed]
         return answers
+
+
+def _list_presumable(lines: Lines, preview: Preview) -> list[Question]:
+    """Return the next questions to presume. Those about reading come first, as they decide which rows are matched."""
+    return [question for question in lines.review.open_questions or preview.review.open_questions if question.presumed]
 
 
 async def _load_previews(store: Store, command: AdoptBodies) -> Mapping[str, Preview]:

@@ -24,7 +24,15 @@ from bot.imports.earlier_layout import (
     is_notes,
     part_of,
 )
-from bot.imports.earlier_status import denies_current, is_tagged_done, says_current, says_nil, says_over, split_former
+from bot.imports.earlier_status import (
+    denies_current,
+    is_tagged_done,
+    says_current,
+    says_nil,
+    says_over,
+    split_former,
+    suggests_unfinished,
+)
 from bot.imports.earlier_table import Table, choose_columns, find_table, list_totals
 from bot.imports.review import IMPORT, LEAVE_OUT, Option, Question, Review
 from bot.imports.units import Unit, find_unit
@@ -217,10 +225,16 @@ def _ask_about_rows(table: Table, called_total: list[int]) -> dict[int, str]:
         is_about_actions = table.part is Part.ACTIONS and reason not in {"total", "former"}
         options = (Option(FINISHED if is_about_actions else LEAVE_OUT), Option(IMPORT))
         statuses = dict.fromkeys(table.text(number, STATUS) for number in rows) if reason == "status" else ()
-        detail = ", ".join(statuses)
-        answer = table.review.ask(
-            Question(kind=reason, sheet=table.sheet.name, rows=tuple(rows), detail=detail, options=options)
+        is_ordinary = is_about_actions and reason == "status" and all(map(suggests_unfinished, statuses))
+        question = Question(
+            kind=reason,
+            sheet=table.sheet.name,
+            rows=tuple(rows),
+            detail=", ".join(statuses),
+            options=options,
+            presumed=IMPORT if is_ordinary else "",
         )
+        answer = table.review.ask(question)
         answers |= dict.fromkeys(rows, answer)
         if answer == LEAVE_OUT:
             table.skip("chosen", *rows)

@@ -57,6 +57,15 @@ _FILLERS = word_set(
 )
 _MENTION = re.compile(rf"(?<!not )(?<!non )(?<!ddim yn )\b(?:{_PHRASES})\b")
 _MARKER = re.compile(rf"\b(?:(?P<open>{_PUBLIC})|{_PHRASES}|{_WORDS})\b")
+_SUBJECT = re.compile(
+    r"\b(?:confidential (?:(?:paper|document) )?(?:waste|shredding|recycling|destruction|storage|bins?)"
+    r"|confidential (?:help ?lines?|hotlines?|(?:advice|phone|support) lines?|(?:counselling|listening) services?)"
+    r"|confidential (?:reporting|whistle ?blowing|information|data) (?:polic(?:y|ies)|procedures?|code|lines?|training)"
+    r"|private meeting (?:rooms?|spaces?|pods?)"
+    r"|part (?:ii|2|two|b)(?= of (?!.*\b(?:meeting|agenda|minutes|session|business)\b))"
+    r"|(?:g?wastraff|llinell gymorth|g?wasanaeth cwnsela) [cg]yfrinachol)\b"
+)
+"""Everyday subjects whose names contain a marker. A "confidential settlement" is not one: it may be Part II."""
 _CLASSIFIES = re.compile(r"(?:agenda |meeting )?(?:part|rhan)|visibility|sensitivity|privacy|(?:protective )?marking")
 _MAY_CLASSIFY = re.compile(r"(?:meeting |session )type|session|sesiwn|access|(?:security )?classification|mynediad")
 _OPEN_OR_CLOSED = re.compile(r"(?:open (?:or )?)?closed|(?:agored (?:neu )?)?[cg]aeedig")
@@ -85,12 +94,17 @@ def leave_out_confidential(table: Table) -> None:
     stored = {at for name, columns in table.columns.items() if name != CONFIDENTIAL for at in columns}
     marked: list[int] = []
     doubtful: dict[int, str] = {}
+    are_ordinary = True
     for number, section in list(_list_sections(table)):
-        signs = dict(_list_signs(table, number, kinds, stored))
+        listed = list(_list_signs(table, number, kinds, stored))
+        signs = dict(listed)
+        heading = "" if _Access.OPEN in signs else section
         if _Access.CONFIDENTIAL in signs:
             marked.append(number)
-        elif words := signs.get(_Access.UNCLEAR) or ("" if _Access.OPEN in signs else section):
+        elif words := signs.get(_Access.UNCLEAR) or heading:
             doubtful[number] = words[:_MAX_QUOTED]
+            doubts = {text for access, text in listed if access is _Access.UNCLEAR}
+            are_ordinary &= not heading and doubts == {table.text(number, "title")} and _only_names_subject(words)
     if doubtful:
         question = Question(
             kind="confidential",
@@ -98,6 +112,7 @@ def leave_out_confidential(table: Table) -> None:
             rows=tuple(doubtful),
             detail="; ".join(dict.fromkeys(doubtful.values())),
             options=(Option(LEAVE_OUT, "confidential"), Option(IMPORT, "open")),
+            presumed=IMPORT if are_ordinary else "",
         )
         if (answer := table.review.ask(question)) == LEAVE_OUT:
             marked += doubtful
@@ -155,6 +170,12 @@ def _suggests_confidential(text: str) -> bool:
         return False
     tags = map(_read_marker, _SEPARATOR.split(text))
     return _MENTION.search(words) is not None or any(tag in {_Access.CONFIDENTIAL, _Access.UNCLEAR} for tag in tags)
+
+
+def _only_names_subject(title: str) -> bool:
+    """Return whether every marker in a title is part of an everyday subject, as in "confidential waste contract"."""
+    rest = "; ".join(_SUBJECT.sub("subject", folded(piece)) for piece in _SEPARATOR.split(title))
+    return not _suggests_confidential(rest)
 
 
 @lru_cache(maxsize=256)

@@ -25,6 +25,10 @@ _CURRENT = re.compile(
     r"|to do|current|active|live|running|draft|awaiting \w+|no|n|n a|false|red|amber|ar agor|agored|ar y gweill"
     r"|parhaus|cyfredol|presennol|gweithredol|drafft|na|nac ydy|heb(?: \w+)+)?"
 )
+_UNFINISHED = re.compile(
+    r"(?:a?waiting|on hold|paused|delayed|blocked|deferred|postponed|carried (?:forward|over)|under ?way|chasing"
+    r"|ongoing|in progress|in hand|pending|outstanding|(?:yn )?aros|gohiriwyd|wedii ohirio|ar y gweill)\b"
+)
 _SECTION_NOUNS = re.compile(
     r"\b(?:actions?|items|members?|trustees|interests|budgets|minutes|camau|gweithredu|(?<!cyn )aelodau|buddiannau"
     r"|cyllidebau|cofnodion|\d+)\b"
@@ -67,6 +71,12 @@ def denies_current(heading: str, text: str) -> bool:
 
 def says_current(text: str) -> bool:
     return _CURRENT.fullmatch(folded(text)) is not None and not re.search("[✓✔☑✅]", text)
+
+
+def suggests_unfinished(status: str) -> bool:
+    """Tell whether an action's status starts like "Waiting for a quote", and has no word such as "done" after that."""
+    words = folded(status)
+    return _UNFINISHED.match(words) is not None and not re.search(rf"\b(?:{_ENDED}|{_DONE})\b", words)
 
 
 def says_no_end(text: str) -> bool:

@@ -30,6 +30,8 @@ class Question:
     detail: str = ""
     default: str = ""
     """The answer that applies if none is given. Without one, the question holds up the import."""
+    presumed: str = ""
+    """The answer to take, with a warning, if no one can be asked. It is set only for rows that look ordinary."""
 
     @property
     def key(self) -> str:

@@ -6,6 +6,7 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Sequence
 from dataclasses import dataclass, field
+from datetime import date, timedelta
 from functools import lru_cache
 from itertools import islice, pairwise
 
@@ -42,6 +43,8 @@ _MAX_CANDIDATES = 20
 _MAX_ERASED = 100
 """How many unpaired records with erased titles are compared with every row."""
 _MIN_SIMILARITY = 0.7
+_MIN_RECURRENCE = timedelta(days=7)
+"""A date that is closer than this to a record's is more likely to correct it than to be another meeting's."""
 
 
 @dataclass(slots=True)
@@ -51,6 +54,8 @@ class Matches:
     unchanged: dict[int, Record] = field(default_factory=dict)
     certain: dict[int, Record] = field(default_factory=dict)
     possible: dict[int, Record] = field(default_factory=dict)
+    likely_new: set[int] = field(default_factory=set)
+    """The possible corrections that are more likely to be new, such as the next quarter's accounts."""
 
 
 def match_rows(body: str, entries: Sequence[Entry], records: Sequence[Record]) -> Matches:
@@ -58,7 +63,8 @@ def match_rows(body: str, entries: Sequence[Entry], records: Sequence[Record]) -
     matches = Matches()
     for part in Part:
         rows = {at: entry for at, entry in enumerate(entries) if entry.part is part}
-        pool = _Pool(body, rows, dict.fromkeys(record for record in records if record.entry.part is part))
+        stored = [record for record in records if record.entry.part is part]
+        pool = _Pool(body, rows, dict.fromkeys(stored))
         if not (pool.rows and pool.records):
             continue
         matches.unchanged |= pool.pair(lambda entry: make_mark(body, entry.said), lambda record: record.mark)
@@ -69,8 +75,35 @@ def match_rows(body: str, entries: Sequence[Entry], records: Sequence[Record]) -
         if part is Part.ACTIONS:
             matches.certain |= pool.pair_undated()
         if part in _ALIKE:
-            matches.possible |= pool.pair_alike(part)
+            is_resent = len(pool.records) < len(stored)
+            latest = max(record.entry.days.get("day", date.min) for record in stored) if is_resent else None
+            alike = pool.pair_alike(part)
+            matches.possible |= alike
+            matches.likely_new |= {
+                at
+                for at, record in alike.items()
+                if _is_likely_new(entries[at], record, latest) and not has_erased_text(body, record)
+            }
     return matches
+
+
+def _is_likely_new(entry: Entry, record: Record, latest: date | None) -> bool:
+    """Return whether a row that resembles a record describes something else.
+
+    `latest` is None if the sheet repeats no earlier record. Otherwise the sheet was sent again, so the row has probably
+    replaced the record, unless it is dated after `latest`, the last date of those records.
+    """
+    stored = record.entry
+    if entry.part is Part.INTERESTS:
+        organisations = {_make_key(each, ("organisation",)) for each in (entry, stored)} - {None}
+        return latest is None and (entry.get("who") != stored.get("who") or len(organisations) > 1)
+    if entry.part is Part.BUDGETS or "day" not in entry.days:  # A budget that is added twice can be spent twice.
+        return False
+    day, before = entry.days["day"], stored.days["day"]
+    if abs(day - before) < _MIN_RECURRENCE or (record.is_undated and day < before):
+        return False
+    # The last meeting's actions leave a list once they are done, but its decisions stay in a log.
+    return latest is None or (day > latest and (before < latest or entry.part is Part.ACTIONS))
 
 
 @lru_cache(maxsize=8_192)

@@ -138,7 +138,7 @@ class _Planner:
         preview, new = self.preview, []
         certain = {at: self._correct(at, record) for at, record in matches.certain.items()}
         possible = {at: self._correct(at, record) for at, record in matches.possible.items()}
-        answers = self._ask_about_certain(certain) | self._ask_about_possible(possible)
+        answers = self._ask_about_certain(certain) | self._ask_about_possible(possible, matches.likely_new)
         for at, (line, entry) in enumerate(self.rows):
             correction = certain.get(at) or possible.get(at)
             if correction is not None and correction.keeps_wording and answers.get(at) != ADD:
@@ -195,7 +195,7 @@ class _Planner:
         question = Question(kind="corrections", options=(Option(CORRECT), Option(ADD)), default=CORRECT)
         return dict.fromkeys(rows, self.preview.review.ask(question)) if rows else {}
 
-    def _ask_about_possible(self, changes: Mapping[int, Change]) -> dict[int, str]:
+    def _ask_about_possible(self, changes: Mapping[int, Change], likely_new: set[int]) -> dict[int, str]:
         sheets: defaultdict[str, list[int]] = defaultdict(list)
         for at, change in changes.items():
             sheets[change.line.sheet].append(at)
@@ -208,6 +208,7 @@ class _Planner:
                     rows=tuple(changes[at].line.row for at in group),
                     detail=" ".join(record.id for at in group if (record := changes[at].record)),
                     options=(Option(CORRECT), Option(ADD)),
+                    presumed=ADD if likely_new.issuperset(group) else "",
                 )
                 self.preview.possible[question.key] = [changes[at] for at in group]
                 answers |= dict.fromkeys(group, self.preview.review.ask(question))

@@ -4,6 +4,7 @@
 
 preview-intro = { $body } · Nid oes dim wedi’i fewnforio eto.
 preview-title = { $key }: rhagolwg o’r llyfr gwaith
+preview-warning = { $key }: rhybudd: { $text }
 submit-preview = Parhau
 preview-new = Newydd
 preview-corrections = Cywiriadau
@@ -110,8 +111,10 @@ ask-earlier-struck = Mae llinell drwy’r testun. Beth ddylai ddigwydd?
     .fix = Dilëwch y rhesi, neu’r hyn sy’n eu marcio.
 ask-earlier-status = Y statws yw “{ $detail }”. Beth ddylai ddigwydd?
     .fix = Newidiwch y statws i Cyfredol, neu dilëwch y rhesi.
+    .presumed = Wedi’i drin fel un heb ei orffen. Gwiriwch y statws.
 ask-earlier-confidential = Gall hyn fod yn gyfrinachol, ac ni all Quorate nodi bod cofnodion a fewnforir yn gyfrinachol. Gwiriwch “{ $detail }”. Beth ddylai ddigwydd?
     .fix = Dilëwch y rhesi os ydynt yn gyfrinachol. Fel arall, tynnwch neu aralleiriwch yr hyn sy’n eu nodi.
+    .presumed = Wedi’i drin fel un nad yw’n gyfrinachol, gan fod y teitl i’w weld yn enwi pwnc yn unig. Gwiriwch fod hyn yn gywir.
 ask-earlier-total = Gall hwn fod yn gyfanswm rhesi eraill. Beth ddylai ddigwydd?
     .fix = Dilëwch y rhes, neu rhowch enw arall iddi.
 ask-earlier-nil = Mae math o fuddiant yn y rhes, ond mae’n dweud nad oes un. Beth ddylai ddigwydd?
@@ -123,6 +126,7 @@ ask-earlier-alike = { $count ->
    *[other] Mae’r rhain yn debyg i gofnodion cynharach, fel { $column }. { $detail } Ai cywiriadau ydynt?
  }
     .fix = Os yw’r rhesi’n newydd, rhowch y rhesi cynharach yn y llyfr gwaith hefyd.
+    .presumed = Wedi’i drin fel un newydd, er ei fod yn debyg i gofnod cynharach, sef { $record }. Gwiriwch nad cywiriad ydyw.
 ask-earlier-corrections = A yw’r rhesi o dan Cywiriadau i fod i ddisodli’r cofnodion cynharach?
 
 ## Answers

@@ -4,6 +4,7 @@
 
 preview-intro = { $body } · Nothing has been imported yet.
 preview-title = { $key }: preview of the workbook
+preview-warning = { $key }: warning: { $text }
 submit-preview = Continue
 preview-new = New
 preview-corrections = Corrections
@@ -128,8 +129,10 @@ ask-earlier-struck = The text is struck out. What should happen?
     .fix = Delete the rows, or remove what marks them.
 ask-earlier-status = The status is “{ $detail }”. What should happen?
     .fix = Change the status to Current, or delete the rows.
+    .presumed = Treated as not finished. Check the status.
 ask-earlier-confidential = This may be confidential, and Quorate can’t mark imported records as confidential. Check “{ $detail }”. What should happen?
     .fix = Delete the rows if they are confidential. Otherwise remove or reword what marks them.
+    .presumed = Treated as not confidential, because the title seems only to name a subject. Check that this is right.
 ask-earlier-total = This may be a total of other rows. What should happen?
     .fix = Delete the row, or give it another name.
 ask-earlier-nil = The row has a type of interest, but says that there is none. What should happen?
@@ -141,6 +144,7 @@ ask-earlier-alike = { $count ->
    *[other] These are like earlier records, such as { $column }. { $detail } Are they corrections?
  }
     .fix = If the rows are new, put the earlier rows in the workbook too.
+    .presumed = Treated as new, although it is like the earlier record { $record }. Check that it is not a correction.
 ask-earlier-corrections = Are the rows under Corrections meant to replace the earlier records?
 
 ## Answers

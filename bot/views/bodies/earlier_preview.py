@@ -79,6 +79,16 @@ def describe_question(question: Question, preview: Preview, words: Words) -> str
     return words.say("colon", label=place, said=text) if question.sheet else text
 
 
+def describe_presumed(question: Question, preview: Preview, words: Words) -> Iterator[str]:
+    """Yield a warning for each row whose question was answered without asking anyone."""
+    key = f"ask-earlier-{question.kind}.presumed"
+    if question.kind != "alike":
+        yield from _locate_lines(question.sheet, question.rows, words.say(key), words)
+    for change in preview.possible.get(question.key, ()):
+        text = words.say(key, record=_name_record(change, preview, words))
+        yield from _locate_lines(question.sheet, [change.line.row], text, words)
+
+
 def describe_option(option: Option, words: Words) -> str:
     if option.value in SCALES:
         amount = words.money(int(to_pounds(Decimal(option.text), option.value) * 100))
