@@ -81,9 +81,9 @@ COLUMNS: Mapping[Part, Vocabulary] = {
         UNIT: _UNIT,
         "decided": _words(
             "decided spent spend spending expenditure committed commitments used penderfynwyd gwariwyd gwariant"
-            " ymrwymwyd actual actuals"
+            " ymrwymwyd benderfynu actual actuals"
         ),
-        "source": _words("source funder whom ffynhonnell cyllidwr bwy"),
+        "source": _words("source funder whom ffynhonnell cyllidwr bwy oddi wrth"),
         "begins": _words("first begins start starts cyntaf dechrau"),
         "ends": _words("last ends end until olaf diwedd gorffen"),
         "amount": _words("amount total sum value allocation allocated swm cyfanswm gwerth dyraniad"),
@@ -116,7 +116,7 @@ NEEDED = {
 DAYS, SUMS = frozenset({"day", "due", "begins", "ends", "declared"}), frozenset({"amount", "decided"})
 MAX_LINES = 2_000
 """The most records that one sheet may have. Titles, headings, examples and totals are not counted."""
-_FILLERS = _words("of the in on at to and or a for held y yr r o ar yn i ir wedi neu")
+_FILLERS = _words("of the in on at to and or a for held y yr r o ar yn i ir wedi wedii neu")
 _KNOWN = {part: _FILLERS.union(*COLUMNS[part].values(), *_FALLBACKS[part].values()) for part in Part}
 _NOTES = _words("notes nodiadau")
 _MAX_HEADING_LENGTH = 100
@@ -124,7 +124,7 @@ _MAX_HEADING_LENGTH = 100
 
 def part_of(sheet: str) -> Part | None:
     """Return which sheet this is, by its name in English or Welsh."""
-    name = set(folded(sheet).split())
+    name = set(folded(sheet).replace("gweithredu dros", "").split())  # That means "act for", and names deputies.
     parts = [part for part, words in _SHEETS.items() if name & words]
     return parts[0] if len(parts) == 1 else None
 
