@@ -46,7 +46,8 @@ def said_in(document: Any) -> str:
     if isinstance(document, str):
         return document
     if is_dataclass(document):
-        return "\n".join(said_in(getattr(document, field.name)) for field in fields(document))
+        names = (field.name for field in fields(document) if field.name != "codes")
+        return "\n".join(said_in(getattr(document, name)) for name in names)
     if isinstance(document, tuple):
         return ("" if any(isinstance(child, Run) for child in document) else "\n").join(map(said_in, document))
     return ""

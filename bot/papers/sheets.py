@@ -11,6 +11,7 @@ if TYPE_CHECKING:
 Kind = Literal["text", "plain", "date", "money", "count", "share"]
 """`text` may wrap, `plain` stays on one line, `money` is in whole pence, `share` in whole hundredths."""
 Value: TypeAlias = "str | int | date | None"
+Code: TypeAlias = "str | tuple[str, ...] | None"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -46,6 +47,8 @@ class Sheet:
     chart: Chart | None = None
     is_grid: bool = False
     """Whether it has a column for each date. CSV leaves it out, because its readers need fixed columns."""
+    codes: tuple[tuple[str, tuple[Code, ...]], ...] = ()
+    """Further columns that only JSON has: the key of each, and its code for each row."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

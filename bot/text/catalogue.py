@@ -45,11 +45,12 @@ class Catalogue:
 
     In a message, `A(word)` adds the English indefinite article and `CAP(word)` capitalises. `Y(word)` adds the Welsh
     article, `LLAES(word)` applies the aspirate mutation and `MEDDAL(word)` the soft mutation.
+    `text` is Fluent source to use instead of the screens'.
     """
 
-    def __init__(self, language: str) -> None:
+    def __init__(self, language: str, text: str | None = None) -> None:
         self.bundle = FluentBundle([_to_locale(language)], functions=_FUNCTIONS, use_isolating=False)
-        self._written = _entries(source(language))
+        self._written = _entries(source(language) if text is None else text)
         self._parsed: set[str] = set()
 
     def pattern(self, key: str) -> Any:
@@ -61,6 +62,16 @@ class Catalogue:
             return None
         message = self.bundle.get_message(name)
         return message.attributes.get(attribute) if attribute else message.value
+
+    def format(self, key: str, facts: Mapping[str, object]) -> str | None:
+        """Format a message, or return None if the language lacks it. Raises CatalogueError if a fact is missing."""
+        pattern = self.pattern(key)
+        if pattern is None:
+            return None
+        text, errors = self.bundle.format_pattern(pattern, dict(facts))
+        if errors:
+            raise CatalogueError(f"{key}: {errors[0]}")
+        return str(text)
 
     def beginning(self, prefix: str) -> Iterator[tuple[str, str]]:
         """Yield the name and source text of each message whose name starts with `prefix`."""
@@ -122,7 +133,7 @@ def _format_constant(language: str, key: str) -> str:
 
 def _format_with_fallback(language: str, key: str, facts: Mapping[str, object]) -> str:
     for candidate in dict.fromkeys((language, ENGLISH)):
-        text = _format_message(catalogue(candidate), key, facts)
+        text = catalogue(candidate).format(key, facts)
         if text is not None:
             return text
     raise CatalogueError(f"no sentence {key!r} in the catalogue")
@@ -131,16 +142,6 @@ def _format_with_fallback(language: str, key: str, facts: Mapping[str, object]) 
 def has(language: str, key: str) -> bool:
     """Return whether this message exists in the language or in English."""
     return any(catalogue(candidate).pattern(key) is not None for candidate in dict.fromkeys((language, ENGLISH)))
-
-
-def _format_message(messages: Catalogue, key: str, facts: Mapping[str, object]) -> str | None:
-    pattern = messages.pattern(key)
-    if pattern is None:
-        return None
-    text, errors = messages.bundle.format_pattern(pattern, dict(facts))
-    if errors:
-        raise CatalogueError(f"{key}: {errors[0]}")
-    return str(text)
 
 
 def _to_locale(language: str) -> str:

@@ -15,7 +15,7 @@ from babel.lists import format_list
 from babel.numbers import format_currency, format_decimal
 
 from bot.rules.terms.titles import Title
-from bot.text.catalogue import ENGLISH, catalogue, has, sentence
+from bot.text.catalogue import ENGLISH, has, sentence
 from bot.text.marks import live_date
 from bot.text.welsh import WELSH, at_the_end, joined, within
 
@@ -77,6 +77,9 @@ class Tongue:
             }
         if self.is_away and has(self.language, variant := f"{key}{'-' if '.' in key else '.'}away"):
             key = variant
+        return self._format(key, facts)
+
+    def _format(self, key: str, facts: Mapping[str, object]) -> str:
         return sentence(self.language, key, facts)
 
     def called(self, text: str) -> str:
@@ -87,9 +90,9 @@ class Tongue:
         if translation:
             return str(translation)
         key = f"word-{word.lower().replace(' ', '-')}"
-        if catalogue(self.language).pattern(key) is None:
+        if not self.has(key):
             return word
-        text = sentence(self.language, key, {})
+        text = self._format(key, {})
         return text[:1].upper() + text[1:] if word[:1].isupper() else text
 
     def has(self, key: str) -> bool:

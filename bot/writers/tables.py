@@ -76,13 +76,15 @@ def exact(book: Book) -> bytes:
 
 
 def _sheet_to_json(table: Sheet) -> dict[str, object]:
+    """Codes come last, and are in `columns` too, so that its keys are always those of a row, in order."""
     keys = [column.key for column in table.columns]
+    rows: list[dict[str, object]] = [dict(zip(keys, map(_to_json_value, row), strict=True)) for row in table.rows]
     return {
         "title": table.title,
         "about": table.said,
-        "columns": {column.key: column.heading for column in table.columns},
+        "columns": {column.key: column.heading for column in table.columns} | {key: key for key, _ in table.codes},
         "units": {column.key: UNITS[column.kind] for column in table.columns if column.kind in UNITS},
-        "rows": [dict(zip(keys, map(_to_json_value, row), strict=True)) for row in table.rows],
+        "rows": [row | {key: codes[number] for key, codes in table.codes} for number, row in enumerate(rows)],
     }
 
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from bot.compatibility import Compatibility
+from bot.exports import for_export
 from bot.imports.earlier import lines_in
 from bot.text import words
 
@@ -27,10 +29,11 @@ def assert_imported(sheet, name, headings):
     assert line.cells == {field: column for column, field in SHEETS[sheet].items() if field} | worked_out
 
 
+@pytest.mark.parametrize("release", Compatibility)
 @pytest.mark.parametrize("language", ["en", "cy"])
 @pytest.mark.parametrize("sheet", SHEETS)
-def test_a_downloaded_register_can_be_imported(sheet, language):
-    say = words(language).say
+def test_a_downloaded_register_can_be_imported(sheet, language, release):
+    say = for_export(words(language), release).say
     assert_imported(sheet, say(f"sheet-{sheet}"), [say(f"column-{column}") for column in SHEETS[sheet]])
 
 

@@ -159,11 +159,3 @@ finding-earlier-formula = Teipiwch y gwerth yn y golofn “{ $column }”. Nid o
 finding-earlier-partly-struck = Dilëwch y testun sydd â llinell drwyddo yn y golofn “{ $column }”
 finding-earlier-second-table = Copïwch y tabl hwn i’w ddalen ei hun. Mae ei golofnau’n wahanol i’r rhai uchod
 finding-earlier-unconfirmed = Gwiriwch y rhagolwg. Atebwch ei gwestiynau mewn terfynell neu gyda /quorate earlier, neu newidiwch y llyfr gwaith
-
-## The financial log
-
-sheet-log-earlier = Cyn Quorate
-    .title = Penderfyniadau gwario a gofnodwyd cyn Quorate: { $body }
-log-earlier-said = Fel y cawsant eu mewnforio. Nid yw’r symiau hyn yng nghyfansymiau’r cofnod.
-log-earlier-listed = Mae penderfyniadau a gofnodwyd cyn Quorate ar y ddalen “Cyn Quorate”, ac nid ydynt yn y cyfansymiau hyn.
-log-earlier-excluded = Nid yw penderfyniadau a gofnodwyd cyn Quorate wedi’u rhestru.

@@ -22,9 +22,6 @@ download-parts = Rhannau
 download-part-one = Rhan I yn unig
 download-both-parts = Rhannau I a II
     .gloss = Cyfrinachol. Ar gyfer aelodau yn unig
-download-name-confidential = cyfrinachol
-download-name-part-one = rhan-1
-download-name-both-parts = rhannau-1-a-2-cyfrinachol
 
 ## Attendance
 
@@ -176,7 +173,6 @@ minute-correction-unanswered = Heb ei ateb cyn cymeradwyo’r cofnodion.
 draft-changed-withheld = Wedi’i gywiro. Rhestrir y cais yn Rhan II, gyda phob cywiriad arall.
 draft-changed-withheld-under = Wedi’i gywiro o dan { $items }. Rhestrir y cais yn Rhan II, gyda phob cywiriad arall.
 minutes-release-publishes = Mae rhyddhau’r cofnodion hefyd yn eu gwneud yn barod ar gyfer y wefan gyhoeddus, heb ddim byd cyfrinachol.
-register-casting-vote = { $text }. Penderfynwyd drwy bleidlais fwrw
 log-includes-disputed = Yn cynnwys { $amount } sydd mewn anghydfod.
 
 ## Actions

@@ -23,8 +23,6 @@ publication-waiting = Heb ei gyhoeddi. Cewch wybod yn gyntaf.
 publication-public = Gellir ei gyhoeddi
 publication-from = Gellir ei gyhoeddi o’r amser hwn: { $moment }
 interests-published = Gall yr aelodau, eraill sy’n mynychu a’r ysgrifennydd ddarllen y gofrestr hon. Caiff buddiannau’r aelodau eu cyhoeddi ar y we hefyd, oni bai bod y manylion wedi’u dal yn ôl.
-interest-withheld = Wedi’i ddatgan, manylion wedi’u dal yn ôl
-interest-pending = Wedi’i ddatgan, heb ei gyhoeddi eto
 
 ## Preview
 

@@ -5,4 +5,3 @@ balance-confidential = Mae hyn yn cynnwys gwariant cyfrinachol.
 balances-partial = Nid yw’r ffigurau hyn yn cynnwys unrhyw wariant cyfrinachol.
 balances-confidential = Mae’r ffigurau hyn yn cynnwys gwariant cyfrinachol.
 balances-no-budget = Nid yw gwariant o { $amount } mewn unrhyw gyllideb, ac nid yw yn y ffigurau hyn.
-log-no-budget = Dim cyllideb

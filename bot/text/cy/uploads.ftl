@@ -35,7 +35,6 @@ upload-type-pptx = PowerPoint
 upload-remove-sure = Bydd y papur yn cael ei dynnu o’r agenda hon a’i phecyn. Bydd yn aros yn y cofnod, a bydd pobl yn cadw eu copïau.
 upload-removed = Mae’r papur wedi’i dynnu.
 upload-not-sendable = Nid yw Slack yn derbyn y ffeil. Gofynnwch i’r ysgrifennydd am gopi.
-file-paper = papur
 document-paper = Papur wedi’i lanlwytho
 finding-no-such-paper = Mae’r papur hwn wedi’i dynnu, neu nid yw ar gael i chi
     .next = Gofynnwch i’r ysgrifennydd.

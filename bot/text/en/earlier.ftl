@@ -177,11 +177,3 @@ finding-earlier-formula = Type the value in the column “{ $column }”. Its fo
 finding-earlier-partly-struck = Remove the text that is struck out in the column “{ $column }”
 finding-earlier-second-table = Copy this table to a sheet of its own. Its columns differ from those above
 finding-earlier-unconfirmed = Check the preview. Answer its questions in a terminal or with /quorate earlier, or change the workbook
-
-## The financial log
-
-sheet-log-earlier = Before Quorate
-    .title = { $body }: spending decisions recorded before Quorate
-log-earlier-said = As imported. These amounts are not in the log’s totals.
-log-earlier-listed = Decisions recorded before Quorate are on the sheet “Before Quorate”, and are not in these totals.
-log-earlier-excluded = Decisions recorded before Quorate are not listed.

@@ -28,9 +28,6 @@ download-parts = Parts
 download-part-one = Part I only
 download-both-parts = Parts I and II
     .gloss = Confidential. For members only
-download-name-confidential = confidential
-download-name-part-one = part-1
-download-name-both-parts = parts-1-and-2-confidential
 
 ## Attendance
 
@@ -184,7 +181,6 @@ minute-correction-unanswered = Not answered before the minutes were approved.
 draft-changed-withheld = Corrected. The request is listed in Part II, with all other corrections.
 draft-changed-withheld-under = Corrected under { $items }. The request is listed in Part II, with all other corrections.
 minutes-release-publishes = Releasing the minutes also makes them ready for the public site, without anything confidential.
-register-casting-vote = { $text }. Decided by casting vote
 log-includes-disputed = Includes { $amount } that is disputed.
 
 ## Actions

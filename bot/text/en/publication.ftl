@@ -23,8 +23,6 @@ publication-waiting = Not published. You’ll be told first.
 publication-public = Can be published
 publication-from = Can be published from { $moment }
 interests-published = Members, attendees and the secretary can read this register. Members’ interests are also published on the web, unless the details are withheld.
-interest-withheld = Declared, details withheld
-interest-pending = Declared, not yet published
 
 ## Preview
 

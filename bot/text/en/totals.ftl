@@ -5,4 +5,3 @@ balance-confidential = This includes confidential spending.
 balances-partial = These figures leave out any confidential spending.
 balances-confidential = These figures include confidential spending.
 balances-no-budget = Spending of { $amount } is in no budget, and is left out of these figures.
-log-no-budget = No budget

@@ -38,7 +38,6 @@ upload-type-pptx = PowerPoint
 upload-remove-sure = The paper leaves this agenda and its pack. It stays in the record, and people keep any copy that they have.
 upload-removed = Paper removed.
 upload-not-sendable = Slack won’t accept the file. Ask the secretary for a copy.
-file-paper = paper
 document-paper = Uploaded paper
 finding-no-such-paper = This paper has been removed, or is not available to you
     .next = Ask the secretary.

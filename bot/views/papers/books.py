@@ -5,19 +5,18 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.exports import for_export
 from bot.papers import Book, Column, Sheet
 from bot.rules.facts.findings import Waiting
-from bot.rules.facts.record import Channel
-from bot.services.record.outcomes import UNDECIDED
 from bot.text import body_words, own
-from bot.text.urgent import choose_urgent_key
 from bot.views.decisions.hindrances import in_few_words
 from bot.views.decisions.status import has_casting_vote
+from bot.views.papers.codes import Method, Status, classify_method, classify_status, list_waits
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
 
-    from bot.papers.sheets import Chart, Kind, Value
+    from bot.papers.sheets import Chart, Code, Kind, Value
     from bot.rules.facts.findings import Outcome
     from bot.services.registers.asked import Asked
     from bot.services.registers.decisions import DecisionLine
@@ -31,11 +30,20 @@ DECIDING = frozenset(
     }
 )
 """Codes of the findings that carry a decision. A register cites the clause of such a finding."""
+_STATUS_KEYS = {
+    Status.OPEN: "status-open",
+    Status.WITHDRAWN: "status-withdrawn",
+    Status.CORRECTED: "status-corrected",
+    Status.RECONSIDERED: "status-again",
+    Status.DISPUTED: "status-disputed",
+    Status.NO_DECISION: "status-undecided",
+    Status.FINAL: "status-final",
+}
 
 
 def book(asked: Asked, title: str, sheets: Iterable[Sheet], words: Words, *, is_confidential: bool = False) -> Book:
     """Collect sheets into a workbook. Its title is printed on every page, so that is where it is marked."""
-    body = own(asked.body.name, NAME)
+    body, words = own(asked.body.name, NAME), for_export(words)
     full_title = words.say("book-title", body=body, title=title)
     if is_confidential:
         marking = words.say("stored-minutes-confidential")
@@ -53,12 +61,14 @@ def sheet(
     *,
     said: str = "",
     chart: Chart | None = None,
+    codes: Mapping[str, Iterable[Code]] | None = None,
 ) -> Sheet:
     """Build a sheet named by the message `sheet-<key>`, with `said` as its introduction.
 
-    An empty sheet states that it has no entries, so that an auditor can see the period was checked.
+    An empty sheet states that it has no entries, so that an auditor can see the period was checked. `codes` has a
+    code for each row, by its key in JSON.
     """
-    all_rows, facts = tuple(rows), body_words(asked.terms)
+    all_rows, facts, words = tuple(rows), body_words(asked.terms), for_export(words)
     if not all_rows:
         said = f"{words.say(f'sheet-{key}.none')} {days(asked, words)}."
     return Sheet(
@@ -72,6 +82,7 @@ def sheet(
         ),
         rows=all_rows,
         chart=chart if all_rows else None,
+        codes=tuple((name, tuple(values)) for name, values in (codes or {}).items()),
     )
 
 
@@ -92,13 +103,11 @@ def title_of_line(line: DecisionLine, words: Words) -> str:
 
 def how(line: DecisionLine, words: Words) -> str:
     """Describe where and how a decision was taken, such as "At a meeting, by vote"."""
-    decision = line.decision
-    if line.terms.channels[decision.channel].alone:
-        return words.say(choose_urgent_key("how-alone", line.terms), **body_words(line.terms))
-    findings = line.outcome.findings if line.outcome is not None else ()
-    agreed = line.agreed or any(finding.code == "consensus" and finding.met for finding in findings)
-    where = "meeting" if decision.channel is Channel.MEETING else "remote"
-    return words.say(f"how-{where}-{'agreed' if agreed else 'vote'}")
+    method, words = classify_method(line), for_export(words)
+    if method is not Method.URGENT:
+        return words.say(f"how-{method}")
+    key = "delegated-how-alone" if line.terms.is_urgent_delegated else "how-alone"
+    return words.say(key, **body_words(line.terms))
 
 
 def add_casting_vote(text: str, line: DecisionLine, words: Words) -> str:
@@ -121,24 +130,13 @@ def describe_result(line: DecisionLine, words: Words) -> str:
 
 def status(line: DecisionLine, words: Words) -> str:
     """Describe a decision's status: for example final, disputed, corrected or awaiting ratification."""
-    decision = line.decision
-    if decision.state != "closed":
-        corrected = decision.corrected_as
-        return words.say("status-corrected", ref=corrected) if corrected else words.say(f"status-{decision.state}")
-    if line.again:
-        return words.say("status-again", ref=line.again)
-    if line.is_disputed:
-        return words.say("status-disputed")
-    if line.outcome is not None and line.outcome.result in UNDECIDED:
-        return words.say("status-undecided")
-    if Waiting.SIGNATURE in line.waits and line.signature is not None and not line.signature.signed:
-        return words.say(
-            "status-declined-ratification" if Waiting.RATIFICATION in line.waits else "outcome-is-declined"
-        )
-    waits = "-".join(sorted(wait.value for wait in line.waits))
-    if not waits:
-        return words.say("status-final")
-    key = f"status-{waits}"
+    code = classify_status(line)
+    if code is Status.SIGNATURE_DECLINED:
+        is_unratified = Waiting.RATIFICATION in line.waits
+        return words.say("status-declined-ratification" if is_unratified else "outcome-is-declined")
+    if code is not Status.AWAITING:
+        return words.say(_STATUS_KEYS[code], ref=line.decision.corrected_as or line.again)
+    key = f"status-{'-'.join(list_waits(line))}"
     return words.say(key) if words.has(key) else words.say("status-waits", waits=words.listing(words.waits(line.waits)))
 
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, Any, Literal
 
+from bot.exports import for_export
 from bot.papers import Paper
 from bot.services.read_models.documents import OF_REGISTERS, Document
 from bot.services.read_models.meeting import MeetingBrief
@@ -96,6 +97,7 @@ def _describe_upload(meeting: MeetingBrief, words: Words) -> Paper:
 
 def file_name(brief: DocumentBrief, words: Words, ending: str) -> str:
     """Return an ASCII file name such as `cluster-2027-01-14-minutes.docx`, in the document's language."""
+    words = for_export(words)
     paper = brief.uploads[0] if brief.document is Document.PAPER and brief.uploads else None
     label = words.say(f"file-{brief.document}")
     if brief.document is Document.MINUTES and isinstance(brief.about, MeetingBrief):
@@ -109,6 +111,6 @@ def file_name(brief: DocumentBrief, words: Words, ending: str) -> str:
     elif isinstance(brief.about, MeetingBrief) and brief.about.part_two:
         label += f"-{words.say('download-name-part-one')}"
     elif isinstance(brief.about, FinancialLog | Registers) and brief.about.is_confidential:
-        label += f"-{words.say('download-name-confidential')}"
+        label += f"-{words.say('download-name-confidential-tables')}"
     plain = unicodedata.normalize("NFKD", f"{brief.body.key}-{brief.day}-{label}").encode("ascii", "ignore").decode()
     return f"{re.sub(r'[^a-z0-9]+', '-', plain.lower()).strip('-')}.{ending}"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING
 
+from bot.exports import for_export
 from bot.imports.earlier import DAYS, NEEDED, SUMS, Part
 from bot.papers import Book, Column, Sheet
 from bot.text import own
@@ -36,7 +37,7 @@ class _Multilingual:
     """A translator that joins a message's text in each of the body's languages with slashes."""
 
     def __init__(self, languages: Sequence[Words]) -> None:
-        self.languages = languages
+        self.languages = [for_export(words) for words in languages]
 
     def say(self, key: str, **facts: str) -> str:
         return " / ".join(dict.fromkeys(words.say(key, **facts) for words in self.languages))

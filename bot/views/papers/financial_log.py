@@ -6,10 +6,13 @@ from dataclasses import replace
 from itertools import accumulate
 from typing import TYPE_CHECKING
 
+from bot.compatibility import Compatibility
+from bot.exports import for_export
 from bot.papers import Chart
 from bot.text import own, own_lines
 from bot.views.components.earlier import marked
 from bot.views.decisions.funding import add_status, describe_coverage, describe_disputed, describe_unbudgeted, facts_of
+from bot.views.papers import codes
 from bot.views.papers.books import NAME, add_casting_vote, book, days, how, sheet, status, title_of_line
 
 if TYPE_CHECKING:
@@ -23,6 +26,9 @@ PLAN, ADDED = 300, 1500
 
 def financial_log(log: FinancialLog, words: Words) -> Book:
     """Build the financial log for a year as a workbook."""
+    words = for_export(words)
+    if words.release is Compatibility.V0_1:
+        log = replace(log, earlier=())  # It had no sheet for them.
     first, last = log.asked.year
     title = words.say("log-title", first=str(first.year), last=f"{last:%y}")
     sheets = (
@@ -55,6 +61,11 @@ def _build_log_sheet(log: FinancialLog, words: Words) -> Sheet:
         log.asked,
         words,
         said=intro,
+        codes={
+            "carried_by_code": (codes.classify_method(entry.line) for entry in log.lines),
+            "status_code": map(codes.classify_log_status, log.lines),
+            "waiting_for": (codes.list_waits(entry.line) for entry in log.lines),
+        },
     )  # fmt: skip
     if not log.has_earlier:
         return table
@@ -89,7 +100,7 @@ def _make_row(entry: LogLine, total: int, log: FinancialLog, words: Words) -> tu
         entry.pence if decision.amount_pence or entry.pence else None,
         total,
         entry.left,
-        own(entry.budget, NAME) or words.say("log-no-budget"),
+        own(entry.budget, NAME) or words.say("log-no-budget") or None,
         own(decision.plan_line, PLAN) or None,
         _describe_method(entry, words),
         own(log.names.get(signed.person, ""), NAME) or words.say("log-signatory") if signed else None,
@@ -103,6 +114,8 @@ def _describe_status(entry: LogLine, words: Words) -> str:
     """Give a decision's status, and explain why its amount is not its full cost where that is so."""
     line, decision, spending = entry.line, entry.line.decision, entry.spending
     text = words.say("ended-not-ratified") if entry.refused else status(line, words)
+    if for_export(words).release is Compatibility.V0_1 and not (entry.refused or entry.replaced):
+        return text  # 0.1 listed this decision, with its status alone.
     if decision.amount_pence and entry.pence != decision.amount_pence:
         key = "log-replaced-cost" if entry.replaced else "log-refused-cost"
         text = words.say(key, status=text, amount=words.money(decision.amount_pence))
@@ -164,18 +177,13 @@ def _build_meetings_sheet(log: FinancialLog, words: Words) -> Sheet:
         log.asked,
         words,
         said=words.say("meetings-said"),
+        codes={"note_code": map(codes.classify_note, log.meetings)},
     )  # fmt: skip
 
 
 def _describe_meeting(meeting: MeetingLog, words: Words) -> str | None:
     """Return the note for a meeting's row. A nil return is stated, because auditors look for it."""
-    if meeting.day is None:
-        note = words.say("log-no-meeting")
-    elif meeting.added is None:
-        note = words.say("log-unconfirmed")
-    elif meeting.added:
-        note = words.say("log-added", said=own_lines(meeting.added, ADDED))
-    else:
-        note = "" if meeting.decisions or meeting.withheld else words.say("log-nil")
+    code = codes.classify_note(meeting)
+    note = words.say(f"log-{code}", said=own_lines(meeting.added or "", ADDED)) if code else ""
     withheld = words.say("log-withheld", count=meeting.withheld) if meeting.withheld else ""
     return " ".join(filter(None, (*describe_disputed(meeting.disputed, words), withheld, note))) or None

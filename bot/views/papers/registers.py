@@ -6,6 +6,8 @@ from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING
 
+from bot.compatibility import Compatibility
+from bot.exports import for_export
 from bot.papers import Column
 from bot.rules.facts.record import Channel
 from bot.services.common.visibility import Readers
@@ -13,6 +15,7 @@ from bot.services.people.came import Came
 from bot.services.registers.taking_part import PartLine
 from bot.text import body_words, own, title_of
 from bot.views.components.earlier import marked
+from bot.views.papers import codes
 from bot.views.papers.books import (
     NAME,
     REASON,
@@ -30,6 +33,8 @@ from bot.views.papers.books import (
 from bot.views.papers.minute_results import describe_urgency
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from bot.papers import Book, Sheet
     from bot.papers.sheets import Kind, Value
     from bot.services.interests.register import DeclaredOn
@@ -60,10 +65,18 @@ INTERESTS_FOR = {
     Readers.PUBLIC: range(8),
 }
 """The columns that each audience sees. Outside readers get only the rulings, and the public gets none of them."""
+_KIND_KEYS = {
+    "asked-to-abstain": "conflict-asked-to-abstain",
+    "withheld": "interest-withheld",
+    "pending": "interest-pending",
+    "nothing": "interest-none-declared",
+    "not-declared": "interest-not-yet",
+}
 
 
 def registers(found: Registers, words: Words) -> Book:
     """Build a workbook with a sheet for each register that was requested and that the readers may see."""
+    words = for_export(words)
     builders = (
         (found.decisions, _build_decisions),
         (found.interests, interests),
@@ -74,7 +87,7 @@ def registers(found: Registers, words: Words) -> Book:
     )
     sheets = [build(found, words) for part, build in builders if part is not None]
     name = sheets[0].name if len(sheets) == 1 else words.say("registers-title")
-    if found.attendance and found.attendance[0].by_meeting:
+    if found.attendance and found.attendance[0].by_meeting and words.release is not Compatibility.V0_1:
         after = next(place for place, table in enumerate(sheets, 1) if table.key == "attendance")
         sheets.insert(after, _render_attendance_grid(found.attendance, found, words))
     return book(found.asked, name, sheets, words, is_confidential=found.is_confidential)
@@ -82,6 +95,7 @@ def registers(found: Registers, words: Words) -> Book:
 
 def _build_decisions(data: Registers, words: Words) -> Sheet:
     """Build the register of decisions. It lists every decision with a reference, so no number is missing."""
+    lines, imported = data.decisions or (), len(data.earlier)
     return sheet(
         "decisions",
         (
@@ -91,12 +105,18 @@ def _build_decisions(data: Registers, words: Words) -> Sheet:
             ("status", 24, "text"), ("clause", 10, "plain"),
         ),
         chain(
-            (_make_decision_row(line, data, words) for line in data.decisions or ()),
-            (_make_imported_row(imported, words) for imported in data.earlier),
+            (_make_decision_row(line, data, words) for line in lines),
+            (_make_imported_row(decision, words) for decision in data.earlier),
         ),
         data.asked,
         words,
         said=words.say("decisions-said", days=days(data.asked, words)),
+        codes={
+            "how_code": (*map(codes.classify_method, lines), *[None] * imported),
+            "result_code": (*map(codes.classify_result, lines), *[None] * imported),
+            "status_code": (*map(codes.classify_status, lines), *[codes.Status.IMPORTED] * imported),
+            "waiting_for": (*map(codes.list_waits, lines), *[()] * imported),
+        },
     )  # fmt: skip
 
 
@@ -133,22 +153,26 @@ def _make_imported_row(decision: EarlierDecision, words: Words) -> tuple[Value, 
 
 
 def _build_to_ratify(data: Registers, words: Words) -> Sheet:
+    entries = data.to_ratify or ()
     return sheet(
         "to-ratify",
         (
             ("reference", 17, "plain"), ("decided-on", 14, "date"), ("decision", 40, "text"), ("how", 26, "text"),
             ("amount", 14, "money"), ("due-at", 16, "date"), ("due", 20, "text"), ("clause", 10, "plain"),
         ),
-        (_make_pending_row(entry, data, words) for entry in data.to_ratify or ()),
+        (_make_pending_row(entry, data, words) for entry in entries),
         data.asked,
         words,
         said=words.say("to-ratify-said", day=words.plain_day(data.asked.last)),
+        codes={
+            "how_code": (codes.classify_method(entry.line) for entry in entries),
+            "due_code": map(codes.classify_due, entries),
+        },
     )  # fmt: skip
 
 
 def _make_pending_row(entry: ToRatify, data: Registers, words: Words) -> tuple[Value, ...]:
     line, rule = entry.line, entry.line.terms.ratification
-    when = "unknown" if entry.due is None else "late" if entry.late else "ahead"
     return (
         line.decision.ref,
         data.asked.day(line.at),
@@ -156,7 +180,7 @@ def _make_pending_row(entry: ToRatify, data: Registers, words: Words) -> tuple[V
         how(line, words),
         line.decision.amount_pence or None,
         entry.due,
-        words.say(f"due-{when}"),
+        words.say(f"due-{codes.classify_due(entry)}"),
         rule.clause if rule is not None else None,
     )
 
@@ -187,8 +211,12 @@ def interests(found: Registers, words: Words) -> Sheet:
 
     It distinguishes "nothing to declare" from "no declaration yet", which is the case that needs following up.
     """
-    places = INTERESTS_FOR[found.asked.readers]
-    rows = (_make_interest_row(line, found, words) for line in found.interests or ())
+    words, places, lines = for_export(words), INTERESTS_FOR[found.asked.readers], found.interests or ()
+    if words.release is Compatibility.V0_1:
+        lines = _gather_rulings(lines)
+    rows = (_make_interest_row(line, found, words) for line in lines)
+    shown = {INTERESTS[place][0] for place in places}
+    coded = (("kind", "kind_code", codes.classify_interest), ("rulings", "ruling_codes", codes.list_rulings))
     return sheet(
         "interests",
         [INTERESTS[place] for place in places],
@@ -196,7 +224,21 @@ def interests(found: Registers, words: Words) -> Sheet:
         found.asked,
         words,
         said=words.say(f"interests-said-{found.asked.readers}", day=words.plain_day(found.asked.last)),
+        codes={key: map(classify, lines) for column, key, classify in coded if column in shown},
     )  # fmt: skip
+
+
+def _gather_rulings(lines: Iterable[InterestLine]) -> tuple[InterestLine, ...]:
+    """Put all of a person's rulings on their first line, as 0.1 did. It had no line for an interest in a matter."""
+    gathered: list[InterestLine] = []
+    first_places: dict[str, int] = {}
+    for line in lines:
+        place = first_places.setdefault(line.person, len(gathered))
+        if line.rulings and place < len(gathered):
+            gathered[place] = replace(gathered[place], rulings=(*gathered[place].rulings, *line.rulings))
+        else:
+            gathered.append(replace(line, on_matter=None))
+    return tuple(gathered)
 
 
 def _make_interest_row(line: InterestLine, data: Registers, words: Words) -> tuple[Value, ...]:
@@ -207,14 +249,7 @@ def _make_interest_row(line: InterestLine, data: Registers, words: Words) -> tup
     if not entry.has_declaration_date if entry is not None else line.by is not None and line.by.is_nothing_undated:
         declared = None
     confirmed = line.by.confirmed_at if line.by is not None else None
-    if entry is not None:
-        kind: str | None = words.say(f"conflict-kind-{entry.kind}")
-    elif line.unpublished:
-        kind = words.say(f"interest-{line.unpublished}")
-    elif line.nothing:
-        kind = words.say("interest-none-declared")
-    else:
-        kind = None if line.declared else words.say("interest-not-yet")
+    kind = _describe_kind(line, words)
     earlier = entry.earlier if entry is not None else line.nothing and line.by is not None and line.by.nothing_before
     kind = marked(kind, earlier, words) if kind else None
     rulings = "; ".join(_describe_ruling(on, data, words) for on in line.rulings)
@@ -232,13 +267,18 @@ def _make_interest_row(line: InterestLine, data: Registers, words: Words) -> tup
     )
 
 
+def _describe_kind(line: InterestLine, words: Words) -> str | None:
+    code = codes.classify_interest(line)
+    return words.say(_KIND_KEYS.get(code, f"conflict-kind-{code}")) if code else None
+
+
 def _make_conflict_row(line: InterestLine, matter: DeclaredOn, data: Registers, words: Words) -> tuple[Value, ...]:
     entry = matter.made
     title = own(words.called(matter.title), TITLE)
     return (
         _get_name(line.person, data, words),
         _join_seats(line.seats, data, words),
-        words.say("conflict-asked-to-abstain" if entry.raised_by else f"conflict-kind-{entry.kind}"),
+        _describe_kind(line, words),
         own(words.called(entry.nature), REASON),
         *(None,) * 3,
         data.asked.day(entry.declared_at),
@@ -258,6 +298,7 @@ def _describe_ruling(on: DeclaredOn, data: Registers, words: Words) -> str:
 
 def attendance(found: Registers, words: Words) -> Sheet:
     """Build the sheet that totals each current member's attendance and votes."""
+    words = for_export(words)
     return sheet(
         "attendance",
         (
@@ -298,7 +339,9 @@ def _render_attendance_grid(lines: tuple[PartLine, ...], data: Registers, words:
         Column(key=f"meeting_{number}", heading=words.short_day(day), width=width)
         for number, (day, _) in enumerate(lines[0].by_meeting, 1)
     )
-    return replace(grid, columns=(*grid.columns, *meetings), is_grid=True)
+    by_meeting = zip(*([came for _, came in line.by_meeting] for line in lines), strict=True)
+    coded = tuple((f"meeting_{number}_code", column) for number, column in enumerate(by_meeting, 1))
+    return replace(grid, columns=(*grid.columns, *meetings), is_grid=True, codes=coded)
 
 
 def _describe_seat(line: PartLine, data: Registers, words: Words) -> str | None:
@@ -308,16 +351,22 @@ def _describe_seat(line: PartLine, data: Registers, words: Words) -> str | None:
 
 def acting(found: Registers, words: Words) -> Sheet:
     """Build the sheet for the register of deputies and proxies."""
+    words, lines = for_export(words), found.acting or ()
     return sheet(
         "acting",
         (
             ("seat", 28, "text"), ("member", 18, "text"), ("as", 10, "text"), ("who", 18, "text"),
             ("for-what", 18, "text"), ("instruction", 12, "text"), ("given-on", 13, "date"), ("status", 11, "text"),
         ),
-        (_make_acting_row(line, found, words) for line in found.acting or ()),
+        (_make_acting_row(line, found, words) for line in lines),
         found.asked,
         words,
         said=words.say("acting-said", days=days(found.asked, words)),
+        codes={
+            "as_code": (line.kind for line in lines),
+            "instruction_code": map(codes.classify_instruction, lines),
+            "status_code": (line.state for line in lines),
+        },
     )  # fmt: skip
 
 

@@ -1,15 +1,106 @@
-"""Exported tables and file names are those of the releases."""
+"""Exported tables and file names are those of 0.2.0, or of 0.1 with `QUORATE_COMPAT=0.1`."""
 
 from __future__ import annotations
 
-from tests.released.outputs.commands import record_files
+import json
+import re
+
+import pytest
+
+from bot.text import catalogue, words
+from tests.released.outputs.commands import record_files, run
 from tests.released.outputs.samples import read_samples
 from tests.released.outputs.vocabulary import record_vocabulary
 
+CODE = re.compile(r"\w+_codes?|waiting_for")
+COUNTED_TWICE = "valley-2026-8: takes no part; "
+"""0.1 listed a ruling again for the decision that inherited it. It is now listed once, under either setting."""
+WARNINGS_KEPT = {
+    "decisions.title": "CONFIDENTIAL · MEMBERS ONLY · Register of decisions of Clwstwr Glan‑y‑môr",
+    "titles": "CONFIDENTIAL · MEMBERS ONLY · Clwstwr Glan‑y‑môr, Registers",
+}
+"""0.1 did not mark a confidential table. The mark stays under either setting."""
 
-def test_every_heading_value_and_file_name_is_that_of_0_2_0(briefs):
-    assert record_vocabulary(briefs) == read_samples("0.2.0", "vocabulary")
+
+@pytest.fixture(params=["0.2.0", "0.1"])
+def release(request, monkeypatch):
+    if request.param == "0.1":
+        monkeypatch.setenv("QUORATE_COMPAT", "0.1")
+    return request.param
 
 
-def test_commands_write_the_files_of_0_2_0(database, tmp_path):
-    assert record_files(tmp_path, database) == read_samples("0.2.0", "files")
+@pytest.fixture
+def reworded_screens(monkeypatch):
+    """Put a word before every message and attribute of the screens' catalogue, in both languages."""
+    source, caches = catalogue.source, (catalogue.catalogue, catalogue._format_constant)
+    with monkeypatch.context() as patch:
+        patch.setattr(catalogue, "source", lambda code: re.sub(r"(?m)^( *\.?[\w-]+ =)", r"\1 REWORDED", source(code)))
+        for cache in caches:
+            cache.cache_clear()
+        yield
+    for cache in caches:
+        cache.cache_clear()
+
+
+def remove_codes(line):
+    """Return a line of a sample without the keys that JSON has gained since the releases."""
+    if not (match := re.fullmatch(r"(  (?:columns )?)(\{.*\})", line)):
+        return line
+    kept = {key: value for key, value in json.loads(match[2]).items() if not CODE.fullmatch(key)}
+    return match[1] + json.dumps(kept, ensure_ascii=False)
+
+
+def get_case(line):
+    return line.split(" | ")[0]
+
+
+def assert_vocabulary(today, release):
+    released = read_samples(release, "vocabulary")
+    if release == "0.2.0":
+        assert today == released
+        return
+    for section, title in WARNINGS_KEPT.items():
+        assert today[section].pop().startswith(f"confidential | {title} | CYFRINACHOL")
+        released[section].pop()
+    for section, lines in released.items():
+        cases = set(map(get_case, lines))
+        assert [line for line in today[section] if get_case(line) in cases] == lines, section
+
+
+def test_every_heading_value_and_file_name_is_that_of_the_release(briefs, release):
+    assert_vocabulary(record_vocabulary(briefs), release)
+
+
+def test_rewording_the_screens_changes_nothing(briefs, release, reworded_screens):
+    assert [words(code).say("status-open") for code in ("en", "cy")] == ["REWORDED Open", "REWORDED Ar agor"]
+    today = record_vocabulary(briefs)
+    assert "REWORDED" not in str(today)
+    assert_vocabulary(today, release)
+
+
+def test_commands_write_the_files_of_the_release(database, tmp_path, release):
+    today = {line: list(map(remove_codes, lines)) for line, lines in record_files(tmp_path, database).items()}
+    released = read_samples(release, "files")
+    assert today == {line: [row.replace(COUNTED_TWICE, "") for row in rows] for line, rows in released.items()}
+
+
+def test_cases_that_0_1_could_not_tell_apart_get_its_values(briefs, monkeypatch):
+    monkeypatch.setenv("QUORATE_COMPAT", "0.1")
+    today = record_vocabulary(briefs)
+    assert "urgent, delegated | Urgently, by the Lead | Ar frys, gan un person: Arweinydd" in today["decisions.how"]
+    assert "replacement | Final | Terfynol" in today["log.status"]
+    assert today["log-earlier.sheet"] == ["imported | (no such sheet) | (no such sheet)"]
+    assert today["log.about"][-1].count("Decisions recorded before Quorate are not listed.") == 1
+    assert "minutes-parts-1-and-2-confidential" in today["file names"][-1]
+
+
+def test_the_public_site_does_not_follow_the_setting(database, tmp_path, monkeypatch):
+    monkeypatch.setenv("QUORATE_COMPAT", "0.1")
+    assert run("publish --body valley", "--database", database, "--out", str(tmp_path))[0] == 0
+    assert "No register entry yet" in (tmp_path / "interests.html").read_text("utf-8")
+
+
+def test_a_wrong_setting_writes_no_file(database, tmp_path, monkeypatch):
+    monkeypatch.setenv("QUORATE_COMPAT", "0.1.0")
+    assert run("file decisions --body valley", "--database", database, "--out", str(tmp_path)) == (2, "")
+    assert list(tmp_path.iterdir()) == []
