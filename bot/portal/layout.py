@@ -64,7 +64,9 @@ def respond(title: str, content: h.Node, words: Words, status: int = 200) -> web
     return web.Response(text=str(document), content_type="text/html", status=status)
 
 
-def render_page(renderer: Renderer, visitor: Visitor, home: str, notices: Sequence[Block] = ()) -> web.Response:
+def render_page(
+    renderer: Renderer, visitor: Visitor, home: str, notices: Sequence[Block] = (), banner: h.Node = None
+) -> web.Response:
     """Render a signed-in page. `home` is the path of Home, and `notices` go above an open form."""
     page, words = renderer.page, renderer.words
     view = page.view
@@ -97,7 +99,7 @@ def render_page(renderer: Renderer, visitor: Visitor, home: str, notices: Sequen
             h.div(".buttons")[render_button(words.say("web-sign-out"), SIGN_OUT)],
         ],
     ]
-    return respond(words.say("web-error-title", title=title) if renderer.errors else title, form, words)
+    return respond(words.say("web-error-title", title=title) if renderer.errors else title, [banner, form], words)
 
 
 def _find_repeated_title(blocks: Sequence[Block], title: str) -> int | None:

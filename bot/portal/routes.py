@@ -73,7 +73,7 @@ class PortalRoutes:
         query = BrowserQuery(act=Act(team=pages.team, person="", via="web"), cookie=hash_cookie(pages.cookie))
         visitor = await store.read(find_visitor, query) if pages.cookie else None
         if visitor is None or "sign-in" in request.query:
-            return pages.ask_address("web-press-lost" if pressed else "")
+            return pages.show("web-press-lost" if pressed else "")
         catalogue = words(visitor.person.language).at(visitor.now).away()
         pages = replace(pages, words=catalogue)
         if not visitor.bodies or pressed == SIGN_OUT:
@@ -85,12 +85,12 @@ class PortalRoutes:
             return response
         if request.method != "HEAD" and visitor.now >= visitor.browser.seen_at + DAY:
             await store.run(note_visit, query)
-        visit = Visit(self.desk, visitor, home, catalogue)
+        visit = Visit(self.desk, visitor, home, catalogue, pages.render_code_prompt(is_own=visitor.browser.own_device))
         if request.method != "POST":
             return await visit.show(path)
         try:
             page = Page.unseal(posted.get(SEALED, ""), visitor.browser.seal)
-            return await visit.press(page, pressed, posted) or pages.ask_address("web-fresh-code")
+            return await visit.press(page, pressed, posted) or pages.show("web-fresh-code")
         except NotOfferedError:
             return await visit.show_notice("web-out-of-date", 400)
 

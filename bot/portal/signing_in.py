@@ -22,6 +22,7 @@ from bot.portal.layout import respond
 from bot.rules.parsing.addresses import email_typed, to_sendable
 from bot.services.people.addresses import CODE_LIFETIME
 from bot.services.web.sign_in import (
+    MAX_CODES_A_DAY,
     AskForCode,
     BrowserQuery,
     SignIn,
@@ -47,6 +48,8 @@ log = structlog.get_logger(__name__)
 ASK, CODE, SLACK_CODE = "ask", "code", "slack-code"
 DIGITS = 8
 MAX_EMAIL_LENGTH = 254
+MAX_REQUESTS = 2 * MAX_CODES_A_DAY
+"""How many requests for a code a browser remembers. Some send nothing, such as one with a mistyped address."""
 
 
 def hash_cookie(cookie: str) -> str:
@@ -73,6 +76,16 @@ class SignInPages:
     def cookie(self) -> str:
         return self.request.cookies.get(self._name_cookie("browser"), "")
 
+    @property
+    def _request_keys(self) -> list[str]:
+        """Return the secret key of each code that this browser has asked for, newest first.
+
+        A page must depend on these alone. Whether a code was really stored would reveal whether an address is known.
+        """
+        return re.findall(r"[\w-]{43}", self.request.cookies.get(self._name_cookie("code"), ""), re.ASCII)[
+            :MAX_REQUESTS
+        ]
+
     def _name_cookie(self, purpose: str) -> str:
         """Name a cookie. Safari drops a `Secure` one on plain HTTP, which is allowed only on this machine."""
         return f"{'__Host-' if self.desk.site.startswith('https') else ''}quorate-{purpose}-{self.team}"
@@ -84,23 +97,41 @@ class SignInPages:
 
     def forget(self, response: web.StreamResponse) -> None:
         self._set_cookie(response, "browser", "", 0)
+        self._set_cookie(response, "code", "", 0)
 
     async def handle(self, pressed: str, posted: MultiDict[str]) -> web.Response:
         if pressed == ASK:
             return self._send_code(posted.get("email", ""))
-        typed, asking = posted.get("code", ""), self.request.cookies.get(self._name_cookie("code"), "")
+        typed, is_own = posted.get("code", "").strip(), "own" in posted
+        response = web.Response(status=303, headers={"Location": self.here})
+        if typed and (cookie := await self._try_codes(pressed, typed, is_own=is_own)):
+            self._set_cookie(response, "browser", cookie, OWN_DEVICE_LIFETIME.total_seconds() if is_own else None)
+            self._set_cookie(response, "code", "", 0)
+            return response
+        query = BrowserQuery(act=Act(team=self.team, person="", via="web"), cookie=hash_cookie(self.cookie))
+        visitor = await self.desk.store.read(find_visitor, query)
+        if visitor and is_second_tap(visitor.browser, visitor.now):
+            return response
+        error = self.words.say("web-code-wrong")
+        return (
+            self.ask_address(slack_error=error) if pressed == SLACK_CODE else self._ask_code(error=error, is_own=is_own)
+        )
+
+    async def _try_codes(self, pressed: str, typed: str, *, is_own: bool) -> str | None:
+        """Return the new cookie if the code works. A wrong guess uses a try of every code that it is compared with."""
         if pressed == SLACK_CODE:
-            purpose, lookup, digest = CodePurpose.SLACK, hash_long_code(typed), hash_long_code(typed)
-        else:
-            purpose, lookup, digest = (
-                CodePurpose.EMAIL,
-                hash_cookie(asking),
-                _hash_code(re.sub("[^0-9]", "", typed), asking),
-            )
+            digest = hash_long_code(typed)
+            return await self._sign_in(CodePurpose.SLACK, digest, digest, secrets.token_urlsafe(32), is_own=is_own)
+        digits = re.sub("[^0-9]", "", typed)
+        for key in self._request_keys:
+            digest = _hash_code(digits, key)
+            if cookie := await self._sign_in(CodePurpose.EMAIL, hash_cookie(key), digest, key, is_own=is_own):
+                return cookie
+        return None
+
+    async def _sign_in(self, purpose: CodePurpose, lookup: str, digest: str, seed: str, *, is_own: bool) -> str | None:
         # A second tap loses the first one's response. It must lead to the same cookie, or the code would be wasted.
-        seed = asking if pressed == CODE and asking else secrets.token_urlsafe(32)
         cookie = urlsafe_b64encode(bytes.fromhex(_hash_code(f"browser {digest}", seed))).decode().rstrip("=")
-        is_own = "own" in posted
         command = SignIn(
             act=Act(team=self.team, person="", via="web"),
             purpose=purpose,
@@ -111,29 +142,19 @@ class SignInPages:
             own_device=is_own,
             old_cookie=hash_cookie(self.cookie),
         )
-        if not typed.strip() or await self.desk.store.run(sign_in, command) is None:
-            query = BrowserQuery(act=command.act, cookie=command.old_cookie)
-            if (visitor := await self.desk.store.read(find_visitor, query)) and is_second_tap(
-                visitor.browser, visitor.now
-            ):
-                return web.Response(status=303, headers={"Location": self.here})
-            error = self.words.say("web-code-wrong")
-            return (
-                self.ask_address(slack_error=error) if pressed == SLACK_CODE else self._ask_code(error, is_own=is_own)
-            )
-        response = web.Response(status=303, headers={"Location": self.here})
-        self._set_cookie(response, "browser", cookie, OWN_DEVICE_LIFETIME.total_seconds() if is_own else None)
-        self._set_cookie(response, "code", "", 0)
-        return response
+        return cookie if await self.desk.store.run(sign_in, command) else None
 
     def _send_code(self, typed: str) -> web.Response:
         """Answer at once, and in the same way for any address. The lookup and the email happen afterwards."""
         if not (email := email_typed(typed) if len(typed) <= MAX_EMAIL_LENGTH else ""):
             return self.ask_address(error=self.words.say("web-email-wrong"), typed=typed[:MAX_EMAIL_LENGTH])
+        # The key is never reused: it seeds the sign-in cookie, and an earlier user of this browser may have seen it.
         asking = secrets.token_urlsafe(32)
         self.desk.run_in_background(self._email_code(email, asking))
         response = self._ask_code()
-        self._set_cookie(response, "code", asking, 2 * CODE_LIFETIME.total_seconds())
+        # With a lifetime, the cookie survives a mail app closing its browser. It ends with the newest code.
+        keys = [asking, *self._request_keys][:MAX_REQUESTS]
+        self._set_cookie(response, "code", ".".join(keys), CODE_LIFETIME.total_seconds())
         return response
 
     async def _email_code(self, email: str, asking: str) -> None:
@@ -159,6 +180,19 @@ class SignInPages:
         except Exception as error:  # noqa: BLE001  the browser has had its answer, and can ask again
             log.warning("sign-in code not sent", trouble=describe_failure(error).split(" ")[0])
 
+    def show(self, lead: str = "") -> web.Response:
+        """Ask for the code if this browser is waiting for one, unless a link has chosen another way to sign in."""
+        if self._request_keys and self.request.query.get("step") not in (ASK, SLACK_CODE):
+            return self._ask_code(lead)
+        return self.ask_address(lead)
+
+    def render_code_prompt(self, *, is_own: bool) -> h.Node:
+        """Render the field for a fresh code, if one was asked for. It goes above a page, so it never blocks a vote."""
+        if not self._request_keys:
+            return None
+        title = self.words.say("web-code-title")
+        return h.section(".notice", aria_label=title)[h.strong[title], self._render_code_form(is_own=is_own)]
+
     def ask_address(self, lead: str = "", *, error: str = "", typed: str = "", slack_error: str = "") -> web.Response:
         """Render the first page. `lead` is the key of a sentence that says why it is shown."""
         say = self.words.say
@@ -168,38 +202,47 @@ class SignInPages:
         by_email = self._render_form(email, render_button(say("web-send-code"), ASK, primary=True))
         code = _render_field("code", say("web-slack-code"), say("web-slack-code.hint"), slack_error, autocomplete="off")
         by_slack = self._render_form(code, self._render_device(), render_button(say("web-sign-in"), SLACK_CODE))
+        is_slack = bool(slack_error) or self.request.query.get("step") == SLACK_CODE
         content = [
             h.p(".notice", role="status")[say(lead)] if lead else None,
             h.p[say("web-no-email")] if self.mail.server is None else by_email,
-            h.details(".last", open=bool(slack_error))[h.summary[say("web-slack-code-have")], by_slack],
+            h.details(".last", open=is_slack)[h.summary[say("web-slack-code-have")], by_slack],
         ]
-        return self._respond(say("web-sign-in"), content, has_error=bool(error or slack_error))
+        return self._respond(say("web-sign-in"), content, has_error=bool(error or slack_error), step=ASK)
 
-    def _ask_code(self, error: str = "", *, is_own: bool = False) -> web.Response:
+    def _ask_code(self, lead: str = "", *, error: str = "", is_own: bool = False) -> web.Response:
         say = self.words.say
-        hint = say("web-code.hint")
-        code = _render_field("code", say("web-code"), hint, error, inputmode="numeric", autocomplete="one-time-code")
         content = [
+            h.p(".notice", role="status")[say(lead)] if lead else None,
             h.p[say("web-code-sent")],
-            self._render_form(code, self._render_device(is_own), render_button(say("web-sign-in"), CODE, primary=True)),
-            h.p(".last")[h.a(href=self._link(self.words))[say("web-code-again")]],
+            self._render_code_form(error, is_own=is_own),
+            h.p[h.a(href=self._link(self.words, SLACK_CODE))[say("web-slack-code-have")]],
             h.p(".quiet")[say("web-code-none")],
         ]
         return self._respond(say("web-code-title"), content, has_error=bool(error))
+
+    def _render_code_form(self, error: str = "", *, is_own: bool) -> h.Node:
+        say = self.words.say
+        hint = say("web-code.hint")
+        code = _render_field("code", say("web-code"), hint, error, inputmode="numeric", autocomplete="one-time-code")
+        return [
+            self._render_form(code, self._render_device(is_own), render_button(say("web-sign-in"), CODE, primary=True)),
+            h.p(".last")[h.a(href=self._link(self.words, ASK))[say("web-code-again")]],
+        ]
 
     def _render_device(self, is_own: bool = False) -> h.Node:  # noqa: FBT001, FBT002
         label = h.span[self.words.say("web-own-device"), h.small[self.words.say("web-own-device.hint")]]
         return h.label(".choice")[h.input(type="checkbox", name="own", checked=is_own), label]
 
-    def _link(self, words: Words) -> str:
-        return f"{self.here}?sign-in={words.language}"
+    def _link(self, words: Words, step: str = "") -> str:
+        return f"{self.here}?sign-in={words.language}" + (f"&step={step}" if step else "")
 
     def _render_form(self, *content: h.Node) -> h.Node:
         return h.form(method="post", action=self._link(self.words), novalidate=True)[content]
 
-    def _respond(self, title: str, content: h.Node, *, has_error: bool) -> web.Response:
+    def _respond(self, title: str, content: h.Node, *, has_error: bool, step: str = "") -> web.Response:
         others = [other for other in tongues(BOTH) if other.language != self.words.language]
-        links = [h.a(href=self._link(other), lang=other.language)[other.say("web-language")] for other in others]
+        links = [h.a(href=self._link(other, step), lang=other.language)[other.say("web-language")] for other in others]
         page = [h.header[h.strong["Quorate"], h.nav[links]], h.main[h.h1[title], content]]
         return respond(self.words.say("web-error-title", title=title) if has_error else title, page, self.words)
 

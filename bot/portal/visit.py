@@ -33,6 +33,7 @@ from storage.facts import Act
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
+    from htpy import Node
     from multidict import MultiDict
 
     from bot.handlers.core.context import HandlerContext
@@ -46,12 +47,13 @@ _MENTION = re.compile(r'<@(\w+)>|"user_id": "(\w+)"')
 
 @dataclass(frozen=True, slots=True)
 class Visit:
-    """`home` is the path of the visitor's Home."""
+    """`home` is the path of the visitor's Home. `banner` goes above every page."""
 
     desk: HandlerContext
     visitor: Visitor
     home: str
     words: Words
+    banner: Node = None
 
     @property
     def act(self) -> Act:
@@ -164,7 +166,7 @@ class Visit:
         offered = dict(await self.desk.store.read(list_offered_people, OwnQuery(act=self.act))) if pickers else {}
         page.people = list((offered | {person: names[person] for person in chosen}).items())
         renderer = Renderer(page=page, words=self.words, names=names, errors=errors or {})
-        return render_page(renderer, self.visitor, self.home, notices)
+        return render_page(renderer, self.visitor, self.home, notices, self.banner)
 
 
 def _without_controls(block: Block) -> Block:

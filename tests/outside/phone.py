@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, field
+from html import unescape
 from html.parser import HTMLParser
 from http.cookies import SimpleCookie
 from urllib.parse import urlencode, urlsplit
@@ -151,6 +152,11 @@ class Phone:
     async def open(self, where: str = "") -> Shown:
         """Open a link, or a path below Home."""
         return await self.request("GET", urlsplit(where).path if "/me/" in where else self.home + where)
+
+    async def follow(self, label: str) -> Shown:
+        """Follow the link whose text starts with `label`."""
+        (link,) = re.findall(rf'<a href="([^"]*)"[^>]*>{re.escape(label)}', self.page.html)
+        return await self.request("GET", unescape(link))
 
     async def press(self, label: str | Item, entries: dict | None = None, page: Shown | None = None) -> Shown:
         page = page or self.page
