@@ -13,7 +13,9 @@ from bot.evidence.verifier.limits import MAX_LINE_BYTES, Zipped
 from bot.evidence.verifier.main import verify
 from storage.canonical import canonical
 from tests.evidence import tampering
-from tests.evidence.test_released_bundles import CLUSTER
+from tests.storage.released.kept import get_bundle
+
+CLUSTER = get_bundle("0062", "cluster")
 
 
 def changed(parts, method=zipfile.ZIP_DEFLATED):

@@ -9,11 +9,7 @@ import pytest
 from bot.cli.command import main
 from bot.evidence.verifier.main import verify
 from tests.evidence import tampering
-from tests.storage.released.kept import HERE, upgraded
-
-
-def get_bundle(release, body):
-    return HERE / release / f"{body}-evidence.zip"
+from tests.storage.released.kept import get_bundle, upgraded
 
 
 @pytest.mark.parametrize(

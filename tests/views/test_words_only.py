@@ -11,6 +11,7 @@ import pytest
 from fluent.syntax import FluentParser
 from fluent.syntax import ast as ftl
 
+from bot.exports import for_export
 from bot.text import words
 from bot.text.catalogue import languages, source
 
@@ -61,12 +62,16 @@ def _said(path: Path) -> Iterator[tuple[str, int]]:
                     yield key.value, key.lineno
 
 
+def _writes_exports(path: Path) -> bool:
+    return "for_export(" in path.read_text(encoding="utf-8")
+
+
 def test_every_sentence_that_the_code_asks_for_is_in_the_catalogue():
     missing = [
         f"bot/text/en/ and cy/ have no {key}, which {path.relative_to(ROOT)}:{line} says"
         for path in sorted((ROOT / "bot").rglob("*.py"))
         for key, line in _said(path)
-        if not words().has(key)
+        if not words().has(key) and not (_writes_exports(path) and for_export(words()).has(key))
     ]
     assert not missing, "\n".join(["a sentence is missing", *missing])
 

@@ -58,3 +58,8 @@ def _restored(release, kind):
     with psycopg.connect(url) as connection:
         connection.execute(gzip.decompress((HERE / release / POSTGRES).read_bytes()))
     return url
+
+
+def get_bundle(release, body):
+    """Return the auditor's file that a release exported for a committee."""
+    return HERE / release / f"{body}-evidence.zip"
