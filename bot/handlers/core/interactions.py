@@ -62,6 +62,12 @@ class Interaction:
         """The value of every field in the form."""
         return {block: self.entered(block) for block in self.view.get("state", {}).get("values", {})}
 
+    @property
+    def prefilled(self) -> dict[str, str]:
+        """The text that each field had when the form was rendered."""
+        inputs = (block for block in self.view.get("blocks", ()) if block["type"] == "input")
+        return {block["block_id"]: block["element"].get("initial_value", "") for block in inputs}
+
 
 def _as_text(element: Payload) -> str:
     for key in ("selected_date", "selected_time", "selected_user", "selected_conversation", "value"):

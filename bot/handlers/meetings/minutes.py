@@ -66,7 +66,12 @@ async def amend(desk: HandlerContext, tap: Interaction) -> Answer:
     """Save the amended notes and summary of a meeting's minutes."""
     summary = tap.all_entered.get("summary")
     command = AmendNotes(
-        act=tap.act, meeting=tap.value, notes=notes_entered(tap), elsewhere=notes_elsewhere(tap), summary=summary
+        act=tap.act,
+        meeting=tap.value,
+        notes=notes_entered(tap),
+        elsewhere=notes_elsewhere(tap),
+        summary=summary,
+        shown=tap.prefilled,
     )
     result = await desk.run(amend_and_store, command)
     redrafted = (
@@ -104,6 +109,7 @@ async def answer_asked(desk: HandlerContext, tap: Interaction) -> Answer:
         words=tap.entered("words"),
         notes=notes_entered(tap),
         elsewhere=notes_elsewhere(tap),
+        shown=tap.prefilled,
     )
     return await respond_to_meeting_form(
         desk, tap, await desk.run(answer_and_store, command), "correction-answered-done", meeting

@@ -170,7 +170,9 @@ async def ask_settle(desk: HandlerContext, tap: Interaction) -> Answer:
 async def settle(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record an agenda item's outcome, such as done or deferred, with a note."""
     outcome = ItemState(tap.entered("outcome") or ItemState.DONE)
-    command = SettleItem(act=tap.act, item=tap.value, outcome=outcome, note=tap.entered("note"))
+    command = SettleItem(
+        act=tap.act, item=tap.value, outcome=outcome, note=tap.entered("note"), shown=tap.prefilled.get("note", "")
+    )
     result = await desk.run(settle_item, command)
     return await respond_to_meeting_form(desk, tap, result, "settled-done", await _find_meeting_id(desk, tap))
 

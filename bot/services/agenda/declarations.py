@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.items import note_outcome
+from bot.services.agenda.notes import NOTE_LIMIT, merge_notes
 from bot.services.common.crowds import told_alone
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
@@ -151,21 +152,24 @@ def undeclared(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
 def unasked(tx: Transaction, house: MeetingFacts, said: str) -> Finding | None:
     """Return a finding if a vote cannot open because declarations have not been invited, or None.
 
-    `said` is a note of how they were invited. If it is given, only its text is validated.
+    `said` is a note of how they were invited. If it is given, it need only be valid and fit in the item's notes.
     """
     words = clean_text(said, lines=True)
     if words:
-        return check_words(words, name="note", limit=REASON_LIMIT)
+        item = declarations_item(tx, house)
+        saved = item.note if item is not None and item.state is not ItemState.DONE else ""
+        error = check_words(words, name="note", limit=REASON_LIMIT)
+        return error or check_words(merge_notes("", words, saved), name="note", limit=NOTE_LIMIT)
     waiting = undeclared(tx, house)
     return not_met(house.terms, "declarations-unasked", "declaring", count=len(waiting)) if waiting else None
 
 
 def note_asked(tx: Transaction, house: MeetingFacts, said: str) -> None:
-    """Complete the declarations item, with `said` as its note for the minutes. Do nothing if `said` is empty."""
+    """Complete the declarations item, adding `said` to its notes for the minutes. Do nothing if `said` is empty."""
     note, item = clean_text(said, lines=True), declarations_item(tx, house)
     if not note or item is None or item.state is ItemState.DONE:
         return
-    note_outcome(tx, house, item, ItemState.DONE, note)
+    note_outcome(tx, house, item, ItemState.DONE, merge_notes("", note, item.note))
 
 
 def declarations_item(tx: Transaction, house: MeetingFacts) -> AgendaItem | None:

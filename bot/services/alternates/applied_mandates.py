@@ -16,6 +16,7 @@ from bot.services.people.at_meeting import lasts
 from bot.services.people.in_body import may_sit
 from bot.services.people.on_decision import get_seat_holders
 from bot.services.people.recusals import Recusals, recusals_on
+from bot.services.people.seats import judged_as_of
 from storage.facts import Act, DecisionState, LodgedProxy, Mandate, MandateKind, Nomination, OfferState
 
 if TYPE_CHECKING:
@@ -42,13 +43,17 @@ def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None) 
     """Create a decision's nominations and proxies from the mandates in force when it opened.
 
     Call this when it opens, and again with `meeting` if it is put to one. They last until the decision closes, the
-    mandate is ended or, between meetings, its period is over.
+    mandate is ended or, between meetings, its period is over. A motion that is entered after its meeting gets those
+    that were in force at the meeting.
     """
     if tx.terms_on(decision).channels[decision.channel].alone:
         return
     tx.lock_mandates(decision.body)
     holders = {elector.seat: elector.person for elector in tx.electorate(decision.id)}
-    mandates = [mandate for mandate in tx.mandates(decision.body) if lasts(mandate, decision.opened_at, meeting)]
+    sitting = tx.sitting_now(decision.body) if decision.channel is Channel.MEETING else None
+    held = tx.meeting(sitting) if sitting else None
+    at = judged_as_of(held, decision.opened_at) if held else decision.opened_at
+    mandates = [mandate for mandate in tx.mandates(decision.body) if lasts(mandate, at, meeting)]
     _apply_mandates(tx, decision, holders, mandates, decision.opened_at)
 
 

@@ -14,6 +14,7 @@ from bot.services.common.permissions import not_met
 from bot.services.people.at_meeting import after_votes, lasts, load_meeting, named_for, open_at, tell_at
 from bot.services.people.came import sent_enough
 from bot.services.people.in_body import may_sit
+from bot.services.people.meeting_hours import dispersed
 from bot.services.people.recusals import recusals_on
 from bot.services.people.unconfirmed_alternates import latest, unsent
 from storage.facts import DecisionState, MandateKind, Nomination, OfferState
@@ -255,6 +256,8 @@ def restore_deputies(tx: Transaction, decision: Decision) -> None:
 
 def ask_for_vote(tx: Transaction, house: MeetingFacts, decision: Decision, seat: str, person: str) -> None:
     """Send an alternate a direct request to vote, because they may not be in the channel where the vote is posted."""
+    if dispersed(house.terms, house.meeting, tx.now()) is not None:
+        return
     if seat in house.terms.voters and _find_authority(tx, decision, seat, person) is not False:
         notify(tx, "reminder", decision, person, f"{decision.id}:{seat}", data={"seat": seat, "here": True})
 

@@ -78,7 +78,7 @@ _PUBLIC_FIELDS = {
         counted reminds corrects voted_at voted_for not_yet
     """,
     "Replaced": "ref halted disputed in_force",
-    "Room": "meeting there agreed presiding sent vouched objecting had_quorum item",
+    "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed",
     "SeatBrief": """
         seat title person alternate answered recused voted via cast_by since doubled not_counted organisations
         awaits_alternate proxied

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.agenda.notes import NOTE_LIMIT, merge_notes
+from bot.services.common.fields import FieldErrors, check_words
 from bot.services.common.refusals import refuse_unknown
-from bot.services.meetings.running import NOTE_LIMIT
 from bot.services.minutes.corrections import AmendNotes, NotesAmended, amend_notes, amended
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
@@ -38,8 +38,7 @@ def save_notes(tx: Transaction, command: SaveNotes) -> NotesAmended | Refusal | 
     item = tx.item(command.item)  # Read it again under the meeting's lock.
     if item is None or meeting is None or is_item_hidden(tx, item.id, command.act.person):
         return refuse_unknown("no-such-meeting-here")
-    shown, typed = (clean_text(text, lines=True) for text in (command.shown, command.typed))
-    notes = merge_notes(shown, typed, str(item.note))
+    notes = merge_notes(command.shown, command.typed, str(item.note))
     if (error := check_words(notes, name="note", limit=NOTE_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"note": error})
     if meeting.sitting.state is SittingState.CLOSED:
@@ -47,12 +46,3 @@ def save_notes(tx: Transaction, command: SaveNotes) -> NotesAmended | Refusal | 
     if (finding := unfit_at(tx, "item", meeting, command.act.person)) is not None:
         return refuse_at(tx, "item", finding, meeting)
     return NotesAmended(meeting=item.meeting, changed=len(amended(tx, meeting, {item.id: notes}, {})))
-
-
-def merge_notes(shown: str, typed: str, stored: str) -> str:
-    """Apply one person's changes to the stored notes, line by line, keeping what anyone else has written since."""
-    if stored == shown or (stored.startswith(shown) and typed.startswith(stored)):
-        return typed
-    before, after, current = shown.splitlines(), typed.splitlines(), stored.splitlines()
-    retained = [line for line in current if line in after or line not in before]
-    return "\n".join([*retained, *(line for line in after if line not in before and line not in current)])

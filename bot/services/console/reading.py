@@ -13,7 +13,7 @@ from bot.services.meetings.ratification import AskedToRatify, find_ratifying_mee
 from bot.services.meetings.replacing import list_replaceable
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
-from bot.services.people.meeting_hours import before_its_time
+from bot.services.people.meeting_hours import before_its_time, dispersed
 from bot.services.read_models.meeting import brief_of_house, meeting_known_to
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.record.budgets import budgets_now
@@ -58,6 +58,8 @@ class Console:
     """Open actions from earlier meetings, shown under matters arising."""
     corrections_made: int = 0
     """How many corrections to the minutes that are up for approval were accepted."""
+    has_dispersed: bool = False
+    """The meeting is being entered afterwards, so members can no longer vote online."""
 
     @property
     def is_waiting(self) -> bool:
@@ -80,6 +82,7 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         actor_name=actor.name if actor else "",
         item=next((entry for entry in shown.items if entry.item.id == step.item), None),
         is_hidden=is_item_hidden(tx, step.item, reader),
+        has_dispersed=dispersed(meeting.terms, meeting.meeting, tx.now()) is not None,
         is_early=before_its_time(meeting, tx.now()) is not None,
     )
     if shown.reader is None or not shown.reader.may_run or console.is_hidden:

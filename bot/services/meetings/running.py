@@ -12,6 +12,7 @@ from bot.services.agenda.from_below import answer_below
 from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import AFTER_A_VOTE, note_outcome
 from bot.services.agenda.leftovers import next_agenda
+from bot.services.agenda.notes import NOTE_LIMIT, merge_notes
 from bot.services.agenda.unfinished import is_unfinished
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.files import Wanted, send_file
@@ -53,7 +54,6 @@ if TYPE_CHECKING:
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
 
-NOTE_LIMIT = 1500
 OUTCOMES = (ItemState.DONE, ItemState.DEFERRED, ItemState.REFERRED)
 
 
@@ -65,6 +65,8 @@ class SettleItem:
     item: str
     outcome: ItemState
     note: str = ""
+    shown: str | None = None
+    """The note that the form opened with. Anything saved since is kept. With None, `note` replaces the saved note."""
 
 
 @service_result
@@ -129,7 +131,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
         finding = not_met(meeting.terms, "item-settled", "meeting", title=item.title)
     if finding is not None:
         return refuse_at(tx, "item", finding, meeting)
-    note = clean_text(command.note, lines=True)
+    note = merge_notes(item.note if command.shown is None else command.shown, command.note, item.note)
     if (error := check_words(note, name="note", limit=NOTE_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"note": error})
 

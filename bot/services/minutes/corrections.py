@@ -8,12 +8,12 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.terms.titles import Title, elsewhere_of
+from bot.services.agenda.notes import NOTE_LIMIT, merge_notes
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.files import Tongue, Wanted, send_file
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.visibility import Shown, can_see
-from bot.services.meetings.running import NOTE_LIMIT
 from bot.services.minutes.minutes import approved_already
 from bot.services.people.at_meeting import load_meeting, members, refuse_at, retell_at, roles_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
@@ -46,6 +46,8 @@ class AmendNotes:
     notes: Mapping[str, str]
     elsewhere: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     summary: str | None = None
+    shown: Mapping[str, str] = field(default_factory=dict)
+    """The text that each field of the form opened with, by field. Anything saved since is kept."""
 
 
 @service_result
@@ -79,6 +81,8 @@ class AnswerCorrection:
     words: str = ""
     notes: Mapping[str, str] = field(default_factory=dict)
     elsewhere: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    shown: Mapping[str, str] = field(default_factory=dict)
+    """The text that each field of the form opened with, by field. Anything saved since is kept."""
 
 
 @service_result
@@ -104,12 +108,13 @@ def amend_notes(
         finding = not_met(meeting.terms, "minutes-sent-already", "meeting")
     if finding is not None:
         return refuse_at(tx, "minutes-noting", finding, meeting)
-    errors, summary = wrong_notes(command.notes, command.elsewhere), clean_text(command.summary or "", lines=True)
+    notes, elsewhere = _merge_with_saved(tx, command)
+    errors, summary = wrong_notes(notes, elsewhere), clean_text(command.summary or "", lines=True)
     if (error := check_words(summary, name="text", limit=WORDS_LIMIT, required=is_sent)) is not None:
         errors["summary"] = error
     if errors:
         return FieldErrors(errors=errors)
-    changed = amended(tx, meeting, command.notes, command.elsewhere)
+    changed = amended(tx, meeting, notes, elsewhere)
     if is_sent and changed:
         request = _record_request(tx, meeting, summary)
         answer = _record_answer(tx, meeting, request, "", taken=True)
@@ -123,6 +128,27 @@ def amend_notes(
             changed,
         )
     return NotesAmended(meeting=meeting.meeting.id, changed=len(changed))
+
+
+def _merge_with_saved(
+    tx: Transaction, command: AmendNotes | AnswerCorrection
+) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
+    """Return the form's notes and translations, with whatever has been saved since it was opened."""
+    items = (item for item in tx.items(command.meeting) if not is_item_hidden(tx, item.id, command.act.person))
+    saved = {item.id: item.note for item in items}
+
+    def merge(name: str, typed: str, stored: str) -> str:
+        return merge_notes(command.shown[name], typed, stored) if name in command.shown else typed
+
+    notes = {item: merge(f"note.{item}", typed, saved.get(item, "")) for item, typed in command.notes.items()}
+    elsewhere = {}
+    for item, by_language in command.elsewhere.items():
+        stored = elsewhere_of(saved.get(item, ""))
+        elsewhere[item] = dict(stored if command.shown else {}) | {
+            language: merge(f"note-{language}.{item}", typed, stored.get(language, ""))
+            for language, typed in by_language.items()
+        }
+    return notes, elsewhere
 
 
 def wrong_notes(notes: Mapping[str, str], elsewhere: Mapping[str, Mapping[str, str]]) -> dict[str, Finding]:
@@ -214,13 +240,14 @@ def answer_correction(
     if finding is not None:
         return refuse_at(tx, "minutes-noting", finding, meeting)
     words = clean_text(command.words, lines=True)
-    errors = wrong_notes(command.notes, command.elsewhere) if command.taken else {}
+    notes, elsewhere = _merge_with_saved(tx, command)
+    errors = wrong_notes(notes, elsewhere) if command.taken else {}
     if (error := check_words(words, name="text", limit=WORDS_LIMIT, required=not command.taken)) is not None:
         errors["words"] = error
     if errors:
         return FieldErrors(errors=errors)
 
-    changed = amended(tx, meeting, command.notes, command.elsewhere) if command.taken else ()
+    changed = amended(tx, meeting, notes, elsewhere) if command.taken else ()
     answer_id = _record_answer(tx, meeting, request.id, words, taken=command.taken)
 
     tell_at(tx, "minutes-corrected", meeting, request.person, answer_id, correction=request.id)

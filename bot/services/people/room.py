@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.services.common.permissions import not_met
 from bot.services.people.came import begun_for
-from bot.services.people.meeting_hours import dispersed
+from bot.services.people.meeting_hours import dispersed, long_past
 from storage.facts import PresenceState
 
 if TYPE_CHECKING:
@@ -44,6 +44,8 @@ class Room:
     """The meeting has had its quorum, so that a smaller one is enough now."""
     item: str = ""
     """The agenda item under which the motion was put."""
+    has_dispersed: bool = False
+    """The motion is open but the meeting must have ended, so votes are recorded and no one is asked to vote."""
 
     def present(self, holders: Mapping[str, str | None]) -> frozenset[str]:
         """Return the seats whose own member is present: the member when the decision opened, or a successor."""
@@ -74,7 +76,9 @@ def room_of(tx: Transaction, decision: Decision, *, without: frozenset[str] = fr
     }
     terms, holders = tx.terms_on(decision), {row.seat: row.person for row in tx.electorate(decision.id)}
     hand_over = tx.item_chairs(tabled.meeting, decision.closed_at).get(tabled.item)
+    meeting = tx.meeting(tabled.meeting) if decision.closed_at is None else None
     return Room(
+        has_dispersed=meeting is not None and dispersed(terms, meeting, tx.now()) is not None,
         had_quorum=decision.judged_as in begun_for(tx, terms, tabled.meeting, holders, decision.closed_at),
         meeting=tabled.meeting,
         there={seat: row.person for seat, row in there.items()},
@@ -86,12 +90,18 @@ def room_of(tx: Transaction, decision: Decision, *, without: frozenset[str] = fr
     )
 
 
-def not_in_the_room(tx: Transaction, decision: Decision, terms: Terms, seat: str, person: str) -> Finding | None:
-    """Return a finding if a person cannot vote at a meeting: they are not present in that seat, or it has ended."""
+def not_in_the_room(
+    tx: Transaction, decision: Decision, terms: Terms, seat: str, person: str, *, by_hands: bool = False
+) -> Finding | None:
+    """Return a finding if a person cannot vote at a meeting: they are not present in that seat, or it has ended.
+
+    A vote `by_hands` was cast in the room, so it can be entered for as long as the meeting's decisions can.
+    """
     room = room_of(tx, decision)
     if room is None:
         return None
     if room.there.get(seat) != person:
         return not_met(terms, "not-at-the-meeting", "meeting", seat=seat)
-    meeting = tx.meeting(room.meeting)
-    return None if meeting is None else dispersed(terms, meeting, tx.now())
+    meeting = tx.meeting(room.meeting) if room.has_dispersed else None
+    check_time = long_past if by_hands else dispersed
+    return None if meeting is None else check_time(terms, meeting, tx.now())

@@ -242,6 +242,11 @@ class DecisionBrief:
     """The member who proposed it, if someone else started the vote. It is read with the outlook or result."""
 
     @property
+    def is_being_recorded(self) -> bool:
+        """Whether it is an open motion of a meeting that has ended, on which members can no longer vote online."""
+        return self.room is not None and self.room.has_dispersed
+
+    @property
     def casting_voter(self) -> str | None:
         """The person who can give the casting vote now, or None if there is no tie or no such person."""
         if self.outcome is None or Waiting.CASTING_VOTE not in self.outcome.waiting_for:

@@ -51,14 +51,14 @@ def act_owed(terms: Terms, facts: DecisionFacts) -> str:
 def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
     """Return (seat, person) for each voting seat that has not voted, has no proxy and is not recused.
 
-    At a meeting, only those present are listed. A seat is left out if its organisation has already voted.
+    At a meeting, those present are listed until it ends. A seat is left out if its organisation has already voted.
     """
     if facts.discussing or facts.needs_no_vote:
         return ()
     settled = facts.responded | facts.recused | {proxy.grantor for proxy in _list_usable_proxies(facts)}
     settled |= spoken_for(terms, facts)
     if facts.room is not None:
-        there = {} if facts.room.agreed else facts.room.there
+        there = {} if facts.room.agreed or facts.room.has_dispersed else facts.room.there
         return tuple((s, p) for s, p in there.items() if s in terms.voters and s not in settled)
     settled |= facts.lapses.voteless.keys()
     alternates = facts.alternates

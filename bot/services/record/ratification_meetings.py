@@ -14,6 +14,7 @@ from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import days_off, load_meeting
+from bot.services.people.meeting_hours import long_past
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.people.presiding import in_the_chair
 from bot.services.people.seats import seated_under
@@ -38,7 +39,7 @@ LOOKED_THROUGH = 200
 
 
 def meeting_since(tx: Transaction, decision: Decision, now: datetime) -> Meeting | None:
-    """Return the latest meeting held since a decision closed that may ratify it.
+    """Return the latest meeting held since a decision closed that may ratify it, or an earlier one being written up.
 
     A closed meeting whose answer was overturned by denials is skipped. If every meeting was too early or too late under
     the terms, return the latest, although it cannot ratify.
@@ -48,7 +49,17 @@ def meeting_since(tx: Transaction, decision: Decision, now: datetime) -> Meeting
     in_vain = {row.meeting for row in tx.meeting_answers(decision.id) if not row.waits and fallen(tx, decision, row)}
     held = [m for m in held if m.id not in in_vain or m.id == tx.sitting_now(decision.body)]
     terms = tx.terms_on(decision)
-    return next(reversed([m for m in held if _is_in_time(terms, decision, m)] or held), None)
+    held = [m for m in held if _is_in_time(terms, decision, m)] or held
+    earlier = (m for m in held[:-1] if long_past(terms, m, now) is None and _is_considering(tx, decision, m))
+    return next(earlier, held[-1] if held else None)
+
+
+def _is_considering(tx: Transaction, decision: Decision, meeting: Meeting) -> bool:
+    """Return whether a meeting is open in Quorate, with the decision's ratification still to be taken."""
+    return meeting.id == tx.sitting_now(decision.body) and any(
+        (item.kind, item.decision, item.state) == (ItemKind.RATIFICATION, decision.id, ItemState.ACCEPTED)
+        for item in tx.items(meeting.id)
+    )
 
 
 def may_be_asked(tx: Transaction, decision: Decision, now: datetime) -> Meeting | None:

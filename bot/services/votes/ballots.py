@@ -103,15 +103,19 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
 
 
 def check_ballot(
-    tx: Transaction, decision: Decision, terms: Terms, person: str, seat: str | None
+    tx: Transaction, decision: Decision, terms: Terms, person: str, seat: str | None, *, by_hands: bool = False
 ) -> tuple[Right, CastBallotFact | None] | Finding:
-    """Return the person's right to vote now and the ballot that their vote would replace, or why they cannot vote."""
+    """Return the person's right to vote now and the ballot that their vote would replace, or why they cannot vote.
+
+    `by_hands` is true if the vote is being recorded from a show of hands.
+    """
     right = right_to_vote(tx, decision, terms, person, seat)
     if isinstance(right, Finding):
         return right
     previous, in_other_seat = tx.live_ballots_for(decision.id, right.seat, person)
     has_voted = previous is not None and previous.cast_by == person
     obstacle = check_timing("ballot", decision, tx.now()) or still_discussed(tx, terms, decision)
+    obstacle = obstacle or _check_present(tx, decision, terms, right.seat, person, by_hands=by_hands)
     obstacle = obstacle or _check_eligibility(tx, decision, terms, right, person, voted=has_voted)
     # Voters may replace their own ballot, but not another person's, and may not vote in a second seat.
     conflicting = in_other_seat if previous is None or has_voted else previous
@@ -129,6 +133,19 @@ def validate_reason(terms: Terms, choice: Choice, typed: str) -> str | FieldErro
     return reason if error is None else FieldErrors(errors={"reason": error})
 
 
+def _check_present(
+    tx: Transaction, decision: Decision, terms: Terms, seat: str, person: str, *, by_hands: bool
+) -> Finding | None:
+    """Check that the voter is at the meeting. Someone whose hand was recorded wrongly can correct it afterwards."""
+    absent = not_in_the_room(tx, decision, terms, seat, person, by_hands=by_hands)
+    if absent is not None and any(
+        vote.by_show_of_hands and vote.disowned and (vote.seat, vote.person) == (seat, person)
+        for vote in tx.recorded_votes(decision.id)
+    ):
+        return not_in_the_room(tx, decision, terms, seat, person, by_hands=True)
+    return absent
+
+
 def _check_eligibility(
     tx: Transaction, decision: Decision, terms: Terms, right: Right, person: str, *, voted: bool
 ) -> Finding | None:
@@ -136,8 +153,6 @@ def _check_eligibility(
 
     `voted` is true if they have already voted in it, so that this ballot would change their vote.
     """
-    if (absent := not_in_the_room(tx, decision, terms, right.seat, person)) is not None:
-        return absent
     if at_consensus(tx, terms, decision):
         return not_met(terms, "vote-comes-later", "consensus", ref=decision.ref)
     if (unauthorised := check_alternate_authority(tx, decision, terms, right, person)) is not None:

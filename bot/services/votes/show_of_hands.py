@@ -22,6 +22,7 @@ from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.meeting_hours import long_past
 from bot.services.record.owing_votes import list_outstanding_votes, unused_proxies
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import build_record, load_facts
@@ -203,6 +204,7 @@ def store_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusa
 def _build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> ShowOfHands | Finding:
     terms = tx.terms_on(decision)
     finding = unfit_at(tx, "show-of-hands", meeting, tx.act.person) or check_timing("ballot", decision, tx.now())
+    finding = finding or long_past(terms, meeting.meeting, tx.now())
     if (finding := finding or _check_terms(terms) or _check_recorder(tx, meeting, decision)) is not None:
         return finding
     facts = load_facts(tx, decision)
@@ -244,13 +246,13 @@ def _check_recorder(tx: Transaction, meeting: MeetingFacts, decision: Decision) 
 
 
 def _list_voters(tx: Transaction, terms: Terms, facts: DecisionFacts) -> Iterator[Voter]:
-    """Yield everyone present whose own tap would be accepted now, unless they dispute a vote recorded for them."""
+    """Yield everyone present who has a vote to cast, unless they dispute a vote recorded for them."""
     decision, present = facts.decision, facts.room.there if facts.room else {}
     proxies = {proxy.grantor: proxy for proxy in unused_proxies(facts) if proxy.holder_person in present.values()}
     recorded = tx.recorded_votes(decision.id)
     for seat in list_outstanding_votes(terms, facts):
         if seat in present and not has_objected(recorded, seat, present[seat]):
-            checked = check_ballot(tx, decision, terms, present[seat], seat)
+            checked = check_ballot(tx, decision, terms, present[seat], seat, by_hands=True)
             if not isinstance(checked, Finding) and checked[1] is None:
                 yield Voter(seat=seat, person=present[seat], capacity=checked[0].capacity)
         elif seat not in present and (proxy := proxies.get(seat)) is not None:

@@ -94,6 +94,7 @@ console-how-vote = Pleidlais yn Slack
     .away = Pleidlais ar-lein
 console-how-consensus = Mae dewis pleidlais yn cofnodi y ceisiwyd consensws yn gyntaf.
 console-how-not-allowed = Dewiswch ffordd arall. Nid yw eich rheolau’n caniatáu hon ar gyfer y math hwn o benderfyniad.
+console-votes-so-far = Pleidleisiau hyd yma
 console-record-votes = Cofnodi pleidleisiau
 console-waiting-hands = Yn aros i’r bleidlais codi dwylo gael ei chofnodi.
 console-waiting-for = Yn aros am { $names }

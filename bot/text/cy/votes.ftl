@@ -3,6 +3,7 @@
 ## The card
 
 card-answer-by-text = Ymatebwch erbyn { $moment }
+card-being-recorded = Mae pleidleisiau’r cyfarfod yn cael eu cofnodi
 card-respond-now = Ymatebwch nawr
 card-members-present = Ar agor i’r aelodau sy’n bresennol
 card-call-vote-by = Gall unrhyw aelod alw pleidlais cyn { $moment }

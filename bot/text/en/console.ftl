@@ -94,6 +94,7 @@ console-how-vote = Vote in Slack
     .away = Vote online
 console-how-consensus = Choosing a vote records that consensus was sought first.
 console-how-not-allowed = Choose another way. Your rules don’t allow this one for this type of decision.
+console-votes-so-far = Votes so far
 console-record-votes = Record votes
 console-waiting-hands = Waiting for the show of hands to be recorded.
 console-waiting-for = Waiting for { $names }

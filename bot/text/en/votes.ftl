@@ -3,6 +3,7 @@
 ## The card
 
 card-answer-by-text = Respond by { $moment }
+card-being-recorded = Votes from the meeting are being recorded
 card-respond-now = Respond now
 card-members-present = Open to members present
 card-call-vote-by = Any member can call a vote until { $moment }

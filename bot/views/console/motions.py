@@ -78,7 +78,8 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     ways = {
         AGREED: any(rules.consensus is not None for rules in by_class),
         HANDS: any(allows_show_of_hands(rules) for rules in by_class),
-        SLACK: True,
+        # Without a show of hands, this is the only way to open a vote so that each member's can be recorded.
+        SLACK: not console.has_dispersed or not all(allows_show_of_hands(rules) for rules in by_class),
     }
     choices = list_choices("console-how", (way for way, is_allowed in ways.items() if is_allowed), words)
     hint = words.say("console-how-consensus") if terms.consensus is not None else ""
@@ -86,7 +87,7 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     blocks = [render_quote(item.item.motion_text or "")]
     if cost and isinstance(pence := parse_amount(cost), int):
         blocks.append(section(words.say("console-cost", amount=words.money(pence))))
-    blocks.append(form.picked(how, choices, entered=SLACK if len(choices) == 1 else ""))
+    blocks.append(form.picked(how, choices, entered=choices[0][0] if len(choices) == 1 else ""))
     if len(terms.classes) > 1:
         field = Field(name="class", label=words.say("open-class"))
         blocks.append(
@@ -129,7 +130,8 @@ def ask_further(console: Console, errors: Mapping[str, Finding], words: Words) -
 def render_hands(console: Console, entered: Entered, words: Words) -> Middle:
     motion = get_motion(console)
     blocks = [render_quote(motion.decision.text)]
-    switch = [button("console.slack", words.say("console-how-vote"), console.step.key)]
+    label = words.say("console-votes-so-far" if console.has_dispersed else "console-how-vote")
+    switch = [button("console.slack", label, console.step.key)]
     if console.hands is None:
         blocks.append(section(strong(words.say("console-waiting-hands"))))
         return Middle(blocks=blocks, submit="console-save-notes", menu=switch)
@@ -148,7 +150,9 @@ def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     refresh = button("meeting.run", words.say("button-look-again"), console.meeting.meeting.id)
     menu = [button("console.hands", words.say("console-how-hands"), key)] if console.hands else []
     people = {entry.seat: entry.person for entry in console.meeting.presences if entry.state in ("present", "acting")}
-    if can_vote := any(people.get(seat) == console.reader for seat in console.outstanding):
+    if can_vote := not console.has_dispersed and any(
+        people.get(seat) == console.reader for seat in console.outstanding
+    ):
         votes = (button(f"vote.{choice}", words.say(f"choice-{choice}"), motion.decision.id) for choice in Choice)
         blocks.append(actions("vote", *votes))
     details, submit = (

@@ -42,13 +42,13 @@ def to_answer(brief: DecisionBrief, words: Words) -> list[Block]:
         options.append(buttons.about(brief, "money.say", words.say(keyed(brief, "option-spending")), words))
     if brief.terms.deferral is not None and not brief.needs_no_vote:
         options.append(buttons.about(brief, "authority.lack", words.say("option-lack-authority"), words))
-    away = None if brief.needs_no_vote else buttons.away(brief, words)
+    away = None if brief.needs_no_vote or brief.is_being_recorded else buttons.away(brief, words)
     return [*render_choices(brief, words), actions("besides", buttons.declare(brief, words), away, menu(*options))]
 
 
 def render_choices(brief: DecisionBrief, words: Words) -> list[Block]:
-    """Render the row that votes or responds, or nothing during the discussion period."""
-    if brief.periods.discussed_until and not brief.needs_no_vote:
+    """Render the row that votes or responds, or nothing during the discussion period or after the meeting."""
+    if (brief.periods.discussed_until or brief.is_being_recorded) and not brief.needs_no_vote:
         return []
     return [answering(brief, words) if brief.consenting else buttons.voting(brief, words)]
 

@@ -79,6 +79,8 @@ def by_when(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
         return words.say("card-call-vote-by", moment=moment)
     if brief.periods.discussed_until:
         return discussed(brief, words)
+    if brief.is_being_recorded:
+        return words.say("card-being-recorded")
     if brief.closes_at is None:
         return words.say("card-respond-now" if brief.consenting else "task-vote-now")
     return words.say("card-answer-by-text" if brief.consenting else "told-appointed-vote", moment=moment)

@@ -90,13 +90,13 @@ def can_vote(brief: DecisionBrief) -> bool:
         return False
     seats = {*reader.seats, *reader.acting_for} & brief.terms.voters
     if brief.room is not None:
-        seats &= set(brief.room.there)
+        seats &= set(() if brief.is_being_recorded else brief.room.there)
     return any(seat.seat in seats and not seat.answered for seat in brief.seats)
 
 
 def can_change_vote(brief: DecisionBrief) -> bool:
     reader = brief.reader
-    if reader is None or reader.recused or not running(brief) or brief.needs_no_vote:
+    if reader is None or reader.recused or not running(brief) or brief.needs_no_vote or brief.is_being_recorded:
         return False
     if brief.consenting:
         return bool(find_own_response(brief))

@@ -50,7 +50,7 @@ def recorded_receipt(brief: DecisionBrief, data: Data, words: Words, *, changing
     ended = ""
     if vote.ballot not in brief.taken_down:
         ended = words.say("receipt-ended") if vote.proxy else since_cast(brief, vote.ballot, words)
-    can_change = running(brief) and not ended and not vote.proxy
+    can_change = running(brief) and not ended and not vote.proxy and not brief.is_being_recorded
     incorrect = None if is_own else buttons.about(brief, "vote.object", words.say("title-object"), words)
     blocks = [rich(quote(own(vote.evidence, MAX_EVIDENCE_LENGTH)))] if vote.evidence else []
     if can_change and changing:

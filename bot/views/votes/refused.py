@@ -76,7 +76,7 @@ def instead(finding: Finding, brief: DecisionBrief, words: Words) -> list[Block]
 def _offer_vote(brief: DecisionBrief, words: Words) -> list[Block]:
     """Return the vote or consensus buttons, if the reader has yet to vote or can change their vote."""
     reader = brief.reader
-    if reader is None or reader.recused or not running(brief):
+    if reader is None or reader.recused or not running(brief) or brief.is_being_recorded:
         return []
     if not reader.owes and (reader.my_ballot is None or not brief.terms.ballots.may_change):
         return []

@@ -75,7 +75,7 @@ def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
         parts += [words.say("ruled-no-count-yet"), *([actions("send", send)] if running(brief) else [])]
     elif ruling != "take-part":
         parts.append(words.say("ruled-no-count"))
-    elif running(brief):
+    elif running(brief) and not brief.is_being_recorded:
         parts += [words.say("ruled-take-part-again", moment=until(brief, words)), buttons.voting(brief, words)]
     return compose_about(brief, words, words.say(f"ruled-{ruling}", **facts), *parts)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.console.notes import merge_notes
+from bot.services.agenda.notes import merge_notes
 from bot.views.components.blocks import button
 from tests.stories.forms import read_store
 from tests.stories.meetings.running import GP, LEAD, SECRETARY, THERE, called, console, day, workspace

@@ -1,0 +1,41 @@
+"""Entering a meeting afterwards: the time limits and the proxies that count."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.record import Choice
+from bot.services.record.owing_votes import owing
+from bot.services.record.rules_input import load_facts
+from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
+from tests.services.alternates.naming import answer, lodge
+from tests.services.meeting_world import HELD, SEVEN, called, gathered, put
+from tests.services.meetings.test_everybody_heard import sits
+from tests.services.world import SECRETARY, refused
+
+SECOND = timedelta(seconds=1)
+
+
+async def test_members_are_asked_for_18_hours_and_hands_are_listed_for_14_days(world):
+    decision = (await put(world, await gathered(world))).decision
+    online, recorded = HELD + timedelta(hours=18), HELD + timedelta(days=14)
+    for moment in (online - SECOND, online, online + SECOND, recorded - SECOND, recorded):
+        world.now = moment
+        listed = await world.ask(find_show_of_hands, HandsQuery, SECRETARY, decision=decision)
+        assert {hand.key for hand in listed.hands} == {"lead", *SEVEN}
+        asked = await world.look(lambda tx: owing(tx.terms_on(vote := tx.decision(decision)), load_facts(tx, vote)))
+        assert bool(asked) == (moment <= online)
+    world.now += SECOND
+    refused(await world.ask(find_show_of_hands, HandsQuery, SECRETARY, decision=decision), "meeting-long-past")
+
+
+@pytest.mark.parametrize(("days_after", "counted"), [(0, ["medicines"]), (2, [])])
+async def test_a_proxy_counts_if_it_covers_the_meeting_and_not_the_day_of_entry(world, days_after, counted):
+    meeting, day = await called(world), (HELD + timedelta(days=days_after)).date().isoformat()
+    await answer(world, await lodge(world, "gp", "medicines", Choice.FOR, scope="period", first=day, last=day), "gp")
+    await sits(world, meeting, seats=SEVEN, at=HELD)
+    world.now = HELD + timedelta(days=2)
+    decision = (await put(world, meeting)).decision
+    assert [proxy.grantor for proxy in await world.look(lambda tx: tx.proxies(decision))] == counted

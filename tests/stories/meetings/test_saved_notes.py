@@ -1,0 +1,64 @@
+"""A saved note is replaced only by someone who saw it and changed it."""
+
+from __future__ import annotations
+
+from tests.stories.meetings.running import SECRETARY, begun, console, workspace
+
+__all__ = ["workspace"]
+
+INTEREST = "Huw Bevan declared an interest in dental outreach."
+
+
+async def note_interest_and_put_motion(workspace, note):
+    await begun(workspace)
+    screen = console(workspace, SECRETARY)
+    await screen.open()
+    await screen.go_to("Declarations of interest")
+    await screen.submit(notes=note, interests="yes")
+    await screen.submit(member="Huw Bevan")
+    await screen.open()
+    await screen.go_to("Winter pressures")
+    await screen.submit(text="That each practice holds one flu clinic.")
+    return screen
+
+
+async def test_saying_how_declarations_were_requested_adds_to_the_note(workspace):
+    screen = await note_interest_and_put_motion(workspace, INTEREST)
+    await screen.submit(how="agreed", declared="Asked aloud.")
+    minutes = await console(workspace).close_meeting(confirmed="yes")
+    assert minutes.index(INTEREST) < minutes.index("Asked aloud.")
+
+
+async def test_an_answer_that_does_not_fit_beside_the_note_is_refused(workspace):
+    screen = await note_interest_and_put_motion(workspace, "x" * 1488)
+    assert "by 1 character" in await screen.try_submit(how="agreed", declared="Asked aloud.")
+    assert not await screen.try_submit(how="agreed", declared="Asked aloud")
+
+
+async def test_deferring_an_item_keeps_a_note_that_was_saved_while_the_form_was_open(workspace):
+    await begun(workspace)
+    chair, secretary = console(workspace), console(workspace, SECRETARY)
+    await chair.go_to("Winter pressures")
+    await chair.choose("notes", "Wait for May.")
+    await chair.press("console.defer")
+    await secretary.open()
+    await secretary.choose("notes", "Wait for May.\nBeds are short.")
+    await workspace.slack.close(SECRETARY)
+    await chair.submit(note="Wait for June.")
+    minutes = await chair.close_meeting(confirmed="yes")
+    assert minutes.index("Beds are short.") < minutes.index("Wait for June.")
+    assert "Wait for May." not in minutes
+
+
+async def test_two_people_who_edit_the_minutes_at_once_both_keep_their_notes(workspace):
+    await begun(workspace)
+    chair, secretary = console(workspace), console(workspace, SECRETARY)
+    await chair.open_business()
+    await chair.close_meeting(confirmed="yes")
+    await chair.press("minutes.notes")
+    first, second, *_ = (block["block_id"] for block in chair.view["blocks"] if block["type"] == "input")
+    await workspace.slack.command(SECRETARY, secretary.channel, "/quorate minutes")
+    await secretary.fill_in("minutes.notes", **{second: INTEREST})
+    await chair.submit(**{first: "The Lead welcomed everyone."})
+    await workspace.slack.command(chair.user, chair.channel, "/quorate minutes")
+    assert chair.text.index("The Lead welcomed everyone.") < chair.text.index(INTEREST)
