@@ -7,7 +7,6 @@ import shutil
 import signal
 import subprocess
 import sys
-import sysconfig
 import venv
 from urllib.request import urlopen
 
@@ -15,11 +14,10 @@ import pytest
 
 from tests.commands import ROOT, WatchedProcess
 from tests.guided_vote import follow_guide
+from tests.installing import add_leftovers, copy_source, find_packages, hash_files, share_dependencies
 from tests.waiting import TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.e2e
-
-SOURCE = ("pyproject.toml", "README.md", "bot", "storage")
 
 
 @pytest.fixture
@@ -27,8 +25,7 @@ def environment(tmp_path):
     """An empty one that can use what is installed here, but for this checkout: Python reads no `.pth` of a `.pth`."""
     made = tmp_path / "environment"
     venv.create(made, symlinks=True)
-    (packages,) = made.glob("lib/python*/site-packages")
-    (packages / "here.pth").write_text(sysconfig.get_path("purelib"), encoding="utf-8")
+    share_dependencies(made)
     return made / "bin"
 
 
@@ -83,12 +80,16 @@ def works(quorate, folder):
 
 @pytest.mark.e2e
 def test_installed_from_a_wheel_it_works_away_from_its_checkout(tmp_path, environment):
-    source = tmp_path / "source"
-    source.mkdir()
-    for name in SOURCE:
-        copy = shutil.copytree if (ROOT / name).is_dir() else shutil.copy
-        copy(ROOT / name, source / name)
+    source = copy_source(tmp_path / "source")
     works(installed(environment, str(source)), tmp_path / "elsewhere")
+
+
+def test_leftovers_of_an_earlier_build_do_not_change_the_package(tmp_path, environment):
+    source = copy_source(tmp_path / "source")
+    expected = hash_files(source)
+    add_leftovers(source)
+    installed(environment, str(source))
+    assert hash_files(find_packages(environment.parent)) == expected
 
 
 @pytest.mark.long

@@ -11,7 +11,8 @@ from pydantic import BaseModel, ValidationError
 
 from bot.compat.calls import old_constructor_of, old_form_of
 from bot.rules.facts import conditions, problems
-from bot.rules.facts.record import FIRST_EDITION
+from bot.rules.facts.record import FIRST_EDITION, Channel
+from bot.rules.forecast import reckoning
 from bot.rules.terms import filling, parts
 
 _YEARS_AROUND = 6
@@ -32,6 +33,12 @@ def with_named(holidays: Collection[date], named: Collection[str], around: date)
 @old_form_of(filling.confirmed)
 def confirmed(blank: Any, form: Any, most: int) -> Iterator[problems.Problem]:
     return filling.confirmed(blank, form, most, plain=False)
+
+
+@old_form_of(reckoning.plan_of)
+def plan_of(terms: parts.Terms, decision_class: str, channel: Channel) -> reckoning.Plan:
+    """Use the first release's rules of counting, which knew neither who was in the chair nor an earlier quorum."""
+    return reckoning.plan_of(terms, decision_class, channel, FIRST_EDITION, None, had_quorum=False)
 
 
 def _has_several_forms(error: ValidationError, form: object) -> bool:  # noqa: ARG001 - the current signature

@@ -40,5 +40,5 @@ def test_what_the_container_is_built_from_is_let_in():
     let_in = {line[1:] for line in (SHIPPED.parent / ".dockerignore").read_text().splitlines() if line.startswith("!")}
     packed = yaml.safe_load((SHIPPED / "compose.yaml").read_text())["x-quorate"]["build"]
     assert (SHIPPED / packed["context"] / packed["dockerfile"]).exists()
-    assert {"bot", "storage", "pyproject.toml", "requirements.lock", "README.md"} <= let_in
+    assert {"bot", "storage", "pyproject.toml", "setup.py", "requirements.lock", "README.md"} <= let_in
     assert all((SHIPPED.parent / one).exists() for one in let_in)

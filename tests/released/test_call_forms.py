@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 from datetime import date
 from importlib import import_module
+from unittest.mock import Mock
 
 import pytest
 from pydantic import BaseModel, ValidationError
@@ -12,7 +13,7 @@ from bot.compat.calls import old_constructor_of, old_form_of, with_old_parameter
 from bot.moved import NOW
 from bot.rules.days.ladder import RungKind
 from bot.rules.facts.problems import problems_of
-from bot.rules.facts.record import FIRST_EDITION
+from bot.rules.facts.record import FIRST_EDITION, Channel
 from bot.terms.reading import load_terms
 from tests.released.old import old
 from tests.released.snapshot import format_signature
@@ -104,3 +105,27 @@ def test_every_public_wrapper_is_reached_through_the_table():
 def test_a_wrapper_warns_without_pointing_at_itself():
     with pytest.warns(DeprecationWarning, match=r"^bot\.rules\.dates\.named_days is kept only for existing programs$"):
         _ = import_module("bot.rules.dates").named_days
+
+
+@pytest.mark.parametrize(("in_favour", "carried"), [(8, False), (9, True), (10, True)])
+def test_a_plan_needs_only_the_first_releases_arguments(in_favour, carried):
+    """A cluster's spending needs 75%, which is 9 of 12."""
+    plan = old("rules.reckoning:plan_of")(load_terms("cluster"), "financial", Channel.REMOTE)
+    totals = {"for": in_favour, "against": 12 - in_favour}
+    values = [totals.get(quantity.of, 12) for quantity in plan.quantities]
+    assert (plan.votes_for(values), plan.vote.carried(values)) == (in_favour, carried)
+
+
+async def test_delivery_takes_carried_in_either_position():
+    delivery, shared, gate = old("delivery:Delivery"), (Mock(), Mock(), Mock(), False, True), Mock()
+    first = delivery(*shared, [], set(), 1.0, 0.0, (0.0, 0), False, False, False, 7)
+    assert (first.history, first.reasons, first.carried, first.under_way) == (False, True, 7, False)
+    assert delivery(*shared, [], carried=7).carried == 7
+    second = delivery(*shared, gate, set(), {}, False, False, 7)
+    assert (second.gate, second.carried) == (gate, 7)
+
+
+def test_a_stage_takes_posted_at_in_either_position():
+    stage, shared, times, files = old("rehearsal.stage:Stage"), [None] * 9, {"C0": 1.5}, {"F0": object()}
+    built = [stage(*shared, times), stage(*shared, files), stage(*shared, {}, times)]
+    assert [(each.files, each.posted_at) for each in built] == [({}, times), (files, {}), ({}, times)]

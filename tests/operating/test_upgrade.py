@@ -1,0 +1,133 @@
+"""Install a release by its own guide, upgrade that checkout by today's guide, and finish a vote that was open."""
+
+import shutil
+import subprocess
+from types import SimpleNamespace
+
+import pytest
+
+from bot.cli.demo import MANIFEST, SIGNING_SECRET
+from bot.slack_simulator import SlackSimulator
+from bot.slack_simulator.workspace import passes
+from tests.commands import ROOT
+from tests.installing import add_leftovers, copy_source, find_packages, hash_files
+from tests.operating.machine import Machine, read_commands
+from tests.stories.workspace import CHANNEL, Workspace, shown
+from tests.waiting import TIMEOUT_SECONDS, until
+
+pytestmark = pytest.mark.long
+
+GUIDE = "docs/guides/administrator.md"
+INSTALL_SECTIONS = {"fab34837": ("docs/installing.md", "1. The app"), "f93654ed": (GUIDE, "Install")}
+
+# The installed release writes its demo's committees and open vote. The messages are left for `quorate serve` to send.
+START_VOTE = """
+import asyncio, contextlib, unittest.mock
+from bot.cli.demo import Demo
+from bot.delivery.outbox import Delivery
+Delivery.run = unittest.mock.AsyncMock()
+async def main():
+    async with contextlib.AsyncExitStack() as stack:
+        await Demo(port=0, bot_port=0, database="sqlite:///quorate.db").start(stack)
+asyncio.run(main())
+"""
+SERVE_WITH_MOVABLE_CLOCK = """
+import functools, bot.app, bot.cli.command
+bot.app.Quorate = functools.partial(bot.app.Quorate, rehearsal=True)
+raise SystemExit(bot.cli.command.main(["serve"]))
+"""
+
+
+@pytest.fixture
+async def slack(monkeypatch):
+    monkeypatch.setattr(passes, "TRIGGER_SECONDS", TIMEOUT_SECONDS)
+    simulator = SlackSimulator(manifest=MANIFEST, port=0, signing_secret=SIGNING_SECRET)
+    await simulator.start()
+    simulator.deliveries.deadline_seconds = TIMEOUT_SECONDS
+    yield simulator
+    await simulator.stop()
+
+
+@pytest.fixture
+async def machine(tmp_path, slack):
+    settings = {"SLACK_BOT_TOKEN": "xoxb-rehearsal", "SLACK_SIGNING_SECRET": SIGNING_SECRET}
+    machine = Machine(tmp_path, settings | {"SLACK_API_URL": slack.api_url, "QUORATE_SWEEP_SECONDS": "1"})
+    slack.events_url = f"{machine.url}/slack/events"
+    yield machine
+    await machine.stop()
+
+
+def require_commit(commit):
+    find = ["git", "cat-file", "-e", f"{commit}^{{commit}}"]
+    if not shutil.which("git") or subprocess.run(find, cwd=ROOT, capture_output=True, check=False).returncode:
+        pytest.skip(f"This checkout lacks commit {commit}. Use a full clone, or run `git fetch --unshallow`.")
+
+
+@pytest.mark.parametrize("commit", INSTALL_SECTIONS)
+async def test_a_release_upgraded_by_the_guide_finishes_its_open_vote(machine, slack, commit):
+    require_commit(commit)
+    await machine.run("git", "clone", "--shared", "--no-checkout", ROOT, ".")
+    await machine.run("git", "checkout", commit)
+    page, heading = INSTALL_SECTIONS[commit]
+    await machine.follow(read_commands((machine.source / page).read_text("utf-8"), heading))
+    # Like `git pull`, this keeps ignored files. It also brings the changes that are not committed yet.
+    await machine.run("git", "rm", "-rq", ".")
+    copy_source(machine.source)
+    assert (machine.source / "build/lib/bot").is_dir()
+    await upgrade_during_vote(machine, slack)
+
+
+async def test_a_mixed_installation_is_repaired_as_it_advises_and_then_upgraded(machine, slack):
+    """This needs no history, so the guide's commands are tested in every checkout."""
+    copy_source(machine.source)
+    await machine.follow(read_commands((ROOT / GUIDE).read_text("utf-8"), "Install"))
+    (find_packages(machine.venv) / "bot/text/en/removed.ftl").write_text("removed = Removed\n")
+    refusal = await machine.run(machine.venv / "bin/quorate", "serve", status=2)
+    assert "removed.ftl does not belong" in refusal
+    await machine.run("sh", "-ec", refusal.split("run this there: ")[1])
+    add_leftovers(machine.source)
+    await upgrade_during_vote(machine, slack)
+
+
+async def upgrade_during_vote(machine, slack):
+    workspace = Workspace(SimpleNamespace(rehearsal=slack, bot=machine))
+    await machine.run(machine.venv / "bin/python", "-c", START_VOTE, folder=machine.state)
+    await machine.start()
+    await press(slack, "U0THIRDSECTOR", "vote.for", CHANNEL)
+
+    await machine.follow(read_commands((ROOT / GUIDE).read_text("utf-8"), "Upgrade"))
+    assert hash_files(find_packages(machine.venv)) == hash_files(ROOT)
+    assert list(machine.root.glob("var/backups/*-upgrade.db"))
+    for member in ("U0DENTAL", "U0OPTOMETRY", "U0PHARMACY", "U0AHP"):
+        await press(slack, member, "vote.for", CHANNEL)
+        await workspace.told(member, "Vote recorded")
+    await until(lambda: any("10 of 12 have voted" in shown(card) for card in workspace.cards()), "all ten votes")
+
+    await machine.stop()
+    await machine.start("python", ("-c", SERVE_WITH_MOVABLE_CLOCK))
+    await close_sign_and_ratify(workspace)
+    await machine.run(machine.venv / "bin/quorate", "verify", folder=machine.state)
+
+
+async def press(slack, person, action, channel=None):
+    def find_message():
+        messages = slack.messages(channel, person) if channel else slack.dms(person)
+        return next((message for message in messages if action in slack.actions(message)), None)
+
+    message = await until(find_message, f"{action} for {person}")
+    await slack.press(person, channel or slack.dm_channel(person), message["ts"], action)
+
+
+async def close_sign_and_ratify(workspace):
+    slack = workspace.slack
+    await workspace.move(moment=next(moment for moment in await workspace.moments() if moment.endswith(":close")))
+    await press(slack, "U0SIGNATORY", "signature.sign")
+    await workspace.said("Signed by Alun Griffiths")
+    await workspace.move(to=(await workspace.moments("label"))["To the next meeting (cluster)"])
+    await workspace.move(seconds=7 * 24 * 3600)
+    await press(slack, "U0LEAD", "ratification.record")
+    form = await until(lambda: slack.view("U0LEAD"), "the form")
+    outcome = next(block["block_id"] for block in form["blocks"] if block["block_id"].startswith("outcome."))
+    present = ["lead", "gp", "pharmacy", "nursing", "ahp", "optometry"]
+    assert not (await workspace.fill_in("U0LEAD", present=present, **{outcome: "consensus"})).errors
+    await workspace.said("Carried and final")
