@@ -2,6 +2,7 @@
 
 no-power-to-decide = Dim penderfyniad: dim pŵer i benderfynu
 delegated-title-urgent = Penderfyniad brys
+delegated-how-alone = Penderfyniad brys
 delegated-channel-urgent = fel penderfyniad brys
 delegated-case-decided-by = Penderfyniad brys: { $seat }
 delegated-urgent-taken = Penderfyniad brys wedi’i wneud

@@ -2,6 +2,7 @@
 
 no-power-to-decide = No decision: no power to decide
 delegated-title-urgent = Urgent decision
+delegated-how-alone = Urgent decision
 delegated-channel-urgent = as an urgent decision
 delegated-case-decided-by = Urgent decision by: { $seat }
 delegated-urgent-taken = Urgent decision made
