@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import statistics
 import subprocess
 import sys
@@ -21,16 +22,19 @@ _NAMES = {
     "row": "bare aiohttp, one row on disk",
     "bolt": "bare Bolt, only acks",
     "quorate": "Quorate, durable vote",
+    "other": "the other checkout",
 }
+OTHER_CHECKOUT = os.environ.get("QUORATE_BENCH_AGAINST")
+"""The folder of another version of Quorate, to measure in the same rounds."""
 _next = 0
 
 
 @contextmanager
-def server(*words: str) -> Iterator[dict]:
+def server(*words: str, checkout: str | None = None) -> Iterator[dict]:
     """Start a server in its own process, and yield the JSON that it prints when it is ready."""
     process = subprocess.Popen(
         [sys.executable, "-m", "tests.bench.servers", *words],
-        stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
+        stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, cwd=checkout,
     )  # fmt: skip
     assert process.stdout is not None
     try:
@@ -78,12 +82,14 @@ def _measure(slack: str, baselines: dict[str, dict], **order: object) -> dict[st
     Quorate starts afresh, with a new vote, for each measurement. Otherwise its members would have changed their votes
     thousands of times, and its outbox would still be using the processor while the baselines were measured.
     """
-    results: dict[str, list[dict[str, float]]] = {kind: [] for kind in (*baselines, "quorate")}
+    checkouts = {"quorate": None} | ({"other": OTHER_CHECKOUT} if OTHER_CHECKOUT else {})
+    results: dict[str, list[dict[str, float]]] = {kind: [] for kind in (*baselines, *checkouts)}
     for _ in range(ROUNDS):
         for kind, baseline in baselines.items():
             results[kind].append(load(baseline, **order))
-        with server("quorate", "0", slack) as quorate:
-            results["quorate"].append(load(quorate, **order))
+        for kind, checkout in checkouts.items():
+            with server("quorate", "0", slack, checkout=checkout) as quorate:
+                results[kind].append(load(quorate, **order))
     for kind, figures in results.items():
         _print_row(_NAMES[kind], figures)
     return results
@@ -100,7 +106,7 @@ def compare() -> None:
     """Print each figure beside its baselines, and whether it meets its guard."""
     with ExitStack() as stack:
         slack = stack.enter_context(server("slack", "0"))["url"]
-        baselines = {kind: stack.enter_context(server(kind, "0", slack)) for kind in _NAMES if kind != "quorate"}
+        baselines = {kind: stack.enter_context(server(kind, "0", slack)) for kind in ("aiohttp", "row", "bolt")}
         for at_once, count in ((1, 600), (16, 3000), (64, 3000)):
             print(f"\n{at_once} at once, medians of {ROUNDS} rounds")
             results = _measure(slack, baselines, kind="closed", at_once=at_once, count=count)

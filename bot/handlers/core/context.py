@@ -18,6 +18,7 @@ from slack_sdk.web.async_client import AsyncWebClient
 from bot.handlers.core.choices import add_suffixes
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.open_homes import OpenHomes
+from bot.handlers.core.vote_rate import VoteRate
 from bot.oauth.accounts import Accounts
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.known_people import LanguageQuery, language_of
@@ -80,6 +81,7 @@ class HandlerContext:
     _changed_at: dict[str, str] = field(default_factory=dict)
     """The time of the latest change in each open form."""
     _background_tasks: set[asyncio.Task[Any]] = field(default_factory=set)
+    vote_rate: VoteRate = field(default_factory=VoteRate)
 
     @property
     def reads_files(self) -> bool:

@@ -42,9 +42,12 @@ def show_outcome(desk: HandlerContext, tap: Interaction, result: object) -> None
         and tap.view.get("callback_id") != CALLBACK_ID
     ):
         desk.run_in_background(_report_unknown_decision(desk, tap))
+    elif is_in_channel and isinstance(result, Refusal):
+        desk.run_in_background(_show_refusal(desk, tap, result))
     elif is_in_channel:
-        reply = _show_refusal(desk, tap, result) if isinstance(result, Refusal) else _show_receipt(desk, tap)
-        desk.run_in_background(reply)
+        desk.vote_rate.record(asyncio.get_running_loop().time())
+        if tap.is_ephemeral or not desk.vote_rate.is_high:
+            desk.run_in_background(_show_receipt(desk, tap))
 
 
 async def _report_unknown_decision(desk: HandlerContext, tap: Interaction) -> None:

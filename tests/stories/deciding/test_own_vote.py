@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import asyncio
 
+import pytest
+
+from bot.handlers.core import vote_rate
 from bot.handlers.votes import own_vote
 from tests.stories.deciding.talks import workspace
 from tests.stories.workspace import CHANNEL, shown
@@ -54,10 +57,11 @@ async def test_a_member_checks_their_vote_then_casts_and_changes_it_in_details(w
     assert "vote.remind" not in slack.actions(slack.view(LEAD))
 
 
-async def test_no_receipt_is_shown_in_the_channel_for_a_refused_vote_or_during_a_burst(workspace, monkeypatch):
+@pytest.mark.parametrize("limit", [(own_vote, "MAX_COMMANDS_DURING_DELAY", -1), (vote_rate, "MAX_VOTES", 0)])
+async def test_no_receipt_is_shown_in_the_channel_for_a_refused_vote_or_during_a_burst(workspace, monkeypatch, limit):
     await workspace.tap("U0FINANCE", "vote.for")
     await workspace.told("U0FINANCE", "not recorded")
-    monkeypatch.setattr(own_vote, "MAX_COMMANDS_DURING_DELAY", -1)
+    monkeypatch.setattr(*limit)
     await workspace.tap(HUW, "vote.for")
     await workspace.told(HUW, "You voted For.")
     await asyncio.sleep(own_vote.RECEIPT_DELAY_SECONDS * 5)
