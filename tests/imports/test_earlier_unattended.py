@@ -27,6 +27,7 @@ def list_presumed(rows, sheet="Decisions"):
     [
         *(WASTE, "Confidential shredding: renew", "Review the confidential reporting policy"),
         *("Approve part 2 of the roof works", "Hire a private meeting room", "Contract gwastraff cyfrinachol"),
+        *("Buy a cabinet for confidential papers", "Storage of confidential records", "Run a confidential survey"),
     ],
 )
 def test_an_everyday_subject_is_presumed_not_to_be_confidential(title):
@@ -38,6 +39,7 @@ def test_an_everyday_subject_is_presumed_not_to_be_confidential(title):
     [
         *("Approve the confidential settlement", "Confidential disposal of land", "Settle in part 2 of the meeting"),
         *(f"{WASTE} (private)", f"CONFIDENTIAL: {WASTE}", f"{WASTE} in closed session", "Confidential: waste tender"),
+        *("Dismiss the clerk, see confidential papers", "Set aside £9,000 for confidential settlement"),
     ],
 )
 def test_a_title_that_may_mark_its_row_is_not_presumed(title):
