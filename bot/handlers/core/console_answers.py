@@ -43,6 +43,7 @@ async def render_current(
         return pages.not_found(words)
     if isinstance(result, Refusal):
         done = knowing(words, console.meeting).reason(result.finding, console.meeting.terms)
+    done = "\n".join(filter(None, (done, tap.warning)))
     entered = (entered or read_entered(tap)) if read_step(tap.view)[0] == console.step.key else Entered()
     request = tap.act.request[:8]
     return render_console(console, words, replace(entered, nonce=entered.nonce or request, request=request), done)

@@ -46,6 +46,8 @@ class Interaction:
     """Quorate's own user ID in this workspace. Only events carry it."""
     app: str = ""
     """Quorate's app ID. Commands and events carry it."""
+    warning: str = ""
+    """Shown at the top of "Run meeting" by whichever handler redraws it for this request."""
 
     def entered(self, block: str) -> str:
         """Return a form field's value as text: what was typed, a date, a time or the chosen option."""

@@ -16,6 +16,8 @@ from bot.handlers.core.naming import build_ephemeral
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import TellUnseen, notify_unseen_refusal
+from bot.services.meetings.running import ItemSettled
+from bot.services.minutes.corrections import CorrectionAnswered, NotesAmended
 from bot.services.people.looking_at_meetings import MayQuery, why_not
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
@@ -130,9 +132,16 @@ async def respond_to_meeting_form(
         brief = await read_meeting_brief(desk, tap, meeting)
         return {"response_action": "update", "view": refused.page(result.finding, brief, words)}
     text = words.say(key, **facts)
+    if has_joined_notes(result):
+        text = f"{text} {words.say('notes-joined')}"
     if await refresh_parent_modal(desk, tap, text, meeting):
         return None
     return await desk.confirm(tap, note([text]))
+
+
+def has_joined_notes(result: object) -> bool:
+    """Return whether a service combined the user's notes with someone else's."""
+    return isinstance(result, NotesAmended | CorrectionAnswered | ItemSettled) and result.has_joined_notes
 
 
 async def refresh_parent_modal(desk: HandlerContext, tap: Interaction, text: str, meeting: str = "") -> bool:

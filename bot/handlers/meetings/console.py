@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.handlers.core.console_answers import read_entered, redraw_console, render_current
 from bot.handlers.core.context import get_meeting_below
 from bot.handlers.core.meeting_answers import (
+    has_joined_notes,
     make_meeting_handler,
     read_meeting_brief,
     refresh_parent_modal,
@@ -74,6 +75,7 @@ async def _press_on_console(desk: HandlerContext, tap: Interaction, handler: Han
     if isinstance(saved, FieldErrors):
         await desk.update_modal(tap, form.amend(tap.view, await _describe_notes_error(desk, tap, saved)))
         return None
+    tap = await _warn_if_joined(desk, tap, saved)
     if tap.name in _ABOUT_CURRENT_ITEM and await _has_moved_on(desk, tap):
         await redraw_console(desk, tap, refuse_unknown("step-changed"))
         return None
@@ -120,6 +122,18 @@ async def _save_notes(desk: HandlerContext, tap: Interaction) -> object:
     return await desk.store.run(save_notes, command)
 
 
+async def _warn_if_joined(desk: HandlerContext, tap: Interaction, saved: object) -> Interaction:
+    """If two people's notes were joined, return the request with a warning for the screen.
+
+    The warning is also sent privately, because the screen may be closed, or covered by a form.
+    """
+    if not has_joined_notes(saved):
+        return tap
+    words = await desk.words(tap)
+    await desk.confirm(tap, forms.render_joined_notes(tap.view, words))
+    return replace(tap, warning=words.say("notes-joined"))
+
+
 async def _describe_notes_error(desk: HandlerContext, tap: Interaction, result: FieldErrors) -> dict[str, str]:
     words, block = await desk.words(tap), _find_notes(tap) or {}
     return {block["block_id"]: " ".join(words.field_error(finding, None) for finding in result.errors.values())}
@@ -132,12 +146,17 @@ async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
         return {"response_action": "errors", "errors": await _describe_notes_error(desk, tap, saved)}
     if isinstance(saved, Refusal):
         return {"response_action": "update", "view": await render_current(desk, tap, saved)}
+    tap = await _warn_if_joined(desk, tap, saved)
+    if tap.warning and not await _has_moved_on(desk, tap):  # The step could take the notes off the screen.
+        return {"response_action": "update", "view": await render_current(desk, tap)}
     return await submit_step(desk, tap, has_saved_notes=saved is not None)
 
 
 async def save_on_close(desk: HandlerContext, tap: Interaction) -> Answer:
     """Save the notes when the screen is hidden. If they cannot be saved, send them back so that they are not lost."""
-    if isinstance(await _save_notes(desk, tap), Refusal | FieldErrors) and (block := _find_notes(tap)):
+    saved = await _save_notes(desk, tap)
+    await _warn_if_joined(desk, tap, saved)
+    if isinstance(saved, Refusal | FieldErrors) and (block := _find_notes(tap)):
         await desk.confirm(tap, forms.render_unsaved_notes(tap.entered(block["block_id"]), await desk.words(tap)))
     return None
 

@@ -15,3 +15,8 @@ def merge_notes(shown: str, typed: str, stored: str) -> str:
     before, after, current = shown.splitlines(), typed.splitlines(), stored.splitlines()
     retained = [line for line in current if line in after or line not in before]
     return "\n".join([*retained, *(line for line in after if line not in before and line not in current)])
+
+
+def is_joined(merged: str, typed: str, stored: str) -> bool:
+    """Return whether a merge produced notes that neither person wrote, which someone should therefore check."""
+    return merged not in (clean_text(typed, lines=True), stored)

@@ -13,11 +13,11 @@ from bot.services.common.roles import Role
 from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
+    from collections.abc import Collection, Iterable, Mapping
     from datetime import datetime
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body, CastBallotFact, Decision, Mandate
+    from storage.facts import Body, CastBallotFact, Decision, Mandate, RecordedVote
     from storage.transaction import Transaction
 
 
@@ -154,6 +154,13 @@ def send_confidential_copies(tx: Transaction, decision: Decision, *, but: Collec
 def refresh_receipt(tx: Transaction, ballot: CastBallotFact) -> None:
     """Refresh a ballot's receipt, so that it shows what has happened to the vote since."""
     tx.redraw(key=f"receipt:{ballot.decision}:{ballot.id}:{ballot.cast_by}")
+
+
+def refresh_disputed_receipts(tx: Transaction, votes: Iterable[RecordedVote]) -> None:
+    """Refresh the receipt of each recorded vote that is disputed, because it asks the member to vote again."""
+    for vote in votes:
+        if vote.disowned:
+            tx.redraw(key=f"recorded-receipt:{vote.decision}:{vote.ballot}:{vote.person}")
 
 
 def notify_about_body(

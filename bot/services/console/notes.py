@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.notes import NOTE_LIMIT, merge_notes
+from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
 from bot.services.common.fields import FieldErrors, check_words
 from bot.services.common.refusals import refuse_unknown
 from bot.services.minutes.corrections import AmendNotes, NotesAmended, amend_notes, amended
@@ -42,7 +42,12 @@ def save_notes(tx: Transaction, command: SaveNotes) -> NotesAmended | Refusal | 
     if (error := check_words(notes, name="note", limit=NOTE_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"note": error})
     if meeting.sitting.state is SittingState.CLOSED:
-        return amend_notes(tx, AmendNotes(act=command.act, meeting=item.meeting, notes={item.id: notes}))
+        typed, shown = {item.id: command.typed}, {f"note.{item.id}": command.shown}
+        return amend_notes(tx, AmendNotes(act=command.act, meeting=item.meeting, notes=typed, shown=shown))
     if (finding := unfit_at(tx, "item", meeting, command.act.person)) is not None:
         return refuse_at(tx, "item", finding, meeting)
-    return NotesAmended(meeting=item.meeting, changed=len(amended(tx, meeting, {item.id: notes}, {})))
+    return NotesAmended(
+        meeting=item.meeting,
+        changed=len(amended(tx, meeting, {item.id: notes}, {})),
+        has_joined_notes=is_joined(notes, command.typed, item.note),
+    )

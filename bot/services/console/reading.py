@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Finding
 from bot.services.console.starting import Expected, list_expected
 from bot.services.console.steps import MeetingStep, Stage, find_step
 from bot.services.meetings.closing_checks import Unheard, still_to_ask
@@ -13,12 +14,13 @@ from bot.services.meetings.ratification import AskedToRatify, find_ratifying_mee
 from bot.services.meetings.replacing import list_replaceable
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
-from bot.services.people.meeting_hours import before_its_time, dispersed
+from bot.services.people.meeting_hours import before_its_time
 from bot.services.read_models.meeting import brief_of_house, meeting_known_to
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.record.budgets import budgets_now
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.rules_input import load_facts
+from bot.services.votes.ballots import check_ballot
 from bot.services.votes.show_of_hands import HandsQuery, ShowOfHands, find_show_of_hands
 from storage.facts import StandingItem
 
@@ -28,7 +30,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.ratification_votes import MeetingAsked
-    from storage.facts import ActionPoint, AgendaItem
+    from storage.facts import ActionPoint, AgendaItem, Decision
     from storage.transaction import Transaction
 
 _SHOWS_DECISION = frozenset({Stage.VOTE, Stage.TIE, Stage.CONFIRMATION, Stage.RESULT})
@@ -49,7 +51,7 @@ class Console:
     expected: tuple[Expected, ...] = ()
     """The people to tick at the start."""
     outstanding: tuple[str, ...] = ()
-    """The seats that can still vote on the open motion."""
+    """The seats whose vote on the open motion can still be cast or recorded."""
     unheard: Unheard | None = None
     ratification: MeetingAsked | None = None
     hands: ShowOfHands | None = None
@@ -60,6 +62,8 @@ class Console:
     """How many corrections to the minutes that are up for approval were accepted."""
     has_dispersed: bool = False
     """The meeting is being entered afterwards, so members can no longer vote online."""
+    not_awaited: frozenset[str] = frozenset()
+    """The outstanding seats in which no one can vote for themselves, because the meeting has ended."""
 
     @property
     def is_waiting(self) -> bool:
@@ -82,7 +86,7 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         actor_name=actor.name if actor else "",
         item=next((entry for entry in shown.items if entry.item.id == step.item), None),
         is_hidden=is_item_hidden(tx, step.item, reader),
-        has_dispersed=dispersed(meeting.terms, meeting.meeting, tx.now()) is not None,
+        has_dispersed=shown.has_dispersed,
         is_early=before_its_time(meeting, tx.now()) is not None,
     )
     if shown.reader is None or not shown.reader.may_run or console.is_hidden:
@@ -114,12 +118,21 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
         listed = find_show_of_hands(tx, HandsQuery(act=query.act, decision=step.decision))
         console = replace(console, hands=listed if isinstance(listed, ShowOfHands) and listed.hands else None)
     if step.stage is Stage.VOTE and (vote := tx.decision(step.decision)) is not None:
+        outstanding = list_outstanding_votes(tx.terms_on(vote), load_facts(tx, vote))
         return replace(
             console,
-            outstanding=list_outstanding_votes(tx.terms_on(vote), load_facts(tx, vote)),
+            outstanding=outstanding,
+            not_awaited=frozenset(
+                seat for seat in outstanding if console.has_dispersed and not _can_vote(tx, meeting, vote, seat)
+            ),
             unheard=still_to_ask(tx, ItemQuery(act=query.act, about=vote.id)),
         )
     return console
+
+
+def _can_vote(tx: Transaction, meeting: MeetingFacts, vote: Decision, seat: str) -> bool:
+    person = meeting.there.get(seat)
+    return person is not None and not isinstance(check_ballot(tx, vote, tx.terms_on(vote), person, seat), Finding)
 
 
 def _add_matters_arising(tx: Transaction, console: Console, item: AgendaItem) -> Console:

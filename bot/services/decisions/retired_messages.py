@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.alternates.offers import refresh_cover_messages
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import refresh_notification
+from bot.services.common.messages import refresh_disputed_receipts, refresh_notification
 from bot.services.record.awaited_rulings import redraw_rulings
 
 if TYPE_CHECKING:
@@ -34,7 +34,9 @@ def retire(tx: Transaction, facts: DecisionFacts) -> None:
 def _refresh_receipts(tx: Transaction, facts: DecisionFacts) -> None:
     """Refresh each ballot's receipt with its original data, including the choice that the ballot replaced."""
     latest: dict[str, CastBallotFact] = {}
-    recorded = {vote.ballot for vote in tx.recorded_votes(facts.decision.id)}
+    votes = tx.recorded_votes(facts.decision.id)
+    refresh_disputed_receipts(tx, votes)
+    recorded = {vote.ballot for vote in votes}
     for ballot in tx.ballots(facts.decision.id, live_only=False):
         prior = latest.get(ballot.seat)
         overtaken = prior is not None and not ballot.live and _is_out_of_order(ballot, prior)

@@ -12,7 +12,7 @@ from bot.services.agenda.from_below import answer_below
 from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import AFTER_A_VOTE, note_outcome
 from bot.services.agenda.leftovers import next_agenda
-from bot.services.agenda.notes import NOTE_LIMIT, merge_notes
+from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
 from bot.services.agenda.unfinished import is_unfinished
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.files import Wanted, send_file
@@ -78,6 +78,7 @@ class ItemSettled:
     meeting: str
     title: str
     following: str
+    has_joined_notes: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -147,7 +148,13 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
 
     refresh_panel(tx, meeting)
     retell_invited(tx, meeting, item.id)
-    return ItemSettled(item=item.id, meeting=meeting.meeting.id, title=item.title, following=following)
+    return ItemSettled(
+        item=item.id,
+        meeting=meeting.meeting.id,
+        title=item.title,
+        following=following,
+        has_joined_notes=is_joined(note, command.note, item.note),
+    )
 
 
 def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:

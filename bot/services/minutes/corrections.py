@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.terms.titles import Title, elsewhere_of
-from bot.services.agenda.notes import NOTE_LIMIT, merge_notes
+from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.files import Tongue, Wanted, send_file
 from bot.services.common.permissions import not_met
@@ -55,6 +55,7 @@ class AmendNotes:
 class NotesAmended:
     meeting: str
     changed: int
+    has_joined_notes: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -90,6 +91,7 @@ class AnswerCorrection:
 class CorrectionAnswered:
     meeting: str
     taken: bool
+    has_joined_notes: bool = False
 
 
 def amend_notes(
@@ -108,7 +110,7 @@ def amend_notes(
         finding = not_met(meeting.terms, "minutes-sent-already", "meeting")
     if finding is not None:
         return refuse_at(tx, "minutes-noting", finding, meeting)
-    notes, elsewhere = _merge_with_saved(tx, command)
+    notes, elsewhere, has_joined = _merge_with_saved(tx, command)
     errors, summary = wrong_notes(notes, elsewhere), clean_text(command.summary or "", lines=True)
     if (error := check_words(summary, name="text", limit=WORDS_LIMIT, required=is_sent)) is not None:
         errors["summary"] = error
@@ -127,18 +129,23 @@ def amend_notes(
             answer,
             changed,
         )
-    return NotesAmended(meeting=meeting.meeting.id, changed=len(changed))
+    return NotesAmended(meeting=meeting.meeting.id, changed=len(changed), has_joined_notes=has_joined)
 
 
 def _merge_with_saved(
     tx: Transaction, command: AmendNotes | AnswerCorrection
-) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
-    """Return the form's notes and translations, with whatever has been saved since it was opened."""
+) -> tuple[dict[str, str], dict[str, dict[str, str]], bool]:
+    """Return the form's notes and translations, with whatever has been saved since, and whether any were joined."""
     items = (item for item in tx.items(command.meeting) if not is_item_hidden(tx, item.id, command.act.person))
     saved = {item.id: item.note for item in items}
+    joined: list[bool] = []
 
     def merge(name: str, typed: str, stored: str) -> str:
-        return merge_notes(command.shown[name], typed, stored) if name in command.shown else typed
+        if name not in command.shown:
+            return typed
+        merged = merge_notes(command.shown[name], typed, stored)
+        joined.append(is_joined(merged, typed, stored))
+        return merged
 
     notes = {item: merge(f"note.{item}", typed, saved.get(item, "")) for item, typed in command.notes.items()}
     elsewhere = {}
@@ -148,7 +155,7 @@ def _merge_with_saved(
             language: merge(f"note-{language}.{item}", typed, stored.get(language, ""))
             for language, typed in by_language.items()
         }
-    return notes, elsewhere
+    return notes, elsewhere, any(joined)
 
 
 def wrong_notes(notes: Mapping[str, str], elsewhere: Mapping[str, Mapping[str, str]]) -> dict[str, Finding]:
@@ -240,7 +247,7 @@ def answer_correction(
     if finding is not None:
         return refuse_at(tx, "minutes-noting", finding, meeting)
     words = clean_text(command.words, lines=True)
-    notes, elsewhere = _merge_with_saved(tx, command)
+    notes, elsewhere, has_joined = _merge_with_saved(tx, command)
     errors = wrong_notes(notes, elsewhere) if command.taken else {}
     if (error := check_words(words, name="text", limit=WORDS_LIMIT, required=not command.taken)) is not None:
         errors["words"] = error
@@ -257,7 +264,9 @@ def answer_correction(
         send_redraft(tx, meeting, request, answer_id, changed)
     for person in _list_responders(tx, meeting):
         retell_at(tx, "minutes-correction", meeting, person, request.id, correction=request.id)
-    return CorrectionAnswered(meeting=meeting.meeting.id, taken=command.taken)
+    return CorrectionAnswered(
+        meeting=meeting.meeting.id, taken=command.taken, has_joined_notes=has_joined and command.taken
+    )
 
 
 def _record_request(tx: Transaction, meeting: MeetingFacts, words: str) -> str:

@@ -240,6 +240,8 @@ class DecisionBrief:
     """The meeting whose agenda has it, if it was referred or deferred."""
     proposed_by: str = ""
     """The member who proposed it, if someone else started the vote. It is read with the outlook or result."""
+    meeting_at: datetime | None = None
+    """For a motion with recorded votes, when its meeting was held."""
 
     @property
     def is_being_recorded(self) -> bool:

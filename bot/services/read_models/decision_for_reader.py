@@ -86,8 +86,7 @@ def brief_of(
         **(_name_people(tx, facts, signing, recorded, with_proposer=is_full) if names else {}),
         **_describe_stage(facts),
         money=money_brief(tx, decision, presiding.person if presiding else None),
-        recorded=recorded,
-        taken_down=frozenset(vote.ballot for vote in recorded).intersection(facts.live_votes if recorded else ()),
+        **_describe_recorded(tx, facts, recorded),
         presiding=presiding.person if presiding else None,
         dispute=dispute_of(tx, facts),
         **signing,
@@ -116,6 +115,15 @@ def _name_people(
     proposal = tx.proposal_behind(decision.id) if with_proposer and decision.channel is Channel.REMOTE else None
     proposer = proposal.proposed_by if proposal and proposal.proposed_by != decision.opened_by else ""
     return {"proposed_by": proposer, "names": _load_names(tx, facts, signing, recorded, proposer)}
+
+
+def _describe_recorded(tx: Transaction, facts: DecisionFacts, recorded: tuple[RecordedVote, ...]) -> dict[str, Any]:
+    meeting = tx.meeting(facts.room.meeting) if recorded and facts.room else None
+    return {
+        "recorded": recorded,
+        "meeting_at": meeting.held_at if meeting else None,
+        "taken_down": frozenset(vote.ballot for vote in recorded).intersection(facts.live_votes if recorded else ()),
+    }
 
 
 def _describe_stage(facts: DecisionFacts) -> dict[str, Any]:

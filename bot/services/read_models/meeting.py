@@ -18,7 +18,7 @@ from bot.services.people.at_meeting import days_off, load_meeting
 from bot.services.people.confidence import decision_told
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
-from bot.services.people.meeting_hours import EARLY
+from bot.services.people.meeting_hours import EARLY, dispersed
 from bot.services.people.room import THERE
 from bot.services.people.seats import held_on, judged_as_of, terms_on
 from bot.services.people.short_notice import ShortNotice, read_short_notice
@@ -109,6 +109,11 @@ class MeetingBrief:
         zone = ZoneInfo(self.terms.time_zone)
         over = self.meeting.held_at.astimezone(zone).date() < self.now.astimezone(zone).date()
         return over and self.sitting.state is SittingState.CALLED
+
+    @property
+    def has_dispersed(self) -> bool:
+        """Whether it must have ended, so that no one can join it or vote online."""
+        return dispersed(self.terms, self.meeting, self.now) is not None
 
     @property
     def was_reported(self) -> bool:

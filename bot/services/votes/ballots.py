@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Capacity, Choice
+from bot.rules.facts.record import Capacity, Channel, Choice
 from bot.services.alternates.offers import end_proxies_by, refresh_cover_messages
 from bot.services.common.crowds import is_crowd
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import notify, refresh_card, refresh_receipt
+from bot.services.common.messages import notify, refresh_card, refresh_disputed_receipts, refresh_receipt
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.missed import vote_lost
@@ -199,6 +199,8 @@ def _log_and_notify(
     notify(tx, "receipt", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=receipt_data)
     if previous is None:
         tx.redraw(decision=decision.id, to=ballot.cast_by)
+        if decision.channel is Channel.MEETING:
+            refresh_disputed_receipts(tx, (vote for vote in tx.recorded_votes(decision.id) if vote.seat == ballot.seat))
     elif ballot.live:
         refresh_receipt(tx, previous)
     closes_at = (call_vote_if_opposed(tx, decision) if ballot.choice is Choice.AGAINST else None) or decision.closes_at

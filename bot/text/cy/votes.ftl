@@ -494,6 +494,7 @@ nobody-signs = Nid oes neb mewn swydd a all lofnodi hyn. { $count ->
     [0] Mae angen enwi llofnodwr ar gyfer { $body }.
    *[other] Gall { $who } enwi llofnodwr ar gyfer { $body }.
  } Peidiwch â gweithredu na gwario nes bydd wedi’i lofnodi.
+item-being-recorded = Mae pleidleisiau’r cyfarfod yn cael eu cofnodi: { $decision }.
 item-vote-open = Mae pleidlais ar agor: { $decision }. { $voted ->
     [one] Un bleidlais hyd yma.
    *[other] Pleidleisiau hyd yma: { $voted }.

@@ -528,6 +528,7 @@ nobody-signs = No one in post can sign this. { $count ->
     [0] { $body } needs to name a signatory.
    *[other] { $who } can name a signatory for { $body }.
  } Do not act or spend until it is signed.
+item-being-recorded = Votes from the meeting are being recorded for { $decision }.
 item-vote-open = A vote is open on { $decision }: { $voted ->
     [one] one vote so far.
    *[other] { $voted } votes so far.

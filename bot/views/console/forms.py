@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from bot.services.meetings.running import can_reopen
 from bot.text import title_of
@@ -19,6 +19,8 @@ from bot.views.meetings.pages import waiting
 from bot.views.meetings.recalled import recalled
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
@@ -72,3 +74,10 @@ def render_declarer(brief: MeetingBrief, words: Words) -> Block:
 def render_unsaved_notes(notes: str, words: Words) -> Message:
     lead = words.say("console-notes-unsaved")
     return message([lead], [section(lead), render_quote(notes)])
+
+
+def render_joined_notes(screen: Mapping[str, Any], words: Words) -> Message:
+    """Say that two versions of the notes were kept, and name the item that `screen` shows."""
+    lead = words.say("notes-joined")
+    titles = [render_quote(block["text"]["text"]) for block in screen["blocks"] if block["type"] == "header"]
+    return message([lead], [section(lead), *titles])

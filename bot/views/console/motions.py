@@ -142,7 +142,13 @@ def render_hands(console: Console, entered: Entered, words: Words) -> Middle:
 def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     motion, terms, key = get_motion(console), console.meeting.terms, console.step.key
     turnout = words.say("card-voted", unit="seat", voted=motion.voted, all=motion.voted + len(console.outstanding))
-    lead = section(strong(turnout), _describe_outstanding(console, words))
+    awaited = [seat for seat in console.outstanding if seat not in console.not_awaited]
+    unrecorded = [seat for seat in console.outstanding if seat in console.not_awaited]
+    lead = section(
+        strong(turnout),
+        _name_voters(console, "console-waiting-for", awaited, words),
+        _name_voters(console, "console-no-vote", unrecorded, words),
+    )
     blocks = [
         render_quote(motion.decision.text),
         {**lead, "block_id": WAITING_FOR if console.outstanding else "turnout"},
@@ -150,14 +156,12 @@ def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     refresh = button("meeting.run", words.say("button-look-again"), console.meeting.meeting.id)
     menu = [button("console.hands", words.say("console-how-hands"), key)] if console.hands else []
     people = {entry.seat: entry.person for entry in console.meeting.presences if entry.state in ("present", "acting")}
-    if can_vote := not console.has_dispersed and any(
-        people.get(seat) == console.reader for seat in console.outstanding
-    ):
+    if can_vote := any(people.get(seat) == console.reader for seat in awaited):
         votes = (button(f"vote.{choice}", words.say(f"choice-{choice}"), motion.decision.id) for choice in Choice)
         blocks.append(actions("vote", *votes))
     details, submit = (
         _describe_reach(console, words),
-        "console-close-anyway" if console.outstanding else "title-close-vote",
+        "console-close-anyway" if awaited or (unrecorded and not motion.voted) else "title-close-vote",
     )
     if console.is_waiting:
         details.append(words.say("console-waiting-vote", who=name_person(console, console.step.actor, words)))
@@ -173,18 +177,18 @@ def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     return Middle(blocks=blocks, submit=submit, buttons=buttons, menu=menu, details=details)
 
 
-def _describe_outstanding(console: Console, words: Words) -> str:
+def _name_voters(console: Console, key: str, seats: list[str], words: Words) -> str:
     brief = console.meeting
     present = {entry.seat: entry.person for entry in brief.presences if entry.state in ("present", "acting")}
     names = [
         name_person(console, present[seat], words)
         if seat in present
         else words.say("console-proxy-of", member=holder_of(brief.terms, seat, words))
-        for seat in console.outstanding
+        for seat in seats
     ]
     if len(names) > MAX_WAITING:
         names[MAX_WAITING - 1 :] = [words.say("console-others", count=len(names) - MAX_WAITING + 1)]
-    return words.say("console-waiting-for", names=words.listing(names)) if names else ""
+    return words.say(key, names=words.listing(names)) if names else ""
 
 
 def _describe_reach(console: Console, words: Words) -> list[str]:

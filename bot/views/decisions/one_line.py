@@ -13,9 +13,11 @@ if TYPE_CHECKING:
 TITLE = 150
 
 
-def put_line(put: PutBrief, words: Words) -> str:
+def put_line(put: PutBrief, words: Words, *, has_dispersed: bool = False) -> str:
     """Describe a motion put under an agenda item, with its result or its turnout so far."""
     named = words.say("named", ref=put.decision.ref, title=own(put.decision.title, TITLE))
+    if put.is_open and has_dispersed:
+        return words.say("item-being-recorded", decision=named)
     if put.is_open:
         return words.say("item-vote-open", decision=named, voted=put.voted)
     ended = ended_as(put.outcome, put.dispute, words) if put.outcome is not None else words.say("result-withdrawn")

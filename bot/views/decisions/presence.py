@@ -53,6 +53,8 @@ def so_far(brief: DecisionBrief, words: Words) -> str:
 
 def list_outstanding(brief: DecisionBrief, words: Words) -> list[str]:
     """Name the votes at a meeting that can still be cast, although the turnout does not show them."""
+    if brief.is_being_recorded:
+        return []
     voted, total = count_turnout(brief)
     present = [seat for seat in brief.outstanding if brief.room is not None and seat in brief.room.there]
     by_proxy = [seat for seat in brief.outstanding if seat not in present]

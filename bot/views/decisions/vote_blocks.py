@@ -81,7 +81,7 @@ def format_title(brief: DecisionBrief, words: Words) -> str:
 
 def list_status_facts(brief: DecisionBrief, words: Words) -> list[str]:
     """List what follows the deadline on the status line."""
-    is_at_meeting = brief.closes_at is None and brief.channel == "meeting"
+    is_at_meeting = brief.closes_at is None and brief.channel == "meeting" and not brief.is_being_recorded
     return [*([words.say("card-members-present")] if is_at_meeting else []), *_list_cost(brief, words)]
 
 

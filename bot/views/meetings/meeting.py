@@ -175,7 +175,7 @@ def coming(brief: MeetingBrief, words: Words) -> tuple[str, list[Block]]:
     """Return the reader's reply to the notice, if any, and the buttons that give or change it."""
     meeting, away = brief.meeting.id, away_button(brief, words)
     if brief.sitting.state != "called":
-        return "", [button("meeting.here", words.say("button-here"), meeting), away]
+        return "", [away] if brief.has_dispersed else [button("meeting.here", words.say("button-here"), meeting), away]
     reader = brief.reader.person if brief.reader is not None else ""
     match next((presence.state.value for presence in brief.presences if reader and presence.person == reader), ""):
         case "apologies":
@@ -235,7 +235,7 @@ def vote_line(brief: MeetingBrief, put: PutBrief, words: Words) -> str:
 
     Also warn if too few members can vote for it to be carried.
     """
-    line = put_line(put, words)
+    line = put_line(put, words, has_dispersed=brief.has_dispersed)
     if put.quorum is None:
         return line
     if put.quorum[:3] != brief.quorum[:3]:
@@ -247,9 +247,12 @@ def vote_line(brief: MeetingBrief, put: PutBrief, words: Words) -> str:
 
 def _render_live_buttons(brief: MeetingBrief, words: Words) -> Block:
     meeting = brief.meeting.id
+    agenda = button("meeting.run", words.say("button-agenda"), meeting)
+    if brief.has_dispersed:
+        return render_buttons("meeting", [agenda, *declaring(brief, words)])
     buttons = [
         button("meeting.here", words.say("button-here"), meeting),
-        button("meeting.run", words.say("button-agenda"), meeting),
+        agenda,
         *declaring(brief, words),
         button("meeting.leave", words.say("button-leave"), meeting),
         away_button(brief, words),

@@ -58,7 +58,26 @@ def recorded_receipt(brief: DecisionBrief, data: Data, words: Words, *, changing
     elif incorrect or can_change:
         blocks.append(actions("object", incorrect, buttons.change(brief, words) if can_change else None))
     summary = [words.say("receipt-notified") if is_own else words.say("recorded-receipt-notified", who=recorder)]
-    return render_notice(brief, words, [recorded, ended], *blocks, summary=summary)
+    return render_notice(
+        brief, words, [recorded, _describe_meeting(brief, vote, words), ended], *blocks, summary=summary
+    )
+
+
+def _describe_meeting(brief: DecisionBrief, vote: RecordedVote, words: Words) -> str:
+    """Give the date of the meeting, if the vote was recorded on a later day."""
+    held, entered = (words.past(moment, brief.terms.time_zone) for moment in (brief.meeting_at or vote.at, vote.at))
+    return "" if held == entered else words.say("hands-meeting-date", date=held)
+
+
+def _ask_again(brief: DecisionBrief, vote: RecordedVote, words: Words) -> str:
+    """Ask for a vote in place of an incorrect one. Return "" if it has been given, or no longer can be."""
+    if not running(brief) or (not vote.proxy and brief.reader is not None and brief.reader.my_ballot is not None):
+        return ""
+    if not brief.is_being_recorded:
+        return by_when(brief, words)
+    if vote.proxy or not vote.by_show_of_hands or brief.meeting_at is None:
+        return ""
+    return words.say("hands-enter-own", date=words.past(brief.meeting_at, brief.terms.time_zone))
 
 
 def _describe_recorded(brief: DecisionBrief, vote: RecordedVote, choice: str, words: Words) -> str:
@@ -75,9 +94,12 @@ def _describe_recorded(brief: DecisionBrief, vote: RecordedVote, choice: str, wo
 
 def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> Message:
     objected = words.say("recorded-objected")
-    if running(brief):
-        lines = [objected, words.say("recorded-objected-void"), by_when(brief, words)]
-        return render_notice(brief, words, lines, *([] if vote.proxy else [buttons.voting(brief, words)]))
+    if running(brief) or (vote.disowned and vote.ballot not in brief.taken_down):
+        request = _ask_again(brief, vote, words)
+        lines = [objected, words.say("recorded-objected-void"), request]
+        return render_notice(
+            brief, words, lines, *([] if vote.proxy or not request else [buttons.voting(brief, words)])
+        )
     if vote.withdrawn_at is not None:
         return render_notice(brief, words, [words.say("recorded-stands-again")], buttons.explain(brief, words))
     rows = (

@@ -78,7 +78,8 @@ def _render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool) -> l
     if brief.periods.discussed_until:
         rule = discussion(brief.terms, brief.terms.classes[brief.opened_as or brief.decision_class], brief.channel)
         lines.append(by_when(brief, words) + words.cited(rule.clause if rule else ""))
-    closes = "details-closes" if brief.closes_at else "card-members-present"
+    at_meeting = "card-being-recorded" if brief.is_being_recorded else "card-members-present"
+    closes = "details-closes" if brief.closes_at else at_meeting
     first, *rest = [*lines, words.say(closes, moment=closing_time(brief, words))]
     if can_vote(brief) or (changing and can_change_vote(brief)):
         return [section(strong(first), *rest), *render_choices(brief, words)]

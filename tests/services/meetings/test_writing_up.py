@@ -1,4 +1,4 @@
-"""Entering a meeting afterwards: the time limits and the proxies that count."""
+"""Entering a meeting afterwards: the time limits, the proxies that count and the notes."""
 
 from __future__ import annotations
 
@@ -7,13 +7,16 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.rules.terms.titles import elsewhere_of
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from tests.services.alternates.naming import answer, lodge
 from tests.services.meeting_world import HELD, SEVEN, called, gathered, put
 from tests.services.meetings.test_everybody_heard import sits
-from tests.services.world import SECRETARY, refused
+from tests.services.world import PEOPLE, SECRETARY, refused
 
 SECOND = timedelta(seconds=1)
 
@@ -39,3 +42,15 @@ async def test_a_proxy_counts_if_it_covers_the_meeting_and_not_the_day_of_entry(
     world.now = HELD + timedelta(days=2)
     decision = (await put(world, meeting)).decision
     assert [proxy.grantor for proxy in await world.look(lambda tx: tx.proxies(decision))] == counted
+
+
+@pytest.mark.parametrize(("typed", "kept"), [("", "Croeso."), ("Helo.", "Croeso.\nHelo.")])
+async def test_a_translation_that_was_saved_while_the_form_was_open_is_kept(world, typed, kept):
+    meeting = await gathered(world)
+    await world.do(close_meeting, CloseMeeting, PEOPLE["lead"], meeting=meeting, confirmed=True)
+    item = (await world.look(lambda tx: tx.items(meeting)))[0].id
+    form = {"meeting": meeting, "notes": {item: "Welcome."}, "shown": {f"note.{item}": "", f"note-cy.{item}": ""}}
+    await world.do(amend_notes, AmendNotes, PEOPLE["lead"], elsewhere={item: {"cy": "Croeso."}}, **form)
+    result = await world.do(amend_notes, AmendNotes, SECRETARY, elsewhere={item: {"cy": typed}}, **form)
+    assert result.has_joined_notes == bool(typed)
+    assert elsewhere_of((await world.look(lambda tx: tx.item(item))).note) == {"cy": kept}

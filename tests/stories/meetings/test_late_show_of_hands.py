@@ -41,9 +41,13 @@ async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_
     await secretary.submit(text=MOTION)
     assert secretary.options("how") == ["Agreed by consensus", "Show of hands"]
     await secretary.submit(how="hands")
-    card = await workspace.said("Votes from the meeting are being recorded")
+    card = await workspace.said("Votes from the meeting are being recorded:")
     assert "Vote now" not in shown(card)
     assert "vote.for" not in str(card)
+    assert "Open to members present" not in shown(card)
+    panel = await workspace.said("being recorded for")
+    assert "A vote is open" not in shown(panel)
+    assert "meeting.here" not in str(panel)
     await secretary.choose("most", "For")
     await secretary.choose("against", ["gp", "dental"])
     await secretary.submit()
@@ -55,16 +59,49 @@ async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_
     assert f"RESOLVED (10 for, 2 against): {MOTION}" in minutes
 
 
+async def test_no_one_is_awaited_who_cannot_vote(workspace):
+    secretary, chair = await start_late(workspace, timedelta(days=2)), console(workspace)
+    await secretary.go_to("Winter pressures")
+    await secretary.put(MOTION, "hands")
+    await secretary.choose("most", "For")
+    await secretary.choose("none", ["pharmacy"])
+    for text in (await secretary.submit(), await chair.open()):
+        assert "No vote recorded: Anita Desai" in text
+        assert "Waiting for" not in text
+    assert chair.submit_label == "Close vote"
+    assert "11 for" in await chair.submit()
+
+
+async def wait_for_buttons_to_go(workspace, user):
+    await workspace.until(lambda: "vote.against" not in str(find_objection(workspace, user)), "no vote buttons")
+    text = shown(find_objection(workspace, user))
+    assert "That vote no longer counts." in text
+    assert "Choose how" not in text
+
+
+def find_objection(workspace, user):
+    return next(message for message in workspace.slack.dms(user) if "You said the vote" in shown(message))
+
+
 async def test_a_member_whose_hand_was_recorded_wrongly_does_not_lose_their_vote(workspace):
+    held = datetime.fromisoformat(day(workspace, 10))
+    meeting = f"at the meeting on {held.day} {held:%b}"
     secretary = await start_late(workspace, timedelta(days=2))
     await secretary.go_to("Winter pressures")
     await secretary.put(MOTION, "hands")
     await secretary.choose("most", "For")
     await secretary.submit()
-    await workspace.answer(GP, "show of hands", "vote.object")
-    await workspace.fill_in(GP)
-    await workspace.answer(GP, "being recorded", "vote.against")
-    assert "11 for, 1 against" in await console(workspace, LEAD).close_vote()
+    for user in (GP, "U0PHARMACY"):
+        await workspace.answer(user, f"The vote was taken {meeting}", "vote.object")
+        await workspace.fill_in(user)
+        await workspace.told(user, f"Choose how you voted {meeting}")
+    await workspace.answer(GP, "Choose how you voted", "vote.against")
+    await wait_for_buttons_to_go(workspace, GP)
+    chair = console(workspace, LEAD)
+    assert "Waiting for Anita Desai" in await chair.open()
+    assert chair.submit_label == "Close vote anyway"
+    assert "10 for, 1 against" in await chair.submit()
+    await wait_for_buttons_to_go(workspace, "U0PHARMACY")
 
 
 async def test_a_show_of_hands_that_is_never_entered_can_still_be_closed(workspace):

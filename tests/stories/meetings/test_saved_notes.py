@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from tests.stories.meetings.running import SECRETARY, begun, console, workspace
+import pytest
+
+from tests.stories.meetings.running import GP, SECRETARY, begun, console, workspace
 
 __all__ = ["workspace"]
 
+JOINED = "Both versions were kept"
 INTEREST = "Huw Bevan declared an interest in dental outreach."
 
 
@@ -44,7 +47,7 @@ async def test_deferring_an_item_keeps_a_note_that_was_saved_while_the_form_was_
     await secretary.open()
     await secretary.choose("notes", "Wait for May.\nBeds are short.")
     await workspace.slack.close(SECRETARY)
-    await chair.submit(note="Wait for June.")
+    assert JOINED in await chair.submit(note="Wait for June.")
     minutes = await chair.close_meeting(confirmed="yes")
     assert minutes.index("Beds are short.") < minutes.index("Wait for June.")
     assert "Wait for May." not in minutes
@@ -59,6 +62,46 @@ async def test_two_people_who_edit_the_minutes_at_once_both_keep_their_notes(wor
     first, second, *_ = (block["block_id"] for block in chair.view["blocks"] if block["type"] == "input")
     await workspace.slack.command(SECRETARY, secretary.channel, "/quorate minutes")
     await secretary.fill_in("minutes.notes", **{second: INTEREST})
-    await chair.submit(**{first: "The Lead welcomed everyone."})
+    assert JOINED not in await chair.submit(**{first: "The Lead welcomed everyone."})
     await workspace.slack.command(chair.user, chair.channel, "/quorate minutes")
     assert chair.text.index("The Lead welcomed everyone.") < chair.text.index(INTEREST)
+
+
+@pytest.mark.parametrize("way", ["submit", "redraw", "hide"])
+async def test_the_second_person_to_edit_a_note_is_told_that_both_versions_were_kept(workspace, way):
+    await begun(workspace)
+    chair, secretary = console(workspace), console(workspace, SECRETARY)
+    await chair.go_to("Winter pressures")
+    await chair.choose("notes", "Wait for May.")
+    assert JOINED not in await chair.choose("next", "note")
+    await secretary.open()
+    await secretary.choose("notes", "Wait for June.")
+    await workspace.slack.close(SECRETARY)
+    await chair.choose("notes", "Wait for July.")
+    if way == "hide":
+        await workspace.slack.close(chair.user)
+        assert "Winter pressures" in str(await workspace.told(chair.user, JOINED))
+        await chair.open()
+    else:
+        assert JOINED in await (chair.submit() if way == "submit" else chair.choose("next", "put"))
+    assert chair.field("notes")["element"]["initial_value"] == "Wait for June.\nWait for July."
+    assert JOINED not in await chair.next_item("Wait for July.")
+    assert chair.title.endswith("Flu clinics")
+
+
+async def test_accepting_a_correction_keeps_a_note_that_was_saved_while_the_form_was_open(workspace):
+    await begun(workspace)
+    chair, secretary = console(workspace), console(workspace, SECRETARY)
+    await chair.open_business()
+    await chair.close_meeting(confirmed="yes")
+    await chair.press("minutes.send")
+    await workspace.answer(GP, "Check the draft minutes", "minutes.correct")
+    await workspace.fill_in(GP, words="I came late.")
+    await workspace.answer(SECRETARY, "I came late.", "correction.answer")
+    note = next(block["block_id"] for block in secretary.view["blocks"] if block["block_id"].startswith("note."))
+    await workspace.slack.command(chair.user, chair.channel, "/quorate minutes")
+    await chair.fill_in("minutes.notes", summary="Added an interest.", **{note: INTEREST})
+    await secretary.submit(became="right", **{note: "The GP came late."})
+    await workspace.whispered(SECRETARY, JOINED, workspace.slack.dm_channel(SECRETARY))
+    await workspace.slack.command(chair.user, chair.channel, "/quorate minutes")
+    assert chair.text.index(INTEREST) < chair.text.index("The GP came late.")
