@@ -64,8 +64,10 @@ async def test_who_has_just_tapped_sees_their_message_change_at_once(database_ur
         async def waiting():
             return {row["to"] for row in await office.owed("to", "why") if row["why"] == "makes way"}
 
-        await office.until(waiting, "one that waits")
-        await office.until(lambda: not office.carriers[0].under_way, "the others")
+        async def is_settled():
+            return all(row["state"] == "sent" or row["why"] == "makes way" for row in await office.owed("state", "why"))
+
+        await office.until(is_settled, "each update to be sent or postponed")
         found = await waiting()
         assert PEOPLE[3] not in found
         assert len(found) >= 2
