@@ -6,11 +6,11 @@ BIN := $(VENV)/bin
 export PYTHONDONTWRITEBYTECODE :=
 PYTEST = $(BIN)/python -m pytest --dist worksteal
 # Each worker collects every test, so more workers pay off only in the slower tiers, where tests mostly wait.
-QUICK_WORKERS = 3
-WORKERS = 5
-# `make test-sample` runs one in SAMPLE of the long tests, chosen by SEED.
+QUICK_WORKERS = 2
+WORKERS = 6
+# `make test-sample` runs one in SAMPLE of the long tests, chosen by SEED. Change it after each release.
 SAMPLE = 12
-SEED = $(shell git rev-parse HEAD 2>/dev/null)
+SEED = 1
 # A lock file lists every package, so pip has nothing to resolve (--no-deps). Without that flag, older versions of pip
 # reject the lock as soon as a package that is required with an extra has a newer release.
 INSTALL = $(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --no-compile
@@ -36,7 +36,7 @@ test-long: $(VENV)/.dev $(VENV)/.bytecode
 
 test-sample: $(VENV)/.dev $(VENV)/.bytecode
 	@echo "To repeat this sample: make test-sample SAMPLE=$(SAMPLE) SEED=$(SEED)"
-	$(PYTEST) -n $(QUICK_WORKERS) --tier long --sample $(SAMPLE) --seed="$(SEED)" $(TEST)
+	$(PYTEST) -n 3 --tier long --sample $(SAMPLE) --seed="$(SEED)" $(TEST)
 
 test-all: $(VENV)/.dev $(VENV)/.bytecode
 	QUORATE_LIVES=$${QUORATE_LIVES:-200} $(PYTEST) -n $(WORKERS) $(TEST)

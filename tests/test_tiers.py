@@ -7,11 +7,12 @@ import subprocess
 import sys
 from collections import Counter
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
 from tests.databases import postgres_url
-from tests.tiers import PATHS, TIERS, take_sample
+from tests.tiers import PATHS, SPLIT, TIERS, take_sample
 
 ROOT = Path(__file__).parent.parent
 FILES = {
@@ -28,10 +29,25 @@ def test_page(browser): pass
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 def test_twin(kind): pass
 """,
-    "tests/faults/test_fault.py": "def test_fault(): pass",
+    "tests/services/test_split.py": """
+import pytest
+@pytest.mark.long
+def test_slow(): pass
+@pytest.mark.parametrize("kind", ["postgres", "a", "b"])
+def test_first(kind): pass
+def test_second(): pass
+""",
+    "tests/faults/test_fault.py": """
+import pytest
+def test_fault(): pass
+@pytest.mark.parametrize("step", [1, 2])
+@pytest.mark.parametrize("database_url", ["sqlite", "postgres"])
+def test_kill(database_url, step): pass
+""",
     "tests/stories/test_story.py": "def test_main_story(): pass",
     "tests/stories/test_other.py": "def test_other_story(): pass",
 }
+KILLS = "kill[sqlite-1] kill[sqlite-2] kill[postgres-1]"
 
 
 def collect(folder, *arguments, **environment):
@@ -61,16 +77,17 @@ def test_every_test_is_in_exactly_one_tier():
     assert any(test.startswith("tests/stories/test_story.py") for test in quick)
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [
-        ("--tier quick", "plain twin[sqlite] main_story"),
-        ("--tier e2e", "marked page twin[postgresql] fault other_story"),
-        ("--tier long", "proof"),
+        ("--tier quick", "plain twin[sqlite] main_story first[a]"),
+        ("--tier e2e", "marked page twin[postgresql] fault other_story first[postgres] first[b] second " + KILLS),
+        ("--tier long", "proof slow kill[postgres-2]"),
         ("--tier quick tests/stories", "main_story other_story"),
         ("--tier quick tests/unit", "plain marked page twin[sqlite] twin[postgresql]"),
         ("--tier quick tests/unit/test_unit.py::test_proof", "proof"),
-        ("--tier long tests/unit tests/faults", "proof fault"),
+        ("--tier long tests/unit tests/stories", "proof main_story other_story"),
     ],
 )
 def test_folder_and_marker_decide_what_runs(tmp_path, arguments, expected):
@@ -82,7 +99,7 @@ def test_folder_and_marker_decide_what_runs(tmp_path, arguments, expected):
 
 
 def test_the_rule_names_only_paths_and_tiers_that_exist():
-    assert [name for name, tier in PATHS.items() if not (ROOT / name).exists() or tier not in TIERS] == []
+    assert [name for name, tier in PATHS.items() if not (ROOT / name).exists() or tier not in {*TIERS, SPLIT}] == []
 
 
 def test_a_quick_test_cannot_use_postgresql():
@@ -91,8 +108,14 @@ def test_a_quick_test_cannot_use_postgresql():
 
 
 def test_a_seed_repeats_its_sample_and_many_seeds_cover_every_test():
-    tests = list(range(120))
-    samples = [take_sample(tests, 12, f"commit {number}") for number in range(100)]
-    assert samples[0] == take_sample(tests, 12, "commit 0")
-    assert {len(sample) for sample in samples} == {10}
-    assert {test for sample in samples for test in sample} == set(tests)
+    tests = [SimpleNamespace(nodeid=f"test_{number}") for number in range(120)]
+    samples = [take_sample(tests, 12, f"seed {number}") for number in range(200)]
+    assert samples[0] == take_sample(tests, 12, "seed 0")
+    assert round(sum(map(len, samples)) / len(samples)) == 10
+    assert {test.nodeid for sample in samples for test in sample} == {test.nodeid for test in tests}
+    assert take_sample(tests[1:], 12, "seed 0") == [test for test in samples[0] if test is not tests[0]]
+
+
+def test_the_seed_of_the_sample_is_written_in_the_makefile():
+    seed = next(word for word in get_make_arguments("test-sample") if word.startswith("--seed="))
+    assert f"\nSEED = {seed.removeprefix('--seed=')}\n" in (ROOT / "Makefile").read_text()

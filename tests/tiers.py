@@ -2,7 +2,7 @@
 
 The first line that applies to a test decides its tier:
 
-1. `long`: it has the `long` marker.
+1. `long`: it has the `long` marker, or is a further variant of a fault on PostgreSQL.
 2. `e2e`: it has the `e2e`, `browser` or `postgres` marker, or `PATHS` says so.
 3. `quick`: every other test.
 """
@@ -10,41 +10,61 @@ The first line that applies to a test decides its tier:
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Iterable
 from pathlib import Path
 
 import pytest
 
 QUICK, E2E, LONG = TIERS = ("quick", "e2e", "long")
 E2E_MARKERS = frozenset({"e2e", "browser", "postgres"})
+SPLIT = "split"
+"""The first unmarked test of each file is quick, so that every feature has one. The rest are e2e."""
 PATHS = {
     "tests/clauses": E2E,
+    "tests/evidence": SPLIT,
     "tests/faults": E2E,
+    "tests/handlers/test_private_answers.py": E2E,
+    "tests/interview": SPLIT,
+    "tests/oauth": SPLIT,
     "tests/operating": E2E,
+    "tests/operating/test_restore_files.py": SPLIT,
     "tests/outside": E2E,
+    "tests/outside/test_mail.py": SPLIT,
+    "tests/outside/test_sign_in.py": SPLIT,
     "tests/released": E2E,
+    "tests/released/outputs/test_old_script.py": SPLIT,
+    "tests/rules/decision/test_properties.py": SPLIT,
     "tests/rules/proof": E2E,
-    "tests/services/agenda": E2E,
-    "tests/services/between": E2E,
-    "tests/services/bodies": E2E,
-    "tests/services/duties": E2E,
-    "tests/services/meetings": E2E,
-    "tests/services/minutes": E2E,
-    "tests/services/registers": E2E,
-    "tests/services/running": E2E,
-    "tests/services/secrecy": E2E,
+    "tests/rules/written": SPLIT,
+    "tests/rules/written/test_cases.py": QUICK,
+    "tests/services": SPLIT,
+    "tests/services/bodies/test_authority.py": E2E,
+    "tests/services/meetings/test_meeting_authority.py": E2E,
+    "tests/services/secrecy/test_played_twice.py": E2E,
+    "tests/services/test_statement_counts.py": QUICK,
+    "tests/services/votes/test_voting.py": QUICK,
     "tests/simulation": E2E,
     "tests/simulator_page": E2E,
     "tests/slack_simulator": E2E,
+    "tests/storage": SPLIT,
     "tests/stories": E2E,
     "tests/stories/test_story.py": QUICK,
+    "tests/test_files_written.py": SPLIT,
+    "tests/test_publishing.py": SPLIT,
+    "tests/text/test_catalogue.py": SPLIT,
+    "tests/text/test_explanations.py": SPLIT,
+    "tests/views/test_languages.py": SPLIT,
+    "tests/writers": SPLIT,
 }
 """The most specific path applies. The quick tier does not even import the files under an `e2e` path."""
 
+_QUICK_TEST = pytest.StashKey[pytest.Item]()
+_POSTGRES_FUNCTIONS = pytest.StashKey[set[str]]()
 _running_tier: str | None = None
 
 
 def get_path_tier(path: Path, root: Path) -> str:
-    """Return the tier of the unmarked tests in a file or folder."""
+    """Return the tier of the unmarked tests in a file or folder, or `SPLIT`."""
     relative = path.relative_to(root)
     names = (candidate.as_posix() for candidate in (relative, *relative.parents))
     return next((PATHS[name] for name in names if name in PATHS), QUICK)
@@ -54,7 +74,7 @@ def get_tier(item: pytest.Item) -> str:
     markers = {marker.name for marker in item.iter_markers()}
     if "long" in markers:
         return LONG
-    return E2E if markers & E2E_MARKERS else get_path_tier(item.path, item.config.rootpath)
+    return E2E if markers & E2E_MARKERS or get_path_tier(item.path, item.config.rootpath) == E2E else QUICK
 
 
 def forbid_postgres_in_quick_tier() -> None:
@@ -64,9 +84,14 @@ def forbid_postgres_in_quick_tier() -> None:
 
 
 def take_sample(items: list[pytest.Item], step: int, seed: str) -> list[pytest.Item]:
-    """Take every `step`th test from an offset that the seed picks, so that each file contributes its share."""
-    offset = int.from_bytes(hashlib.sha256(seed.encode()).digest()) % step
-    return items[offset::step]
+    """Take about one test in `step`, by its name and the seed, so that adding a test never brings in another."""
+    digests = (hashlib.sha256(f"{seed} {item.nodeid}".encode()).digest() for item in items)
+    return [item for item, digest in zip(items, digests, strict=True) if int.from_bytes(digest) % step == 0]
+
+
+def vary(values: Iterable[object], *, in_ci: int) -> list[object]:
+    """Return parameters for a repetitive test, with all but the first `in_ci` in the long tier."""
+    return [value if n < in_ci else pytest.param(value, marks=pytest.mark.long) for n, value in enumerate(values)]
 
 
 def pytest_addoption(parser):
@@ -80,19 +105,31 @@ def pytest_ignore_collect(collection_path, config):
     if config.option.tier != QUICK or _get_named_paths(config):
         return None
     root = config.rootpath
-    holds_quick_path = any(
-        (root / name).is_relative_to(collection_path) for name, tier in PATHS.items() if tier == QUICK
-    )
+    holds_quick_path = any((root / name).is_relative_to(collection_path) for name, tier in PATHS.items() if tier != E2E)
     return True if not holds_quick_path and get_path_tier(collection_path, root) == E2E else None
 
 
 def pytest_itemcollected(item):
-    """Add the markers that follow from a test's fixtures and parameters."""
+    """Add the markers that follow from a test's fixtures, parameters and position in its file."""
     if "browser" in item.fixturenames:
         item.add_marker("browser")
     parameters = item.callspec.params.values() if hasattr(item, "callspec") else ()
     if any(_names_postgres(value) for value in parameters):
         item.add_marker("postgres")
+        _mark_repeat_on_postgres(item)
+    if get_path_tier(item.path, item.config.rootpath) == SPLIT and get_tier(item) == QUICK:
+        first = item.getparent(pytest.Module).stash.setdefault(_QUICK_TEST, item)
+        if item is not first:
+            item.add_marker("e2e")
+
+
+def _mark_repeat_on_postgres(item: pytest.Item) -> None:
+    """A test with `database_url` runs every variant on SQLite, so only its first on PostgreSQL is e2e."""
+    if "database_url" in item.callspec.params and get_tier(item) != LONG:
+        functions = item.parent.stash.setdefault(_POSTGRES_FUNCTIONS, set())
+        if item.originalname in functions:
+            item.add_marker("long")
+        functions.add(item.originalname)
 
 
 def _names_postgres(value: object) -> bool:

@@ -30,6 +30,7 @@ from tests.interview.secretary import (
     terms_of,
     tick_rules_in_use,
 )
+from tests.tiers import vary
 
 LATE = "2.5 No vote may be taken after ten o'clock at night."
 
@@ -257,7 +258,7 @@ TEXTS = {
 }
 
 
-@pytest.mark.parametrize("seed", range(40))
+@pytest.mark.parametrize("seed", vary(range(40), in_ci=6))
 def test_any_answers_give_terms_that_work_and_cases_that_pass(seed):
     rng, wording = random.Random(seed), words(("en", "cy")[seed % 2])
     members = rng.choice(

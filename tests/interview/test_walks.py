@@ -13,6 +13,7 @@ from bot.interview.summary import list_pairs
 from bot.text import words
 from tests.interview.secretary import begin, terms_of
 from tests.interview.test_steps import TEXTS
+from tests.tiers import vary
 
 SENTENCES = (
     "The Committee consists of the Chair, the Vice-Chair, five growers and three buyers.",
@@ -89,7 +90,8 @@ class Walk:
             self.answer(self.rng.choice(steps[: steps.index(open_step) + 1] if open_step else steps))
 
 
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.e2e
+@pytest.mark.parametrize("seed", vary(range(12), in_ci=3))
 def test_any_walk_can_be_finished(seed):
     walk = Walk(seed)
     for _ in range(3):

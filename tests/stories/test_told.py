@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+from functools import cache
 from itertools import chain
 from pathlib import Path
 
@@ -16,6 +17,7 @@ HERE = Path(__file__).parent
 BROWSER_FIXTURES = {"visit", "page"}
 
 
+@cache
 def in_a_browser() -> set[str]:
     """Every test of a story that opens a window of the page."""
     found = set()

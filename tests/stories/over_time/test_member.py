@@ -103,6 +103,7 @@ def list_reminders_of_past_meetings(lines):
     ]
 
 
+@pytest.mark.long
 async def test_nobody_gets_more_messages_a_year_than_they_can_read(room):
     """A member, the Lead and the secretary, who does this for two other bodies as well."""
     for day in sorted((*MEETINGS, *VOTES)):
