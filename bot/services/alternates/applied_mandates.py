@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Channel
 from bot.services.alternates.offers import nominations_for, proxies_of
-from bot.services.common.looking import LIVE_OFFER_STATES, MEETING_LENGTH
+from bot.services.common.cover import MEETING_LENGTH, lasts, list_cover_at
+from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_card
 from bot.services.interests.suggestions import suggest_to_alternate
-from bot.services.people.at_meeting import lasts
 from bot.services.people.in_body import may_sit
 from bot.services.people.on_decision import get_seat_holders
 from bot.services.people.recusals import Recusals, recusals_on
@@ -53,7 +53,7 @@ def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None) 
     sitting = tx.sitting_now(decision.body) if decision.channel is Channel.MEETING else None
     held = tx.meeting(sitting) if sitting else None
     at = judged_as_of(held, decision.opened_at) if held else decision.opened_at
-    mandates = [mandate for mandate in tx.mandates(decision.body) if lasts(mandate, at, meeting)]
+    mandates = list_cover_at(tx, decision.body, at, meeting=meeting)
     _apply_mandates(tx, decision, holders, mandates, decision.opened_at)
 
 
@@ -62,10 +62,7 @@ def join_open_votes(tx: Transaction, body: str) -> None:
 
     Motions at meetings are skipped, because attendance decides who votes. The caller must lock the body's mandates.
     """
-    now = tx.now()
-    mandates = [
-        mandate for mandate in tx.mandates(body) if mandate.state is OfferState.ACCEPTED and lasts(mandate, now, None)
-    ]
+    mandates = list_cover_at(tx, body, tx.now())
     if not mandates:
         return
     listed = tx.decisions(body=body, state=DecisionState.OPEN, limit=LIMIT)

@@ -8,10 +8,11 @@ from bot.rules.conduct.acting import may_send
 from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.offers import end_nomination, nominations_for
+from bot.services.common.cover import list_cover_at, list_meeting_cover
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_receipt
 from bot.services.common.permissions import not_met
-from bot.services.people.at_meeting import after_votes, lasts, load_meeting, named_for, open_at, tell_at
+from bot.services.people.at_meeting import after_votes, load_meeting, named_for, open_at, tell_at
 from bot.services.people.came import sent_enough
 from bot.services.people.in_body import may_sit
 from bot.services.people.meeting_hours import dispersed
@@ -103,15 +104,11 @@ def _record_sending(
 
 def _is_authorised(tx: Transaction, meeting: MeetingFacts, sending: Sending) -> bool:
     """Return whether the member has since named this alternate with the authority to vote."""
-    named = [
-        mandate for mandate in tx.mandates(meeting.body.id, MandateKind.ALTERNATE) if mandate.given_by == sending.member
-    ]
     return any(
-        (mandate.seat, mandate.person, mandate.state, mandate.authority)
-        == (sending.seat, sending.person, OfferState.ACCEPTED, True)
+        (mandate.given_by, mandate.seat, mandate.person, mandate.authority)
+        == (sending.member, sending.seat, sending.person, True)
         and mandate.given_at > sending.at
-        and lasts(mandate, meeting.meeting.held_at, meeting.meeting.id)
-        for mandate in named
+        for mandate in list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)
     )
 
 
@@ -289,10 +286,7 @@ def let_act(tx: Transaction, decision: Decision, seat: str, person: str, now: da
 def _find_authority(tx: Transaction, decision: Decision, seat: str, person: str) -> bool | None:
     """Return whether the member's latest mandate gives this alternate authority to vote, or None if unstated."""
     tabled = tx.tabled(decision.id)
-    mandates = [
-        mandate
-        for mandate in tx.mandates(decision.body, MandateKind.ALTERNATE)
-        if (mandate.seat, mandate.person, mandate.state) == (seat, person, OfferState.ACCEPTED)
-        and lasts(mandate, decision.opened_at, tabled.meeting if tabled else None)
-    ]
+    meeting = tabled.meeting if tabled else None
+    cover = list_cover_at(tx, decision.body, decision.opened_at, MandateKind.ALTERNATE, meeting=meeting)
+    mandates = [mandate for mandate in cover if (mandate.seat, mandate.person) == (seat, person)]
     return max(mandates, key=lambda mandate: mandate.given_at).authority if mandates else None

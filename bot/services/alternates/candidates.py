@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_deputise_from, may_nominate_alternate
 from bot.rules.facts.findings import Finding
 from bot.services.alternates.nominations import seat_settled
+from bot.services.common.cover import list_asked_deputies
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.people.in_body import may_sit
@@ -15,7 +16,7 @@ from bot.services.people.names import plain_name
 from bot.services.people.on_decision import seat_held
 from bot.services.people.places import offices_of
 from bot.services.people.recusals import recusals_on
-from storage.facts import Act, MandateKind
+from storage.facts import Act
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -64,7 +65,7 @@ def candidates(tx: Transaction, body: str, seat: str, busy: Collection[str | Non
     offices = offices_of(tx.terms(stored_body.terms)) if stored_body else ()
     with_role = {*tx.attendees(body).values(), *(who for office in offices for who in tx.officers(body, office))}
     named = [(nomination.seat, nomination.person) for nomination in tx.nominations(body=body)]
-    named += [(mandate.seat, mandate.person) for mandate in tx.mandates(body, MandateKind.ALTERNATE)]
+    named += list_asked_deputies(tx, body)
     own_deputies = {person for covered, person in named if covered == seat}
     past_deputies = {person for _, person in named}
     terms = tx.terms(stored_body.terms) if stored_body else None

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.mandate_spans import is_cut_short, span_of
-from bot.services.common.looking import has_lapsed
-from bot.services.people.at_meeting import lasts, load_meeting
+from bot.services.common.cover import has_lapsed, lasts, list_cover_requests, list_current_cover
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_notices import day_before, refresh_chair_warning
 from storage.facts import MandateKind, OfferState
 
@@ -76,8 +76,8 @@ def list_cut_short(tx: Transaction, mandate: Mandate) -> list[Mandate]:
         return []
     return [
         other
-        for other in tx.mandates(mandate.body, MandateKind.PROXY)
-        if other.seat == mandate.seat and other.state is OfferState.ACCEPTED
+        for other in list_current_cover(tx, mandate.body, MandateKind.PROXY)
+        if other.seat == mandate.seat
         if is_cut_short(tx, span_of(other), span_of(mandate))
     ]
 
@@ -96,8 +96,8 @@ def _get_name(tx: Transaction, person: str) -> str:
 def retire_lapsed_requests(tx: Transaction, body_id: str) -> None:
     """Take the buttons off both people's copies of each request that can no longer be answered."""
     body = tx.body(body_id)
-    for mandate in tx.mandates(body_id):
-        if body is not None and has_lapsed(tx, mandate):
+    for mandate in list_cover_requests(tx, body_id, lapsed=True):
+        if body is not None:
             tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=True)
             refresh_mandate_messages(tx, body, mandate)
 

@@ -19,6 +19,7 @@ from bot.services.alternates.mandate_messages import (
 )
 from bot.services.alternates.mandate_spans import Span, meet, read_span, span_of
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
+from bot.services.common.cover import list_current_cover
 from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
@@ -187,8 +188,8 @@ def seat_in(tx: Transaction, body: Body, terms: Terms, person: str, meant: str =
         return meant if meant in own_seats else not_met(terms, "not-your-seat", "membership", seat=meant)
     if own_seats:
         return min(own_seats, key=lambda name: not terms.seat(name).votes)
-    acts = next((m for m in tx.mandates(body.id, MandateKind.ALTERNATE) if m.person == person), None)
-    if acts is not None and acts.state is OfferState.ACCEPTED:
+    acts = next((m for m in list_current_cover(tx, body.id, MandateKind.ALTERNATE) if m.person == person), None)
+    if acts is not None:
         return may_nominate_alternate(terms, by=acts.seat, person=person, acting=True)
     return outsider(terms, actor_without_seat(tx, body.id, person)) or not_met(
         terms, "not-a-voting-member", "membership"
@@ -202,7 +203,8 @@ def cannot_act(tx: Transaction, body: Body, seat: str, person: str, span: Span, 
         return not_met(terms, "not-in-workspace", "alternates", person=person)
     own_seats = (name for name, holder in sorted(tx.holders(body.id).items()) if holder == person)
     barring_seat = find_barring_seat(terms, own_seats, seat)
-    alike = (m for m in tx.mandates(body.id, MandateKind.ALTERNATE) if m.person == person and m.id != but)
+    current = list_current_cover(tx, body.id, MandateKind.ALTERNATE, with_requests=True)
+    alike = (m for m in current if m.person == person and m.id != but)
     named = [m for m in alike if meet(tx, span_of(m), span)]
     others = (*(m.seat for m in named if m.seat != seat), *_list_covered_in_votes(tx, body, seat, person, span))
     finding = may_nominate_alternate(terms, by=seat, person=person, holds_seat=barring_seat, acts_for=others)
@@ -244,7 +246,8 @@ def _find_holder_seat(tx: Transaction, body: Body, seat: str, command: GiveStand
 def cannot_carry(tx: Transaction, body: Body, seat: str, holder: str, span: Span, *, but: str = "") -> Finding | None:
     """Return why `holder` cannot hold the proxy for `seat` during `span`, or None. `but` is a mandate to ignore."""
     terms = tx.terms(body.terms)
-    overlapping = [m for m in tx.mandates(body.id, MandateKind.PROXY) if m.id != but and meet(tx, span_of(m), span)]
+    current = list_current_cover(tx, body.id, MandateKind.PROXY, with_requests=True)
+    overlapping = [m for m in current if m.id != but and meet(tx, span_of(m), span)]
     if any(m.seat == holder for m in overlapping):
         return not_met(terms, "proxy-chain", "proxies", seat=holder)
     carried = [m for m in overlapping if m.state is OfferState.ACCEPTED and m.seat != seat]

@@ -9,6 +9,7 @@ from bot.rules.facts.findings import Finding
 from bot.services.alternates.candidates import People, candidates
 from bot.services.alternates.mandate_spans import MeetingLine, meetings_ahead
 from bot.services.alternates.mandates import seat_in
+from bot.services.common.cover import list_current_cover
 from bot.services.common.looking import can_see_in_body
 from bot.services.common.permissions import not_met
 from bot.services.common.visibility import Shown
@@ -97,7 +98,7 @@ def acting_in(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
     terms, person, now = tx.terms(body.terms), query.act.person, tx.now()
     holders, barred = tx.holders(body.id), _check_has_seat(tx, body, terms, person)
     sitting = tuple((seat.id, holders.get(seat.id)) for seat in terms.seats)
-    mandates = [mandate for mandate in tx.mandates(body.id) if mandate.ends_at is None or now < mandate.ends_at]
+    mandates = list_current_cover(tx, body.id, with_requests=True)
     own_seats = {seat for seat, holder in sitting if holder == person}
     given = [m for m in mandates if person == m.given_by or m.seat in own_seats]
     held = [m for m in mandates if m.person == person]

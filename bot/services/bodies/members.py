@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.bodies.guidance import guidance_of
 from bot.services.bodies.holders import chair_since
+from bot.services.common.cover import list_current_cover
 from bot.services.common.looking import can_see_in_body
 from bot.services.common.permissions import check_role
 from bot.services.common.visibility import Shown, can_see
@@ -14,7 +15,7 @@ from bot.services.people.in_body import bodies_of
 from bot.services.people.parents import above
 from bot.services.people.places import owe_alternates, places_of, roles_in
 from bot.services.record.signatories import names_for
-from storage.facts import Act, AppointmentState, MandateKind, OfferState, PersonKind, PlaceKind
+from storage.facts import Act, AppointmentState, MandateKind, PersonKind, PlaceKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -169,9 +170,8 @@ def _build_held(tx: Transaction, kind: PlaceKind, place: str, title: str, appoin
 
 
 def _load_deputies(tx: Transaction, body: Body) -> dict[str, tuple[str, ...]]:
-    """Return each seat's accepted standing deputies, in the order in which they are asked."""
+    """Return each seat's current deputies, in the order in which they are asked."""
     deputies: dict[str, tuple[str, ...]] = {}
-    for mandate in sorted(tx.mandates(body.id, MandateKind.ALTERNATE), key=lambda mandate: mandate.rank):
-        if mandate.state is OfferState.ACCEPTED:
-            deputies[mandate.seat] = (*deputies.get(mandate.seat, ()), mandate.person)
+    for mandate in list_current_cover(tx, body.id, MandateKind.ALTERNATE):
+        deputies[mandate.seat] = (*deputies.get(mandate.seat, ()), mandate.person)
     return deputies

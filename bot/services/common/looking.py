@@ -2,22 +2,19 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.references import decision_typed
+from bot.services.common.cover import is_current
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown, can_see
-from storage.facts import OfferState, SittingState
+from storage.facts import OfferState
 
 if TYPE_CHECKING:
-    from storage.facts import Body, Decision, Mandate
+    from storage.facts import Body, Decision
     from storage.transaction import Transaction
 
 LIVE_OFFER_STATES = frozenset({OfferState.OFFERED, OfferState.ACCEPTED})
-MEETING_LENGTH = timedelta(days=1)
-"""How long after its start a meeting counts as over, if no one ran it in Quorate."""
 
 
 def get_viewer_roles(tx: Transaction, body: str, person: str, channel: str = "") -> frozenset[Role]:
@@ -37,27 +34,6 @@ def get_viewer_roles(tx: Transaction, body: str, person: str, channel: str = "")
         Role.IN_CHANNEL: stored_body is not None and bool(channel) and stored_body.channel == channel,
     }
     return frozenset(role for role, held in has_role.items() if held)
-
-
-def is_current(tx: Transaction, mandate: Mandate) -> bool:
-    """Return whether a nomination has been accepted and has not expired. Its period or meeting may still lie ahead."""
-    if mandate.state is not OfferState.ACCEPTED:
-        return False
-    if mandate.meeting is None:
-        return mandate.ends_at is None or tx.now() < mandate.ends_at
-    states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(mandate.body)}
-    state = states.get(mandate.meeting, SittingState.CALLED)
-    if state is not SittingState.CALLED:
-        return state is SittingState.SITTING
-    return any(meeting.id == mandate.meeting for meeting in tx.meetings(mandate.body, tx.now() - MEETING_LENGTH))
-
-
-def has_lapsed(tx: Transaction, mandate: Mandate) -> bool:
-    """Return whether a request for cover is still unanswered although its time is over or its member has left."""
-    if mandate.state is not OfferState.OFFERED:
-        return False
-    has_left = tx.holders(mandate.body).get(mandate.seat) != mandate.given_by
-    return has_left or not is_current(tx, replace(mandate, state=OfferState.ACCEPTED))
 
 
 def can_see_in_body(tx: Transaction, shown: Shown, body: str, person: str, channel: str = "") -> bool:

@@ -8,16 +8,16 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
+from bot.services.common.cover import is_in_force, list_accepted_cover
 from bot.services.common.outside_copies import copy_outside, list_outside
 from bot.services.common.roles import Role
 from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
-    from datetime import datetime
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body, CastBallotFact, Decision, Mandate, RecordedVote
+    from storage.facts import Body, CastBallotFact, Decision, RecordedVote
     from storage.transaction import Transaction
 
 
@@ -45,16 +45,10 @@ def list_deputies(tx: Transaction, decision: Decision) -> tuple[str, ...]:
     carried = {nomination.mandate for nomination in tx.nominations(decision=decision.id)}
     in_force = (
         mandate.person
-        for mandate in tx.mandates(decision.body, MandateKind.ALTERNATE)
-        if mandate.state is OfferState.ACCEPTED and (mandate.id in carried or is_in_force(mandate, now))
+        for mandate in list_accepted_cover(tx, decision.body, MandateKind.ALTERNATE)
+        if mandate.id in carried or is_in_force(mandate, now)
     )
     return tuple(dict.fromkeys((*named, *in_force)))
-
-
-def is_in_force(mandate: Mandate, at: datetime) -> bool:
-    """Return whether a standing nomination, or one for a period, covers a moment. One for a meeting never does."""
-    started = mandate.begins_at is None or mandate.begins_at <= at
-    return mandate.meeting is None and started and (mandate.ends_at is None or at < mandate.ends_at)
 
 
 def refresh_card(tx: Transaction, decision: Decision) -> None:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.rules.terms.interests import NOTHING
 from bot.services.common.batch_reads import read_decisions
+from bot.services.common.cover import list_current_cover
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.duties.home_sections import HomeMeeting, HomeRole, list_meetings, list_open_votes, list_roles
 from bot.services.duties.lists import build_lines, list_task_bodies, load_names, merge_owners, select_for_home
@@ -125,7 +126,7 @@ def _place(tx: Transaction, body: Body, person: str, now: datetime) -> HomePlace
     running = [decision for decision in tx.unsettled(body.id) if decision.state is DecisionState.OPEN]
     lodged = [(decision.ref, proxy) for decision in running for proxy in tx.proxies(decision.id)]
     proxies = (
-        *_list_standing_proxies(tx, body, now),
+        *_list_standing_proxies(tx, body),
         *((p.grantor, p.holder_person) for _, p in lodged if p.state is ACCEPTED),
     )
     return HomePlace(
@@ -148,11 +149,10 @@ def _place(tx: Transaction, body: Body, person: str, now: datetime) -> HomePlace
     )
 
 
-def _list_standing_proxies(tx: Transaction, body: Body, now: datetime) -> Iterator[tuple[str, str]]:
-    """Yield (seat, holder) for each accepted standing proxy that has not expired."""
-    for mandate in tx.mandates(body.id, MandateKind.PROXY):
-        if mandate.state is OfferState.ACCEPTED and (mandate.ends_at is None or mandate.ends_at > now):
-            yield mandate.seat, mandate.person
+def _list_standing_proxies(tx: Transaction, body: Body) -> Iterator[tuple[str, str]]:
+    """Yield (seat, holder) for each accepted proxy whose period or meeting is not over."""
+    for mandate in list_current_cover(tx, body.id, MandateKind.PROXY):
+        yield mandate.seat, mandate.person
 
 
 def _count_interests(tx: Transaction, body: Body, person: str) -> int | None:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import day_of
-from bot.services.common.looking import is_current
+from bot.services.common.cover import is_current
 from bot.services.duties.duty import NO_DAY
 from bot.services.meetings.apologies import is_cover_shown
 from bot.services.people.on_decision import SECRETARIAT

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.calendar.duties import from_meeting
 from bot.services.agenda.items import is_limited_to_notice
+from bot.services.common.cover import list_meeting_cover
 from bot.services.duties.around_meetings import (
     after,
     apologies_cover,
@@ -21,8 +22,8 @@ from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
 from bot.services.duties.calendar import dated
 from bot.services.duties.duty import NO_DAY
 from bot.services.duties.owners import MEMBERS
-from bot.services.people.at_meeting import days_off, lasts
-from storage.facts import ItemKind, MandateKind, MinutesState, OfferState, SittingState
+from bot.services.people.at_meeting import days_off
+from storage.facts import ItemKind, MandateKind, MinutesState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -113,11 +114,8 @@ def _build_declare_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | 
         return None
     deputies = tuple(
         mandate.person
-        for mandate in here.tx.mandates(here.body.id, MandateKind.ALTERNATE)
-        if mandate.state is OfferState.ACCEPTED
-        and mandate.given_by in silent
-        and mandate.person not in answered
-        and lasts(mandate, meeting.held_at, meeting.id)
+        for mandate in list_meeting_cover(here.tx, meeting, MandateKind.ALTERNATE)
+        if mandate.given_by in silent and mandate.person not in answered
     )
     return replace(_build_duty(here, meeting, due, silent, "meeting-declare", at=meeting.held_at), helpers=deputies)
 

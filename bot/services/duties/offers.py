@@ -8,7 +8,7 @@ from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.facts.record import Channel
 from bot.services.agenda.items import too_late
 from bot.services.bodies.handovers import seconders
-from bot.services.common.looking import has_lapsed
+from bot.services.common.cover import list_cover_requests
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.proposals import openers
 from bot.services.duties.duty import COVER_BEGINS, COVER_ENDS
@@ -19,7 +19,7 @@ from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.unconfirmed_alternates import doubted
 from bot.services.record.matter_questions import list_possible_reviewers, select_reviewers
 from bot.services.setup.checks import others, terms_of
-from storage.facts import DraftState, ItemKind, MandateKind, OfferState, SittingState
+from storage.facts import DraftState, ItemKind, MandateKind, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -90,12 +90,8 @@ def _has_begun(here: BodyThatDay, meeting: Meeting) -> bool:
 def _list_cover_requests(here: BodyThatDay) -> Iterator[Duty]:
     acts = {MandateKind.ALTERNATE: "answer-mandate", MandateKind.PROXY: "answer-mandate-proxy"}
     rules = {MandateKind.ALTERNATE: here.terms.alternates, MandateKind.PROXY: here.terms.proxies}
-    for mandate in here.tx.mandates(here.body.id):
-        if (
-            mandate.state is OfferState.OFFERED
-            and mandate.seat in here.terms.seat_by_id
-            and not has_lapsed(here.tx, mandate)
-        ):
+    for mandate in list_cover_requests(here.tx, here.body.id):
+        if mandate.seat in here.terms.seat_by_id:
             rule, member = rules[mandate.kind], here.tx.person(mandate.given_by)
             meeting = here.tx.meeting(mandate.meeting) if mandate.meeting else None
             period = {COVER_BEGINS: mandate.begins_at, COVER_ENDS: mandate.ends_at}

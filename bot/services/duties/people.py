@@ -11,6 +11,7 @@ from bot.rules.days.dates import months_after
 from bot.rules.decision.missed import find_triggered_rules
 from bot.rules.schema.basics import Actor
 from bot.rules.terms.interests import Confirms
+from bot.services.common.cover import list_current_cover
 from bot.services.common.visibility import WITHHELD
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
 from bot.services.people.at_meeting import days_off
@@ -19,7 +20,7 @@ from bot.services.people.confidence import is_item_hidden
 from bot.services.people.missed import missed_by
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import owe_alternates
-from storage.facts import AppointmentState, MandateKind, OfferState, PlaceKind, PresenceState
+from storage.facts import AppointmentState, MandateKind, PlaceKind, PresenceState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -114,10 +115,8 @@ def _list_deputy_duties(here: BodyThatDay) -> Iterator[Duty]:
         return
     named = {
         mandate.seat
-        for mandate in here.tx.mandates(here.body.id, MandateKind.ALTERNATE)
-        if mandate.state in (OfferState.ACCEPTED, OfferState.OFFERED)
-        and mandate.meeting is None
-        and (mandate.ends_at is None or mandate.ends_at > here.now)
+        for mandate in list_current_cover(here.tx, here.body.id, MandateKind.ALTERNATE, with_requests=True)
+        if mandate.meeting is None
     }
     since = _load_seat_dates(here, AppointmentState.CURRENT)
     wanted = owe_alternates(here.terms)

@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.declarations import declarations_item, silent_seats
 from bot.services.agenda.items import note_outcome
+from bot.services.common.cover import list_meeting_cover
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.attendance import Noted, note, noted
 from bot.services.meetings.running import ItemSettled, SettleItem, not_yet, settle_item
-from bot.services.people.at_meeting import lasts, load_meeting, refresh_panel, refuse_at, unfit_at
-from storage.facts import Act, ItemState, MandateKind, OfferState, PresenceState
+from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at, unfit_at
+from storage.facts import Act, ItemState, MandateKind, PresenceState
 from storage.facts.around_meetings import NothingDeclared
 from storage.queries.inbox import service_result
 
@@ -75,11 +76,8 @@ def _list_unrecorded(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[s
         if _is_known(presence.state)
         for name in (presence.seat, presence.person)
     }
-    mandates = tx.mandates(meeting.body.id, MandateKind.ALTERNATE)
-    accepted = [
-        mandate for mandate in mandates if mandate.state is OfferState.ACCEPTED and (mandate.meeting or mandate.ends_at)
-    ]
-    deputised = {mandate.seat for mandate in accepted if lasts(mandate, meeting.meeting.held_at, meeting.meeting.id)}
+    cover = list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)
+    deputised = {mandate.seat for mandate in cover if mandate.meeting or mandate.ends_at}
     for seat in meeting.terms.seats:
         person = meeting.holders.get(seat.id)
         if person is not None and seat.id not in {*recorded, *deputised}:

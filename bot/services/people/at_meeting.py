@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import named_until
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.messages import is_in_force
+from bot.services.common.cover import is_in_force, lasts, list_accepted_cover, list_meeting_cover
 from bot.services.common.outside_copies import copy_outside
 from bot.services.common.permissions import PERMISSIONS, check_role, not_met
 from bot.services.common.refusals import refuse_in
@@ -20,14 +20,14 @@ from bot.services.people.missed import lapsed_by
 from bot.services.people.on_decision import ROLE_NOBODY, ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.people.seats import held_on, judged_as_of, terms_on
 from bot.terms.bank_holidays import bank_holidays
-from storage.facts import DecisionState, ItemState, MandateKind, OfferState, Sitting, SittingState
+from storage.facts import DecisionState, ItemState, MandateKind, Sitting, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Container, Mapping
     from datetime import date, datetime
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import AgendaItem, Decision, Mandate
+    from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
 JUST_AFTER = timedelta(microseconds=1)
@@ -97,9 +97,8 @@ def roles_at(tx: Transaction, house: MeetingFacts, person: str) -> frozenset[Rol
 
 def named_for(tx: Transaction, house: MeetingFacts, person: str) -> tuple[str, ...]:
     """Return the seats for which a person is an accepted deputy at this meeting, in order of rank."""
-    held, mandates = house.meeting.held_at, tx.mandates(house.body.id, MandateKind.ALTERNATE)
-    mine = (offer for offer in mandates if offer.person == person and offer.state is OfferState.ACCEPTED)
-    lasting = [offer for offer in mine if lasts(offer, held, house.meeting.id) and house.in_time(offer)]
+    cover = list_meeting_cover(tx, house.meeting, MandateKind.ALTERNATE)
+    lasting = [offer for offer in cover if offer.person == person and house.in_time(offer)]
     seats = (offer.seat for offer in sorted(lasting, key=lambda offer: offer.rank))
     return tuple(seat for seat in seats if sent_enough(tx, house.terms, house.meeting, seat) is None)
 
@@ -259,16 +258,10 @@ def list_meeting_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[str, 
     now, held_at = tx.now(), meeting.meeting.held_at
     deputies = (
         mandate.person
-        for mandate in tx.mandates(meeting.body.id, MandateKind.ALTERNATE)
-        if mandate.state is OfferState.ACCEPTED
-        and (lasts(mandate, held_at, meeting.meeting.id) or is_in_force(mandate, now))
+        for mandate in list_accepted_cover(tx, meeting.body.id, MandateKind.ALTERNATE)
+        if lasts(mandate, held_at, meeting.meeting.id) or is_in_force(mandate, now)
     )
     return tuple(dict.fromkeys(deputies))
-
-
-def lasts(mandate: Mandate, at: datetime, meeting: str | None) -> bool:
-    """Return whether a mandate applies to a decision opened at `at`, which is put to `meeting` if one is given."""
-    return is_in_force(mandate, at) if mandate.meeting is None else mandate.meeting == meeting
 
 
 def put_there(

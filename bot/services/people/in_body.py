@@ -6,7 +6,8 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
-from bot.services.common.looking import LIVE_OFFER_STATES, MEETING_LENGTH, get_viewer_roles, is_current
+from bot.services.common.cover import MEETING_LENGTH, is_current, list_current_cover
+from bot.services.common.looking import LIVE_OFFER_STATES, get_viewer_roles
 from bot.services.common.roles import Role
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import signing_office
@@ -36,7 +37,7 @@ def roles_in(tx: Transaction, body: Body, person: str) -> frozenset[Role]:
 
 def acting_in(tx: Transaction, body: Body) -> dict[str, tuple[str, ...]]:
     """Map each current alternate, whether for a period or on an open decision, to the seats they act in."""
-    lasting = (mandate for mandate in tx.mandates(body.id, MandateKind.ALTERNATE) if is_current(tx, mandate))
+    lasting = list_current_cover(tx, body.id, MandateKind.ALTERNATE)
     nominations = (
         nomination
         for decision in tx.unsettled(body.id)

@@ -12,8 +12,7 @@ from bot.rules.conduct.actors import ATTENDEE, is_one_of, name_secretary
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
-from bot.services.common.looking import is_current
-from bot.services.common.messages import is_in_force
+from bot.services.common.cover import list_cover_at, list_current_cover
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Role
 from bot.services.people.room import room_of
@@ -189,9 +188,8 @@ def check_period(tx: Transaction, decision: Decision, terms: Terms, offer: Nomin
     if expired is None or expired.ends_at is None:
         return None
     if any(
-        (mandate.seat, mandate.person, mandate.state) == (expired.seat, expired.person, OfferState.ACCEPTED)
-        and is_in_force(mandate, tx.now())
-        for mandate in tx.mandates(decision.body, expired.kind)
+        (mandate.seat, mandate.person) == (expired.seat, expired.person)
+        for mandate in list_cover_at(tx, decision.body, tx.now(), expired.kind)
     ):
         return None
     day = (expired.ends_at - timedelta(seconds=1)).astimezone(ZoneInfo(terms.time_zone)).date().isoformat()
@@ -210,11 +208,11 @@ def check_cover_started(tx: Transaction, decision: Decision, terms: Terms, perso
     if decision.state is not DecisionState.OPEN:
         return None
     starts = []
-    for mandate in tx.mandates(decision.body, MandateKind.ALTERNATE):
-        if mandate.person == person and mandate.state is OfferState.ACCEPTED:
+    for mandate in list_current_cover(tx, decision.body, MandateKind.ALTERNATE):
+        if mandate.person == person:
             meeting = tx.meeting(mandate.meeting) if mandate.meeting else None
             start = meeting.held_at if meeting else mandate.begins_at
-            if start is not None and start > tx.now() and is_current(tx, mandate):
+            if start is not None and start > tx.now():
                 starts.append((start, mandate.seat))
     if not starts:
         return None

@@ -5,10 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.services.common.cover import list_asked_deputies
 from bot.services.people.in_body import bodies_of, list_bodies_with, may_sit
 from bot.services.people.names import plain_name
 from bot.services.people.on_decision import SECRETARIAT
-from storage.facts import Act, AppointmentState, MandateKind, OfferState, PersonKind
+from storage.facts import Act, AppointmentState, OfferState, PersonKind
 
 if TYPE_CHECKING:
     from storage.facts import Body
@@ -40,8 +41,8 @@ def list_offered_people(tx: Transaction, query: OwnQuery) -> list[tuple[str, str
     for body in bodies_of(tx, query.act.person):
         ids |= {*tx.holders(body.id).values(), *tx.attendees(body.id).values()}
         ids |= {entry.person for entry in tx.appointments(body.id) if entry.state is AppointmentState.CURRENT}
-        for offers in (tx.nominations(body=body.id), tx.mandates(body.id, MandateKind.ALTERNATE)):
-            ids |= {offer.person for offer in offers if offer.state is not OfferState.DECLINED}
+        ids |= {offer.person for offer in tx.nominations(body=body.id) if offer.state is not OfferState.DECLINED}
+        ids |= {person for _, person in list_asked_deputies(tx, body.id)}
     people = tx.people(filter(None, ids))
     if (reader := tx.person(query.act.person)) is not None and reader.kind is not PersonKind.OUTSIDE:
         people |= {person.id: person for person in tx.everybody() if person.kind is not PersonKind.OUTSIDE}

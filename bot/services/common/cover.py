@@ -1,0 +1,93 @@
+"""Which deputies and proxies are current, in force at a moment, or cover a meeting.
+
+Storage also returns cover whose period or meeting is over, so services read it through this module.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from storage.facts import Mandate, MandateKind, Meeting, OfferState, SittingState
+from storage.transaction import Transaction
+
+MEETING_LENGTH = timedelta(days=1)
+"""How long after its start a meeting counts as over, if no one ran it in Quorate."""
+
+
+def list_current_cover(
+    tx: Transaction, body: str, kind: MandateKind | None = None, *, with_requests: bool = False
+) -> list[Mandate]:
+    """Return the accepted cover that is not over, including any that lies ahead, by seat and rank."""
+    return [
+        mandate
+        for mandate in tx.mandates(body, kind)
+        if is_current(tx, mandate)
+        or (with_requests and mandate.state is OfferState.OFFERED and not has_lapsed(tx, mandate))
+    ]
+
+
+def list_cover_at(
+    tx: Transaction, body: str, at: datetime, kind: MandateKind | None = None, *, meeting: str | None = None
+) -> list[Mandate]:
+    """Return the accepted cover whose period includes a moment, and any that was given for `meeting`."""
+    return [mandate for mandate in list_accepted_cover(tx, body, kind) if lasts(mandate, at, meeting)]
+
+
+def list_meeting_cover(
+    tx: Transaction, meeting: Meeting, kind: MandateKind | None = None, *, with_requests: bool = False
+) -> list[Mandate]:
+    """Return the accepted cover for a meeting, or for a period that includes its start."""
+    return [
+        mandate
+        for mandate in tx.mandates(meeting.body, kind)
+        if (with_requests or mandate.state is OfferState.ACCEPTED) and lasts(mandate, meeting.held_at, meeting.id)
+    ]
+
+
+def list_accepted_cover(tx: Transaction, body: str, kind: MandateKind | None = None) -> list[Mandate]:
+    """Return the accepted cover that no one has ended, even if it is over. This alone gives no one a right."""
+    return [mandate for mandate in tx.mandates(body, kind) if mandate.state is OfferState.ACCEPTED]
+
+
+def list_cover_requests(tx: Transaction, body: str, *, lapsed: bool = False) -> list[Mandate]:
+    """Return the requests that can still be answered or, with `lapsed`, those that no longer can."""
+    requests = (mandate for mandate in tx.mandates(body) if mandate.state is OfferState.OFFERED)
+    return [mandate for mandate in requests if has_lapsed(tx, mandate) == lapsed]
+
+
+def list_asked_deputies(tx: Transaction, body: str) -> list[tuple[str, str]]:
+    """Return (seat, person) for those asked to deputise, even for a time that is over, to suggest them again."""
+    return [(mandate.seat, mandate.person) for mandate in tx.mandates(body, MandateKind.ALTERNATE)]
+
+
+def is_current(tx: Transaction, mandate: Mandate) -> bool:
+    """Return whether a nomination has been accepted and has not expired. Its period or meeting may still lie ahead."""
+    if mandate.state is not OfferState.ACCEPTED:
+        return False
+    if mandate.meeting is None:
+        return mandate.ends_at is None or tx.now() < mandate.ends_at
+    states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(mandate.body)}
+    state = states.get(mandate.meeting, SittingState.CALLED)
+    if state is not SittingState.CALLED:
+        return state is SittingState.SITTING
+    return any(meeting.id == mandate.meeting for meeting in tx.meetings(mandate.body, tx.now() - MEETING_LENGTH))
+
+
+def has_lapsed(tx: Transaction, mandate: Mandate) -> bool:
+    """Return whether a request for cover is still unanswered although its time is over or its member has left."""
+    if mandate.state is not OfferState.OFFERED:
+        return False
+    has_left = tx.holders(mandate.body).get(mandate.seat) != mandate.given_by
+    return has_left or not is_current(tx, replace(mandate, state=OfferState.ACCEPTED))
+
+
+def is_in_force(mandate: Mandate, at: datetime) -> bool:
+    """Return whether a standing nomination, or one for a period, covers a moment. One for a meeting never does."""
+    started = mandate.begins_at is None or mandate.begins_at <= at
+    return mandate.meeting is None and started and (mandate.ends_at is None or at < mandate.ends_at)
+
+
+def lasts(mandate: Mandate, at: datetime, meeting: str | None) -> bool:
+    """Return whether a mandate applies to a decision opened at `at`, which is put to `meeting` if one is given."""
+    return is_in_force(mandate, at) if mandate.meeting is None else mandate.meeting == meeting
