@@ -55,14 +55,14 @@ class Kept:
 def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refusal | FieldErrors:
     """Make an item confidential or open, and update the messages in the channel.
 
-    The item's proposer and those who run the meeting can do this.
+    Those who run the meeting can do this, and so can the item's proposer until they leave.
     """
     item = tx.item(command.item)
     meeting = load_meeting(tx, item.meeting) if item else None
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     roles = roles_at(tx, meeting, command.act.person)
-    if item.proposed_by == command.act.person:
+    if roles and item.proposed_by == command.act.person:
         roles |= {Role.OPENER}
     finding = check_role("confidence", roles, meeting.terms) or out_of_phase(meeting, Phase.WHENEVER)
     if finding is None and is_item_hidden(tx, item.id, command.act.person):

@@ -133,6 +133,7 @@ def _can_add_paper(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, per
         item.kind is ItemKind.MATTER
         and lies_ahead(item)
         and (person == item.proposed_by or person in tx.officers(meeting.body.id, SECRETARIAT))
+        and bool(roles_at(tx, meeting, person))
     )
 
 

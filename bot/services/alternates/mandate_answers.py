@@ -11,8 +11,9 @@ from bot.services.alternates.mandate_messages import refresh_mandate_messages, t
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.alternates.mandates import cannot_act, cannot_carry
 from bot.services.alternates.offers import end_nomination, end_proxy
+from bot.services.common.cover import ENDED_ON_REQUEST
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import refresh_card
+from bot.services.common.messages import refresh_card, refresh_receipt
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
@@ -125,7 +126,7 @@ def end_mandate(tx: Transaction, command: EndMandate) -> MandateEnded | Refusal:
         finding = not_met(terms, "offer-ended", _get_rule_name(mandate), state=mandate.state.value)
     if finding is not None:
         return refuse_in(tx, "mandate-end", finding, body=body.id)
-    end(tx, body, mandate, "ended")
+    end(tx, body, mandate, ENDED_ON_REQUEST)
     return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat)
 
 
@@ -164,7 +165,7 @@ def end_for_later(tx: Transaction, body: Body, mandate: Mandate, why: str, *, le
 def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why: str) -> None:
     """End a mandate's effect on one open decision.
 
-    An alternate who has voted keeps the vote, but a proxy always ends.
+    An alternate's vote stands, though they can no longer change it. A proxy always ends.
     """
     touched = False
     for nomination in tx.nominations(decision=decision.id):
@@ -174,6 +175,8 @@ def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why:
         if live is None or live.cast_by != nomination.person:
             end_nomination(tx, decision, nomination, why)
             touched = True
+        else:
+            refresh_receipt(tx, live)
     for proxy in tx.proxies(decision.id):
         if proxy.mandate == mandate.id and proxy.state in LIVE_OFFER_STATES:
             end_proxy(tx, decision, proxy, why)

@@ -11,6 +11,8 @@ from datetime import datetime, timedelta
 from storage.facts import Mandate, MandateKind, Meeting, OfferState, SittingState
 from storage.transaction import Transaction
 
+ENDED_ON_REQUEST = "ended"
+"""The reason stored when a person ends cover. Unlike a change of terms, this also applies to open votes."""
 MEETING_LENGTH = timedelta(days=1)
 """How long after its start a meeting counts as over, if no one ran it in Quorate."""
 
@@ -62,8 +64,8 @@ def list_asked_deputies(tx: Transaction, body: str) -> list[tuple[str, str]]:
 
 
 def is_current(tx: Transaction, mandate: Mandate) -> bool:
-    """Return whether a nomination has been accepted and has not expired. Its period or meeting may still lie ahead."""
-    if mandate.state is not OfferState.ACCEPTED:
+    """Return whether cover is accepted and not over, and its member is in post. It may still lie ahead."""
+    if mandate.state is not OfferState.ACCEPTED or tx.holders(mandate.body).get(mandate.seat) != mandate.given_by:
         return False
     if mandate.meeting is None:
         return mandate.ends_at is None or tx.now() < mandate.ends_at
@@ -78,8 +80,7 @@ def has_lapsed(tx: Transaction, mandate: Mandate) -> bool:
     """Return whether a request for cover is still unanswered although its time is over or its member has left."""
     if mandate.state is not OfferState.OFFERED:
         return False
-    has_left = tx.holders(mandate.body).get(mandate.seat) != mandate.given_by
-    return has_left or not is_current(tx, replace(mandate, state=OfferState.ACCEPTED))
+    return not is_current(tx, replace(mandate, state=OfferState.ACCEPTED))
 
 
 def is_in_force(mandate: Mandate, at: datetime) -> bool:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
-from bot.services.common.cover import is_in_force, list_accepted_cover
+from bot.services.common.cover import is_current, is_in_force, list_accepted_cover
 from bot.services.common.outside_copies import copy_outside, list_outside
 from bot.services.common.roles import Role
 from storage.facts import MandateKind, OfferState
@@ -46,7 +46,7 @@ def list_deputies(tx: Transaction, decision: Decision) -> tuple[str, ...]:
     in_force = (
         mandate.person
         for mandate in list_accepted_cover(tx, decision.body, MandateKind.ALTERNATE)
-        if mandate.id in carried or is_in_force(mandate, now)
+        if mandate.id in carried or (is_in_force(mandate, now) and is_current(tx, mandate))
     )
     return tuple(dict.fromkeys((*named, *in_force)))
 

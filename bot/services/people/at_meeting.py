@@ -20,7 +20,7 @@ from bot.services.people.missed import lapsed_by
 from bot.services.people.on_decision import ROLE_NOBODY, ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.people.seats import held_on, judged_as_of, terms_on
 from bot.terms.bank_holidays import bank_holidays
-from storage.facts import DecisionState, ItemState, MandateKind, Sitting, SittingState
+from storage.facts import DecisionState, ItemState, MandateKind, PlaceKind, Sitting, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Container, Mapping
@@ -79,13 +79,14 @@ def roles_at(tx: Transaction, house: MeetingFacts, person: str) -> frozenset[Rol
     """Return a person's roles at a meeting. Every seat that may preside counts as Chair or Vice-Chair."""
     held, named = house.rights_of(person), named_for(tx, house, person)
     chairs = house.terms.may_preside
-    acting = [seat for seat, who in house.there.items() if who == person and seat in house.holders and seat not in held]
+    sat_in = [seat for seat, who in house.there.items() if who == person and seat in house.holders]
+    acting = [seat for seat in sat_in if seat not in held and not has_changed_hands(tx, house, seat)]
     has_role = {
         Role.HOLDER: bool(held),
         Role.CHAIR: bool(chairs[:1]) and chairs[0] in held,
         Role.VICE_CHAIR: any(seat in held for seat in chairs[1:]),
         Role.CHAIRS_ALTERNATE: house.stand_in in held or not set(chairs).isdisjoint(named),
-        Role.PRESIDING: bool(person) and house.presider == person,
+        Role.PRESIDING: bool(person) and house.presider == person and house.chair_seat in (*held, *acting),
         Role.ALTERNATE: bool(acting) or bool(named),
         Role.ATTENDEE: person in (*tx.attendees(house.body.id).values(), *tx.guests(house.meeting.id)),
         Role.AGENDA_SETTER: not set(sets_agenda(house.terms)).isdisjoint(held),
@@ -95,10 +96,21 @@ def roles_at(tx: Transaction, house: MeetingFacts, person: str) -> frozenset[Rol
     return frozenset(role for role, applies in has_role.items() if applies)
 
 
+def has_changed_hands(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool:
+    """Return whether a seat's member has left it since the meeting. That ends their deputy's powers too."""
+    since = judged_as_of(meeting.meeting, meeting.sitting.closed_at or tx.now())
+    return any(
+        post.ended_at is not None and post.ended_at > since and post.person != meeting.in_post.get(seat)
+        for post in tx.appointments(meeting.body.id)
+        if (post.kind, post.place) == (PlaceKind.SEAT, seat)
+    )
+
+
 def named_for(tx: Transaction, house: MeetingFacts, person: str) -> tuple[str, ...]:
     """Return the seats for which a person is an accepted deputy at this meeting, in order of rank."""
     cover = list_meeting_cover(tx, house.meeting, MandateKind.ALTERNATE)
-    lasting = [offer for offer in cover if offer.person == person and house.in_time(offer)]
+    own = (offer for offer in cover if (offer.person, offer.given_by) == (person, house.holders.get(offer.seat)))
+    lasting = filter(house.in_time, own)
     seats = (offer.seat for offer in sorted(lasting, key=lambda offer: offer.rank))
     return tuple(seat for seat in seats if sent_enough(tx, house.terms, house.meeting, seat) is None)
 
@@ -259,6 +271,7 @@ def list_meeting_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[str, 
     deputies = (
         mandate.person
         for mandate in list_accepted_cover(tx, meeting.body.id, MandateKind.ALTERNATE)
+        if meeting.holders.get(mandate.seat) == mandate.given_by
         if lasts(mandate, held_at, meeting.meeting.id) or is_in_force(mandate, now)
     )
     return tuple(dict.fromkeys(deputies))

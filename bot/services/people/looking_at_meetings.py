@@ -30,7 +30,9 @@ class MayQuery:
 def seen_at(tx: Transaction, house: MeetingFacts, person: str, channel: str = "") -> frozenset[Role]:
     """Return the roles of a person who views a meeting from `channel`. Before it, the expected chair presides."""
     roles = roles_at(tx, house, person) | get_viewer_roles(tx, house.body.id, person, channel)
-    presides = bool(person) and presides_or_will(house) == person
+    presides = (
+        bool(person) and presides_or_will(house) == person and (house.presider is None or Role.PRESIDING in roles)
+    )
     return roles | {Role.PRESIDING} if presides else roles - {Role.PRESIDING}
 
 

@@ -12,7 +12,8 @@ from bot.rules.conduct.actors import ATTENDEE, is_one_of, name_secretary
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
-from bot.services.common.cover import list_cover_at, list_current_cover
+from bot.services.common.cover import ENDED_ON_REQUEST, list_cover_at, list_current_cover
+from bot.services.common.looking import get_viewer_roles
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Role
 from bot.services.people.room import room_of
@@ -170,7 +171,7 @@ def _explain_no_seat(tx: Transaction, decision: Decision, terms: Terms, person: 
         return not_met(terms, "seat-left", "membership", seat=former_seats[0])
     return (
         check_cover_started(tx, decision, terms, person)
-        or _check_deputy_period(tx, decision, terms, person)
+        or check_deputy_period(tx, decision, terms, person)
         or explain_non_voter(tx, decision, terms, person)
     )
 
@@ -182,22 +183,29 @@ def find_expired_mandate(tx: Transaction, decision: Decision, offer: Nomination 
     return mandate if mandate and mandate.ends_at and mandate.ends_at <= tx.now() else None
 
 
+def _find_cancelled_mandate(tx: Transaction, offer: Nomination | LodgedProxy) -> Mandate | None:
+    """Return the cover that someone ended after its deputy had voted. The nomination stays, so the vote counts."""
+    mandate = tx.mandate(offer.mandate) if offer.mandate and offer.state is OfferState.ACCEPTED else None
+    return mandate if mandate and mandate.why == ENDED_ON_REQUEST else None
+
+
 def check_period(tx: Transaction, decision: Decision, terms: Terms, offer: Nomination | LodgedProxy) -> Finding | None:
-    """Return a `Finding` with the last day of a deputy or proxy whose period is over, unless another has begun."""
-    expired = find_expired_mandate(tx, decision, offer)
-    if expired is None or expired.ends_at is None:
+    """Return a `Finding` with the last day of a deputy or proxy whose cover is over, unless more has begun."""
+    expired = find_expired_mandate(tx, decision, offer) or _find_cancelled_mandate(tx, offer)
+    if expired is None:
         return None
     if any(
         (mandate.seat, mandate.person) == (expired.seat, expired.person)
         for mandate in list_cover_at(tx, decision.body, tx.now(), expired.kind)
     ):
         return None
-    day = (expired.ends_at - timedelta(seconds=1)).astimezone(ZoneInfo(terms.time_zone)).date().isoformat()
+    ended_at = min(filter(None, (expired.ends_at, expired.ended_at)))
+    day = (ended_at - timedelta(seconds=1)).astimezone(ZoneInfo(terms.time_zone)).date().isoformat()
     rule = "alternates" if expired.kind is MandateKind.ALTERNATE else "proxies"
     return not_met(terms, "cover-period-over", rule, seat=expired.seat, day=day)
 
 
-def _check_deputy_period(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding | None:
+def check_deputy_period(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding | None:
     own = (nomination for nomination in tx.nominations(decision=decision.id) if nomination.person == person)
     latest = max(own, key=lambda offer: (offer.state is OfferState.ACCEPTED, offer.nominated_at), default=None)
     return None if latest is None else check_period(tx, decision, terms, latest)
@@ -257,7 +265,7 @@ def check_alternate_authority(
     """Return a `Finding` if an alternate may not vote: their period is over, or they lack a required authority."""
     if right.capacity is Capacity.SELF:
         return None
-    if (expired := _check_deputy_period(tx, decision, terms, person)) is not None:
+    if (expired := check_deputy_period(tx, decision, terms, person)) is not None:
         return expired
     accepted = (
         nomination for nomination in tx.nominations(decision=decision.id) if nomination.state is OfferState.ACCEPTED
@@ -291,13 +299,22 @@ def check_alternate_confirmed(
 
 
 def offices(tx: Transaction, decision: Decision, terms: Terms, person: str) -> frozenset[Role]:
-    """Return the offices that a person holds in the committee now, plus `Role.OPENER` if they opened the decision."""
+    """Return the offices that a person holds in the committee now, plus `Role.OPENER` for an opener in post."""
     holders = seated_under(tx, decision.body, terms)
     has_role = {
         Role.CHAIR: terms.chair is not None and holders.get(terms.chair) == person,
         Role.VICE_CHAIR: terms.vice_chair is not None and holders.get(terms.vice_chair) == person,
         Role.SECRETARIAT: person in tx.officers(decision.body, SECRETARIAT),
         Role.SIGNATORY: person in signing_under(tx, decision.body, terms),
-        Role.OPENER: decision.opened_by == person,
+        Role.OPENER: decision.opened_by == person and _is_opener_in_post(tx, decision, holders),
     }
     return frozenset(role for role, holds in has_role.items() if holds)
+
+
+def _is_opener_in_post(tx: Transaction, decision: Decision, holders: Mapping[str, str | None]) -> bool:
+    """Return whether the opener is secretary or keeps their seat. One who had no seat needs some part today."""
+    person = decision.opened_by
+    if seats := [elector.seat for elector in tx.electorate(decision.id) if elector.person == person]:
+        return person in (*map(holders.get, seats), *tx.officers(decision.body, SECRETARIAT))
+    is_deputising = decision.state is DecisionState.OPEN and bool(acting_for(tx, decision, person))
+    return is_deputising or bool(get_viewer_roles(tx, decision.body, person))

@@ -14,7 +14,7 @@ from bot.services.decisions.presence_counted import counted_as
 from bot.services.decisions.reminding import may_remind
 from bot.services.people.at_meeting import roles_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.on_decision import check_cover_started, offices
+from bot.services.people.on_decision import check_cover_started, check_deputy_period, offices
 from bot.services.record.owing_votes import list_asked
 from bot.services.record.withdrawals import check_free_to_end, check_withdrawal
 from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState
@@ -65,6 +65,10 @@ class ReaderBrief:
     """When the reader starts deputising, if they have no part in the decision until then."""
     withdraws: bool | None = None
     """Whether the reader may withdraw it now. If None, the Chair and the proposer are taken to."""
+    is_former_opener: bool = False
+    """The reader opened the decision, in a role that they have since left."""
+    has_cover_ended: bool = False
+    """The reader was a deputy on this decision, and can no longer vote or change their vote."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -116,6 +120,8 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         withdraws=check_withdrawal(tx, facts, terms, reader, roles) is None,
         voted_at=own.cast_at if own is not None else None,
         voted_for=own.seat if own is not None and own.capacity is Capacity.ALTERNATE else "",
+        is_former_opener=reader == decision.opened_by and Role.OPENER not in roles,
+        has_cover_ended=bool(acting) and check_deputy_period(tx, decision, terms, reader) is not None,
         not_yet=None if seats or acting else check_cover_started(tx, decision, terms, reader),
     )
 
@@ -137,7 +143,7 @@ def reader_of(
         sets_agenda=any(seat in waits for seat in seats),
         stands_down=bool(mine) and not agreed.issuperset(mine),
         seats=seats,
-        presides=house.presider == person,
+        presides=Role.PRESIDING in roles,
         invites=unfit_at(tx, "invitation", house, person) is None,
         edits_agenda=ahead and not roles.isdisjoint(PERMISSIONS["agenda-edit"].roles),
         adds=not roles.isdisjoint(PERMISSIONS["agenda-item"].roles),

@@ -94,13 +94,18 @@ def can_vote(brief: DecisionBrief) -> bool:
     return any(seat.seat in seats and not seat.answered for seat in brief.seats)
 
 
+def is_vote_changeable(brief: DecisionBrief) -> bool:
+    """Return whether the terms allow changing a vote, and the reader is not a deputy whose cover has ended."""
+    return brief.terms.ballots.may_change and not (brief.reader and brief.reader.has_cover_ended)
+
+
 def can_change_vote(brief: DecisionBrief) -> bool:
     reader = brief.reader
     if reader is None or reader.recused or not running(brief) or brief.needs_no_vote or brief.is_being_recorded:
         return False
     if brief.consenting:
         return bool(find_own_response(brief))
-    return reader.my_ballot is not None and (brief.terms.ballots.may_change or reader.my_ballot[1] in brief.taken_down)
+    return reader.my_ballot is not None and (is_vote_changeable(brief) or reader.my_ballot[1] in brief.taken_down)
 
 
 def _can_send_deputy(brief: DecisionBrief, reader: ReaderBrief) -> bool:

@@ -36,7 +36,7 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
     main = [_make_button(brief, "vote.remind", "button-remind-now", words)] if reader.reminds else []
     if has_begun and brief.consenting and presides:
         main.append(move_on(brief, words))  # It stays a button, because a menu option cannot ask for confirmation.
-    if reader.withdraws or (reader.withdraws is None and (reader.is_chair or reader.person.id == brief.opened_by)):
+    if reader.withdraws or (reader.withdraws is None and _is_chair_or_opener(brief, reader)):
         main.append(_make_button(brief, "decision.withdraw", "title-withdraw", words))
     options = main[MAX_TOOL_BUTTONS:]
     if has_begun and reader.is_secretariat and not brief.consenting:
@@ -78,15 +78,19 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
     ):
         controls.append(_make_button(brief, "vote.object", "title-object", words))  # Slack has a command for it.
     controls += [element for row in to_next_agenda(brief, words) for element in row["elements"]]
-    if (reader.is_chair or reader.person.id == brief.opened_by) and ended_in_vain(brief):
+    if _is_chair_or_opener(brief, reader) and ended_in_vain(brief):
         controls.append(_make_button(brief, "decision.again", "button-again", words))
     controls += [*_offer_disclosure(brief, reader, words), file_button("notice", brief.id, words)]
     return [actions("acts", *controls)]
 
 
+def _is_chair_or_opener(brief: DecisionBrief, reader: ReaderBrief) -> bool:
+    return reader.is_chair or (reader.person.id == brief.opened_by and not reader.is_former_opener)
+
+
 def _offer_disclosure(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[Block]:
     """Return the button that ends a decision's confidentiality, if the reader is the chair or opened it."""
-    can_disclose = brief.confidential is not None and (reader.is_chair or reader.person.id == brief.opened_by)
+    can_disclose = brief.confidential is not None and _is_chair_or_opener(brief, reader)
     return [_make_button(brief, "decision.disclose", "button-disclose", words)] if can_disclose else []
 
 

@@ -15,6 +15,7 @@ from bot.views.decisions.readers import (
     can_change_vote,
     can_vote,
     describe_ballot,
+    is_vote_changeable,
     may_fall,
     since_cast,
     what_you_can_do,
@@ -45,7 +46,7 @@ def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = 
     blocks = [
         *render_title(brief, words),
         section(strong(voted), *lines),
-        *_render_buttons(brief, words, can_change=brief.terms.ballots.may_change, changing=changing),
+        *_render_buttons(brief, words, can_change=is_vote_changeable(brief), changing=changing),
     ]
     text = summarise(brief, words, words.say("receipt-notified"), *lines)
     return message([text], blocks, footer=join_facts(recorded, brief.ref))
@@ -75,7 +76,7 @@ def _list_next_steps(brief: DecisionBrief, words: Words) -> list[str]:
         return [words.say("withdrawn" if brief.state == "withdrawn" else "cover-closed")]
     if brief.needs_no_vote:
         return [words.say("receipt-no-vote")]
-    if not brief.terms.ballots.may_change:
+    if not is_vote_changeable(brief):
         return [words.say("receipt-stands")]
     if brief.closes_at is None:
         return [words.say("receipt-change-open")]

@@ -10,6 +10,7 @@ from bot.views.components import pages
 from bot.views.components.blocks import actions
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import answering, to_open_again
+from bot.views.decisions.readers import is_vote_changeable
 from bot.views.decisions.wording import running
 
 if TYPE_CHECKING:
@@ -78,7 +79,7 @@ def _offer_vote(brief: DecisionBrief, words: Words) -> list[Block]:
     reader = brief.reader
     if reader is None or reader.recused or not running(brief) or brief.is_being_recorded:
         return []
-    if not reader.owes and (reader.my_ballot is None or not brief.terms.ballots.may_change):
+    if not reader.owes and (reader.my_ballot is None or not is_vote_changeable(brief)):
         return []
     return [answering(brief, words) if brief.consenting else buttons.voting(brief, words)]
 
