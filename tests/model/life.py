@@ -396,11 +396,14 @@ class Life:
     @step
     def vote_as_proxy(self, seat: str, choice: str) -> None:
         decision = self.open_vote
-        require(decision and self.model.can_cast_free_proxy(decision, seat))
+        require(decision)
         proxies = [proxy for proxy in self.database.read().proxies(self.ids[decision]) if proxy.grantor == seat]
+        is_tried_from_home = proxies and self.model.is_proxy_holder_absent(decision, seat)
+        require(is_tried_from_home or self.model.can_cast_free_proxy(decision, seat))
         check("the proxy is held", True, bool(proxies))
-        self.model.cast_free_proxy(decision, seat, choice)
-        self.run(cast_for_proxy, CastForProxy, proxies[-1].holder_person, proxy=proxies[-1].id, choice=Choice(choice))
+        fields = {"proxy": proxies[-1].id, "choice": Choice(choice)}
+        response = self.database.run(cast_for_proxy, CastForProxy, proxies[-1].holder_person, **fields)
+        self.expect("proxy vote", self.model.cast_free_proxy(decision, seat, choice), response)
 
     @step
     def show_hands(self, by: str, most: str, exceptions: dict[str, str]) -> None:

@@ -255,6 +255,13 @@ class Model:
         motion = Decision(-1, matter, MEETING, ORDINARY, meeting=self.meetings[-1], objectors=set())
         return self._count(motion, self.get_rulings(matter)).result == "carried"
 
+    def is_proxy_holder_absent(self, decision: Decision, seat: str) -> bool:
+        """At a meeting, a free proxy is cast only by a holder who is present. Their deputy does not hold it."""
+        return decision.meeting is not None and any(
+            proxy.seat == seat and decision.meeting.attendance.get(proxy.holder) != self.get_holder(proxy.holder)
+            for proxy in self.list_proxies(decision)
+        )
+
     def can_cast_free_proxy(self, decision: Decision, seat: str) -> bool:
         proxy = next((proxy for proxy in self.list_proxies(decision) if proxy.seat == seat and not proxy.choice), None)
         roll = self._take_roll(decision, self.get_rulings(decision.matter))
@@ -345,10 +352,13 @@ class Model:
         decision.is_called |= choice == AGAINST
         return True
 
-    def cast_free_proxy(self, decision: Decision, seat: str, choice: str) -> None:
+    def cast_free_proxy(self, decision: Decision, seat: str, choice: str) -> bool:
+        if not self.can_cast_free_proxy(decision, seat):
+            return False
         decision.proxy_votes[seat] = choice
         decision.recorded_proxies.pop(seat, None)
         decision.is_called |= choice == AGAINST
+        return True
 
     def list_hands(self, decision: Decision) -> list[tuple[str, ...]]:
         """List each vote that a show of hands must ask for, as the seats that give it."""

@@ -72,3 +72,28 @@ def test_a_successor_must_seek_the_approval_that_their_predecessor_needed():
         ["replace_member", seat, "successor"],
     ]
     assert [person for _, person in replay("pmg", steps).model.list_approvals_owed()] == ["successor"]
+
+
+@pytest.mark.parametrize(
+    ("absent", "deputies", "instruction", "result"),
+    [
+        ([], [], None, "carried"),
+        (["dental"], [], None, "lost"),
+        ([], ["dental"], None, "lost"),
+        (["dental"], [], "for", "carried"),
+    ],
+    ids=["holder present", "holder absent", "holder sends a deputy", "instructed, holder absent"],
+)
+def test_only_a_free_proxy_needs_its_holder_at_the_meeting(absent, deputies, instruction, result):
+    steps = [
+        ["add_item", VAN],
+        ["give_proxy", "meeting", "medicines", "dental", instruction],
+        ["open_meeting", ["medicines", *absent], deputies, []],
+        ["put_motion", "d1", VAN, 6000, False],
+        ["vote", "for", OTHERS],
+        ["vote_as_proxy", "medicines", "for"],
+        ["close_vote"],
+    ]
+    life = replay("cluster", steps)
+    assert life.steps == steps
+    assert life.model.get_result(life.decisions["d1"]) == result
