@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from bot.rules.decision.rights import (
     ALTERNATE_ACTING,
     ATTENDING,
@@ -13,6 +15,14 @@ from bot.rules.decision.rights import (
     Facts,
 )
 from bot.rules.facts.record import Choice, Proxy
+
+
+def can_cast_free_proxy(holder: str, present: Collection[str], acting: Collection[str] = ()) -> bool:
+    """Return whether the member in the seat `holder` can cast a free proxy on a motion or a ratification.
+
+    They must be at the meeting themselves. `acting` has the seats in which a deputy is present instead.
+    """
+    return holder in present and holder not in acting
 
 
 def count_proxies(

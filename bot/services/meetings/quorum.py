@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.quorum import Quorum, resolve_rules
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding
@@ -117,12 +118,16 @@ def too_few(terms: Terms, record: Record) -> TooFew | None:
 
 
 def _assume_all_in_favour(record: Record) -> Record:
-    """Return the record as if everyone present, and every proxy, voted in favour."""
+    """Return the record as if everyone present, and every proxy that can be cast, voted in favour."""
     acting = {alternate.seat for alternate in record.alternates}
     seats = {*record.present, *acting, *(ballot.seat for ballot in record.ballots)}
     ballots = tuple(
         Ballot(seat=seat, choice=Choice.FOR, capacity=Capacity.ALTERNATE if seat in acting else Capacity.SELF)
         for seat in sorted(seats)
     )
-    proxies = tuple(replace(proxy, instruction=Choice.FOR) for proxy in record.proxies)
+    proxies = tuple(
+        replace(proxy, instruction=Choice.FOR)
+        for proxy in record.proxies
+        if proxy.instruction is not None or can_cast_free_proxy(proxy.holder, record.present, acting)
+    )
     return replace(record, ballots=ballots, proxies=proxies, unruled=frozenset(), objections=None, closes_at=None)

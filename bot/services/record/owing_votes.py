@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.quorum import resolve_rules
 from bot.rules.forecast.early import still_to_come
 from bot.services.record.rules_input import build_record
@@ -18,7 +19,12 @@ if TYPE_CHECKING:
 
 
 def unused_proxies(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
-    """Return the free proxies in force whose holders have not yet chosen a vote."""
+    """Return the free proxies whose holders are asked to cast them. No one is asked once a meeting has ended."""
+    return () if facts.room is not None and facts.room.has_dispersed else list_uncast_proxies(facts)
+
+
+def list_uncast_proxies(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
+    """Return the free proxies in force whose holders could choose a vote, and have not."""
     if facts.consenting or facts.discussing or facts.needs_no_vote:
         return ()
     return tuple(
@@ -29,10 +35,16 @@ def unused_proxies(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
 
 
 def _list_usable_proxies(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
-    """Return the proxies in force, except unused free proxies whose holder is no longer a member."""
-    sitting = set(facts.holders.values())
+    """Return the proxies in force, except unused free proxies whose holder has left or is not at the meeting."""
+    sitting, room = set(facts.holders.values()), facts.room
     return tuple(
-        proxy for proxy in facts.proxies_in_force if proxy.instruction is not None or proxy.holder_person in sitting
+        proxy
+        for proxy in facts.proxies_in_force
+        if proxy.instruction is not None
+        or (
+            proxy.holder_person in sitting
+            and (room is None or can_cast_free_proxy(proxy.holder, room.there, room.sent))
+        )
     )
 
 
@@ -79,7 +91,7 @@ def list_outstanding_votes(terms: Terms, facts: DecisionFacts) -> tuple[str, ...
     record = build_record(facts)
     able = {seat for seat, person in facts.room.there.items() if person not in facts.ruled.people}
     able -= {alternate.seat for alternate in record.alternates if alternate.attends}
-    able |= {proxy.grantor for proxy in unused_proxies(facts) if proxy.grantor not in facts.room.there}
+    able |= {proxy.grantor for proxy in list_uncast_proxies(facts) if proxy.grantor not in facts.room.there}
     if terms.ballots.unit == "organisation":
         voted = facts.answered.keys() - build_roll(terms, record).refused.keys()
         able -= {seat.id for seat in terms.seats if terms.leads.get(seat.organisation or "") in voted}

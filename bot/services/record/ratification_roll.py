@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll
+from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.missed import NO_LAPSES
 from bot.rules.facts.record import Alternate, Choice, MeetingVote
 from bot.services.matters.interests import list_interests
@@ -121,7 +122,7 @@ def cast_free_proxies(vote: MeetingVote, choices: Mapping[str, Choice], unused: 
 
     The proxies of the seats in `unused` are not cast.
     """
-    holders = (seat for seat in vote.counted if seat not in vote.acting)
+    holders = (proxy.holder for proxy in vote.proxies if can_cast_free_proxy(proxy.holder, vote.counted, vote.acting))
     own = {seat: None if seat in vote.not_voting else vote.get_choice(seat) for seat in holders}
     proxies = (
         replace(proxy, instruction=choices.get(proxy.grantor, own[proxy.holder]))

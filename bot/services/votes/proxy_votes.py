@@ -14,9 +14,11 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.on_decision import check_period, seat_held
 from bot.services.people.recusals import recusals_on
+from bot.services.people.room import not_in_the_room
 from bot.services.record.periods import still_discussed
 from bot.services.votes.calling import call_vote_if_opposed
 from bot.services.votes.proxies import found_proxy
+from bot.services.votes.recorded_votes import has_objected
 from storage.facts import Act, OfferState, ProxyVote
 from storage.queries.inbox import service_result
 
@@ -99,8 +101,13 @@ def _log_proxy_vote(tx: Transaction, decision: Decision, vote: ProxyVote, replac
     )
 
 
-def check_proxy_vote(tx: Transaction, proxy: LodgedProxy, decision: Decision, person: str) -> Finding | None:
-    """Return the reason why this person cannot cast the proxy now, or None if they can."""
+def check_proxy_vote(
+    tx: Transaction, proxy: LodgedProxy, decision: Decision, person: str, *, by_hands: bool = False
+) -> Finding | None:
+    """Return the reason why this person cannot cast the proxy now, or None if they can.
+
+    `by_hands` is true if the vote is being recorded from a show of hands.
+    """
     terms = tx.terms_on(decision)
     roles = frozenset({Role.PROXY_HOLDER} if proxy.holder_person == person else ())
     finding = check_permission("proxy-vote", roles, decision=decision, terms=terms, now=tx.now())
@@ -120,4 +127,13 @@ def check_proxy_vote(tx: Transaction, proxy: LodgedProxy, decision: Decision, pe
     voted = any(vote.proxy == proxy.id for vote in tx.proxy_votes(decision.id))
     barred = recusals_on(tx, decision.id).barred({proxy.grantor: person})
     in_order = may_cast(terms, by=proxy.grantor, channel=decision.channel, recused=barred, voted=voted)
-    return None if in_order.met else in_order
+    return _check_holder_present(tx, proxy, decision, by_hands=by_hands) if in_order.met else in_order
+
+
+def _check_holder_present(tx: Transaction, proxy: LodgedProxy, decision: Decision, *, by_hands: bool) -> Finding | None:
+    """Apply the test for the holder's own vote at a meeting. A wrongly recorded hand can be corrected afterwards."""
+    terms, person = tx.terms_on(decision), proxy.holder_person
+    absent = not_in_the_room(tx, decision, terms, proxy.holder, person, by_hands=by_hands)
+    if absent is not None and has_objected(tx.recorded_votes(decision.id), proxy.grantor, person):
+        return not_in_the_room(tx, decision, terms, proxy.holder, person, by_hands=True)
+    return absent

@@ -23,7 +23,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.meeting_hours import long_past
-from bot.services.record.owing_votes import list_outstanding_votes, unused_proxies
+from bot.services.record.owing_votes import list_outstanding_votes, list_uncast_proxies
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.votes.ballots import check_ballot
@@ -248,7 +248,7 @@ def _check_recorder(tx: Transaction, meeting: MeetingFacts, decision: Decision) 
 def _list_voters(tx: Transaction, terms: Terms, facts: DecisionFacts) -> Iterator[Voter]:
     """Yield everyone present who has a vote to cast, unless they dispute a vote recorded for them."""
     decision, present = facts.decision, facts.room.there if facts.room else {}
-    proxies = {proxy.grantor: proxy for proxy in unused_proxies(facts) if proxy.holder_person in present.values()}
+    proxies = {proxy.grantor: proxy for proxy in list_uncast_proxies(facts)}
     recorded = tx.recorded_votes(decision.id)
     for seat in list_outstanding_votes(terms, facts):
         if seat in present and not has_objected(recorded, seat, present[seat]):
@@ -257,7 +257,8 @@ def _list_voters(tx: Transaction, terms: Terms, facts: DecisionFacts) -> Iterato
                 yield Voter(seat=seat, person=present[seat], capacity=checked[0].capacity)
         elif seat not in present and (proxy := proxies.get(seat)) is not None:
             holder = proxy.holder_person
-            if not has_objected(recorded, seat, holder) and check_proxy_vote(tx, proxy, decision, holder) is None:
+            obstacle = check_proxy_vote(tx, proxy, decision, holder, by_hands=True)
+            if obstacle is None and not has_objected(recorded, seat, holder):
                 yield Voter(seat=seat, person=holder, proxy=proxy.id)
 
 

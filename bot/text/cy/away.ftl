@@ -142,6 +142,9 @@ proxy-vote-replaced = Mae hyn yn disodli eich dewis blaenorol: { $choice }.
 proxy-vote-overtaken = Dewis diweddarach gennych sy’n cyfrif.
 proxy-vote-receipt = Derbynneb { $receipt }
 proxy-receipt-notified = Pleidlais brocsi wedi’i chofnodi
+proxy-ballot-absent = Dim ond os ydych wedi’ch nodi’n bresennol yn y cyfarfod y gallwch fwrw’r bleidlais hon. Os byddwch yn ymuno, bydd yn eich tasgau.
+proxy-ballot-left = Dim ond tra byddwch yn y cyfarfod y gallwch newid y bleidlais hon.
+proxy-ballot-meeting-over = Mae’r cyfarfod wedi dod i ben, felly ni allwch bleidleisio yma.
 proxy-ballot-ended = Nid ydych yn dal y procsi hwn mwyach, ac nid yw’n cyfrif.
 
 ## The list of deputies and proxies

@@ -142,6 +142,9 @@ proxy-vote-replaced = This replaces your earlier choice, { $choice }.
 proxy-vote-overtaken = A later choice of yours counts instead.
 proxy-vote-receipt = Receipt { $receipt }
 proxy-receipt-notified = Proxy vote recorded
+proxy-ballot-absent = You can cast this proxy only while you’re recorded as present at the meeting. If you join, it will be in your tasks.
+proxy-ballot-left = You can change this vote only while you’re at the meeting.
+proxy-ballot-meeting-over = The meeting has ended, so you can’t vote here.
 proxy-ballot-ended = You no longer hold this proxy, and it does not count.
 
 ## The list of deputies and proxies

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section
 from bot.views.components.cover import end_button, end_label, span
@@ -184,7 +185,14 @@ def _explain_no_proxy_vote(brief: DecisionBrief, proxy: LodgedProxy) -> str:
         return "proxy-ballot-ended"
     if not brief.consenting and any(seat.seat == proxy.grantor and seat.answered for seat in brief.seats):
         return "proxy-void-voted"
-    return "cover-closed" if not running(brief) else "must-plan" if brief.needs_no_vote else ""
+    if not running(brief):
+        return "cover-closed"
+    if (room := brief.room) is not None:
+        if not can_cast_free_proxy(proxy.holder, room.there, room.sent):
+            return "proxy-ballot-left" if proxy.id in brief.chosen else "proxy-ballot-absent"
+        if room.has_dispersed and not any(vote.proxy == proxy.id and vote.disowned for vote in brief.recorded):
+            return "proxy-ballot-meeting-over"
+    return "must-plan" if brief.needs_no_vote else ""
 
 
 def proxy_reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:

@@ -1,20 +1,84 @@
-"""Whom the "I'm away" form offers as a proxy for a meeting."""
+"""At a meeting, a free proxy is offered, awaited and cast only while its holder is present."""
 
 from __future__ import annotations
 
-from bot.services.read_models.away import AwayQuery, read_away_options
-from tests.services.meetings.test_record_outcome import carry
-from tests.services.meetings.test_roll import name_deputy
-from tests.services.world import PEOPLE
+import json
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.record import Choice
+from bot.services.meetings.quorum import out_of_reach_now
+from bot.services.record.owing_votes import unused_proxies
+from bot.services.record.rules_input import load_facts
+from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
+from bot.text import words
+from bot.views.messages import render
+from storage.facts import PresenceState
+from tests.services.alternates.naming import answer, lodge
+from tests.services.meeting_world import LEAD, close, gathered, here, put
+from tests.services.world import PEOPLE, SEATS, refused
+
+HOLDER = "senior-manager"
 
 
-async def test_a_member_who_has_named_a_deputy_for_the_meeting_is_not_offered(world):
-    _, meeting = await carry(world)
+async def put_one_vote_short(world, instruction=None):
+    """Put £6,000, which needs 9, to eight members who all vote for it. The holder is not among them."""
+    await answer(world, await lodge(world, HOLDER, "medicines", instruction), HOLDER)
+    meeting = await gathered(world, SEATS[1:8])
+    decision = (await put(world, meeting, decision_class="financial", amount="6000")).decision
+    await world.votes(decision, SEATS[:8])
+    return meeting, decision
 
-    async def list_holders():
-        away = await world.ask(read_away_options, AwayQuery, PEOPLE["gp"], target=f"meeting:{meeting}")
-        return {holder.person for holder in away.holders}
 
-    before = await list_holders()
-    await name_deputy(world, meeting, "dental")
-    assert before - await list_holders() == {PEOPLE["dental"]}
+async def cast(world, decision, choice=Choice.FOR):
+    (proxy,) = await world.look(lambda tx: tx.proxies(decision))
+    return await world.do(cast_for_proxy, CastForProxy, PEOPLE[HOLDER], proxy=proxy.id, choice=choice)
+
+
+async def is_offered(world, decision):
+    """Return whether the holder's message has the buttons, which must agree with their tasks and reminders."""
+    (request,) = await world.parcels("proxy-ballot")
+    message = render("proxy-ballot", await world.brief(decision, PEOPLE[HOLDER]), request["data"], (words(),))
+    has_buttons = "proxyvote.for" in json.dumps(message.blocks)
+    assert bool(await world.look(lambda tx: unused_proxies(load_facts(tx, tx.decision(decision))))) is has_buttons
+    return has_buttons
+
+
+@pytest.mark.parametrize("states", [(), ("apologies",), ("present", "left")], ids=["absent", "apologies", "left"])
+async def test_a_holder_who_is_not_there_is_not_asked_or_awaited_and_cannot_vote(world, states):
+    meeting, decision = await put_one_vote_short(world)
+    for state in states:
+        await here(world, meeting, HOLDER, PresenceState(state))
+    assert not await is_offered(world, decision)
+    refused(await cast(world, decision), "not-at-the-meeting")
+    shortfall = await world.look(lambda tx: out_of_reach_now(tx, tx.decision(decision)))
+    assert (shortfall.votes, shortfall.needed) == (8, 9)
+    assert (await close(world, decision, asked=False)).result == "lost"
+
+
+async def test_a_holder_who_arrives_can_vote_and_it_stands_after_they_leave(world):
+    meeting, decision = await put_one_vote_short(world)
+    await here(world, meeting, HOLDER)
+    assert await is_offered(world, decision)
+    assert (await cast(world, decision)).stands
+    await here(world, meeting, HOLDER, PresenceState.LEFT)
+    refused(await cast(world, decision, Choice.AGAINST), "not-at-the-meeting")
+    assert (await close(world, decision, asked=False)).result == "carried"
+
+
+async def test_an_instructed_proxy_counts_without_its_holder(world):
+    _, decision = await put_one_vote_short(world, Choice.FOR)
+    assert await world.look(lambda tx: out_of_reach_now(tx, tx.decision(decision))) is None
+    assert (await close(world, decision, asked=False)).result == "carried"
+
+
+async def test_the_next_day_a_free_proxy_can_only_be_recorded_from_the_show_of_hands(world):
+    meeting, decision = await put_one_vote_short(world)
+    await here(world, meeting, HOLDER)
+    world.now += timedelta(days=1)
+    assert not await is_offered(world, decision)
+    refused(await cast(world, decision), (await world.vote(decision, HOLDER)).finding.code)
+    listed = await world.ask(find_show_of_hands, HandsQuery, LEAD, decision=decision)
+    assert [hand.key for hand in listed.hands if hand.is_proxy] == ["medicines"]

@@ -260,9 +260,8 @@ async def test_the_vice_chair_takes_over_if_present_and_has_the_casting_vote(wor
     assert (await world.brief(decision)).presiding == chair
 
 
-@pytest.mark.parametrize("holder", ["gp", "senior-manager"], ids=["holder present", "holder absent"])
-async def test_closing_asks_about_a_free_proxy_that_is_not_cast(world, holder):
-    meeting = await called(world)
+async def test_closing_asks_about_a_free_proxy_that_is_not_cast(world):
+    meeting, holder = await called(world), "gp"
     await answer(world, await lodge(world, holder, "medicines", scope="meeting", meeting=meeting, last=""), holder)
     await sits(world, meeting, seats=SEATS[1:8])
     decision = (await put(world, meeting, decision_class="financial", amount="6000")).decision
