@@ -175,6 +175,7 @@ async def test_rule_11_a_member_enters_three_addresses_a_month_and_the_secretary
     assert set(await list_outside(workspace)) == {"Ann", "Bet", "Cai"}
     for number, seat in enumerate(("dental", "ahp", "nursing", "medicines")):
         assert not (await appoint(workspace, f"Member {number}", f"{number}@example.org", f"seat:{seat}")).errors
+        await workspace.told("U0LEAD", f"by email: {number}@example.org")
     await workspace.advance(timedelta(days=30, minutes=1))
     assert not (await name_deputy(workspace, "Dai", "dai@example.org")).errors
 

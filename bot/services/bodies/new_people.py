@@ -74,7 +74,7 @@ def run_for_new_person(tx: Transaction, command: ForNewPerson[R]) -> R | FieldEr
         raise NewPersonRefusedError(result)
     chairs, secretaries = in_charge(tx, body.id, tx.terms(body.terms))
     data = {"body_name": body.name, "by": command.act.person, "person": person.id, "email": email.lower()}
-    for officer in () if command.act.person in secretaries else sorted((secretaries or chairs) - {command.act.person}):
+    for officer in sorted((secretaries - {command.act.person}) or (chairs - {command.act.person})):
         notify_about_body(tx, "address-entered", body, officer, person.id, data=data)
     return result
 

@@ -245,7 +245,7 @@ def members_changed(_brief: DecisionBrief | None, data: Data, words: Words) -> M
 
 
 def address_entered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """Tell the secretary that someone else has entered a new person's email address."""
+    """Tell an officer that someone else has entered a new person's email address."""
     by, email = _mention(data, "by"), own(text_of(data, "email"), 254)
     line = words.say("address-entered", by=by, who=_mention(data, "person"), body=_get_body_name(data), email=email)
     return note([line, words.say("address-entered.next", by=by)])
