@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from bot.delivery.trouble import in_plain_words
+from bot.doctor.cover import check_cover
 from bot.doctor.remark import Remark, trouble
 from bot.doctor.rulings import check_rulings
 from bot.doctor.terms import check_shipped_terms
@@ -32,7 +33,11 @@ async def read_records(database: str, team: str = "") -> Records:
     try:
         await store.start()
         bodies = tuple(body for body in await store.bodies() if team in ("", body.team))
-        remarks = (*await check_shipped_terms(store, bodies), *await check_rulings(store, bodies))
+        remarks = (
+            *await check_shipped_terms(store, bodies),
+            *await check_rulings(store, bodies),
+            *await check_cover(store, bodies),
+        )
         addresses: list[Address] = []
         for workspace in dict.fromkeys(body.team for body in bodies):
             addresses += await store.read(list_addresses, OwnQuery(act=Act(team=workspace, person="", via="cli")))

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from storage.facts import Body
     from storage.store import Store
 
-_IF_CLOSED = "The recorded result stands. Tell the committee's secretary, so that the committee can decide it again."
+IF_CLOSED = "The recorded result stands. Tell the committee's secretary, so that the committee can decide it again."
 _IF_OPEN = "Ask the committee to withdraw the vote and start it again. The ruling will then apply."
 
 
@@ -27,5 +27,5 @@ async def check_rulings(store: Store, bodies: Iterable[Body]) -> list[Remark]:
             problem = (
                 f"{overlooked.name} had a vote in {overlooked.ref}, but was ruled out of the same matter on {day}."
             )
-            remarks.append(note(problem, _IF_OPEN if overlooked.is_open else _IF_CLOSED))
+            remarks.append(note(problem, _IF_OPEN if overlooked.is_open else IF_CLOSED))
     return remarks
