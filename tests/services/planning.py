@@ -29,8 +29,8 @@ PCPG = {seat: f"U7{number:02}" for number, seat in enumerate(SEATS)}
 CHAIR, VICE = PCPG["director-of-public-health"], PCPG["county-director"]
 
 
-async def planning_group(world):
-    """Adopt a planning group, start a meeting with every member present and return the meeting's ID."""
+async def call_planning_meeting(world):
+    """Adopt a planning group, call a meeting and return the meeting's ID."""
     world.body = ""
     facts = {"terms": terms_data("pcpg"), "fill": FILL, "seats": PCPG, "attendees": {}, "meetings": ()}
     officers = {"secretariat": (SECRETARY,)}
@@ -38,7 +38,12 @@ async def planning_group(world):
     for person in PCPG.values():
         known = Person(team=TEAM, id=person, name=person, kind=PersonKind.MEMBER)
         await world.do(remember_person, RememberPerson, person, person=known)
-    meeting = await called(world, by=CHAIR, kind="ordinary")
+    return await called(world, by=CHAIR, kind="ordinary")
+
+
+async def planning_group(world):
+    """Adopt a planning group, start a meeting with every member present and return the meeting's ID."""
+    meeting = await call_planning_meeting(world)
     world.now = HELD
     await world.do(begin, Begin, CHAIR, meeting=meeting)
     await world.do(note_others, NoteOthers, CHAIR, meeting=meeting, seats=dict.fromkeys(PCPG, "present"))

@@ -9,6 +9,7 @@ from bot.services.matters.entries import choose_seat, copy_fields
 from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.item_rulings import asked_to_rule
+from bot.services.people.ruling_requests import refresh_item_requests
 from bot.services.record.ruling_notices import announce_earlier_ruling
 from storage.facts import ItemConflict, ItemKind, ItemState, SittingState
 
@@ -61,3 +62,4 @@ def apply_to_item(tx: Transaction, item: AgendaItem, *, announce: bool = True) -
             tx.rule_item_conflict(entry.id, interest.ruling, interest.ruled_by, interest.ruled_at)
             data = {"conflict": entry.id, "item": item.id, "of_seat": entry.seat, "ruling": interest.ruling.value}
             tx.log(item.body, "slack:item-conflict:ruled", data)
+            refresh_item_requests(tx, meeting, item, replace(entry, ruling=interest.ruling, ruled_by=interest.ruled_by))

@@ -19,7 +19,7 @@ from bot.services.decisions.matter_interests import record_ruling
 from bot.services.decisions.ruling_effects import carry_out_ruling
 from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at
 from bot.services.people.on_decision import get_seat_holders
-from bot.services.people.recusals import recusals_on
+from bot.services.people.recusals import recusals_on, recusals_on_item
 from bot.services.people.room import room_of
 from storage.facts import Act, Conflict, ItemConflict, SittingState
 from storage.queries.inbox import service_result
@@ -132,8 +132,7 @@ def _ask_on_item(
     )
     if (finding := members_decide(meeting.terms, command.seat) or not_to_rule(tx, meeting, item, conflict)) is not None:
         return refuse_at(tx, "ruling", finding, meeting)
-    ruled = (entry for entry in tx.item_conflicts(meeting.meeting.id, item.id) if entry.ruling and entry.ruling.recuses)
-    barred = frozenset(entry.seat for entry in ruled)
+    barred = recusals_on_item(tx, meeting, item.id).barred({command.seat: conflict.declared_by})
     if (errors := _validate_request(meeting.terms, command, conflict.declared_by or None, barred)) is not None:
         return errors
     by = tx.act.person

@@ -19,7 +19,7 @@ from bot.services.decisions.matter_interests import apply_interests, ask_for_rul
 from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
 from bot.services.decisions.successors import can_bar_seat
 from bot.services.people.on_decision import right_to_vote
-from bot.services.people.presiding import presiding_over
+from bot.services.people.presiding import list_vote_rulers, presiding_over
 from storage.facts import Act, Conflict, DecisionState
 from storage.queries.inbox import service_result
 
@@ -207,7 +207,7 @@ def not_his_to_rule(tx: Transaction, decision: Decision, conflict: Conflict, now
     if person == conflict.declared_by or conflict.seat in tx.elector_seats(decision.id, person):
         return not_met(terms, "ruling-own-conflict", "conflicts", seat=conflict.seat)
     presiding = presiding_over(tx, decision, terms, conflict)
-    roles = frozenset({Role.PRESIDING}) if person == presiding.person else frozenset()
+    roles = frozenset({Role.PRESIDING}) if person in list_vote_rulers(tx, decision, conflict) else frozenset()
     facts = {"presiding": presiding.person or "", "as_what": presiding.as_what}
     finding = check_permission("ruling", roles, decision=decision, terms=terms, now=now, **facts)
     return finding or too_late_to_rule(tx, decision, conflict, now)

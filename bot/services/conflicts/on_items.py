@@ -26,6 +26,8 @@ from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import redraw_invited
 from bot.services.people.on_decision import seats_of
+from bot.services.people.presiding import list_item_rulers
+from bot.services.people.ruling_requests import describe_interest, refresh_item_requests, send_item_request
 from storage.facts import Act, Conflict, ItemConflict, ItemKind
 from storage.queries.inbox import service_result
 
@@ -139,9 +141,7 @@ def _store_and_ask_ruling(
     data = {"conflict": conflict.id, "item": item.id, "of_seat": conflict.seat, "kind": conflict.kind, "asked": asked}
     tx.log(meeting.body.id, "slack:item-conflict:declared", {**data, "nature": tx.text(conflict.nature)})
     if asked is not None:
-        notify_about_body(
-            tx, "item-ruling", meeting.body, asked, conflict.id, data=_describe_conflict(meeting, item, conflict)
-        )
+        send_item_request(tx, meeting, item, conflict, asked)
     apply_interests(tx, item.matter)
     redraw_invited(tx, meeting, conflict.declared_by)
     return ItemConflictDeclared(conflict=conflict.id, item=item.id, seat=conflict.seat, asked=asked)
@@ -166,9 +166,11 @@ def rule_on_item(tx: Transaction, command: RuleOnItem) -> ItemConflictRuled | Re
     data = {"conflict": conflict.id, "item": item.id, "of_seat": conflict.seat, "ruling": command.ruling.value}
     tx.log(meeting.body.id, "slack:item-conflict:ruled", data)
 
-    notice = {**_describe_conflict(meeting, item, conflict), "ruling": command.ruling.value, "by": command.act.person}
+    ruled = replace(conflict, ruling=command.ruling, ruled_by=command.act.person)
+    notice = describe_interest(meeting, item, ruled)
     if conflict.raised_by is None:
-        notify_about_body(tx, "item-ruling", meeting.body, command.act.person, conflict.id, data=notice, anew=True)
+        refresh_item_requests(tx, meeting, item, ruled)
+        send_item_request(tx, meeting, item, ruled, command.act.person)
     elif not command.ruling.recuses:
         tell_abstention(tx, meeting.body, meeting.terms, conflict, called_item(item), over=True)
     withheld = {} if item.confidential is None else {"title": WITHHELD}
@@ -184,9 +186,9 @@ def not_to_rule(tx: Transaction, house: MeetingFacts, item: AgendaItem, conflict
     person = tx.act.person
     if person == conflict.declared_by or house.holders.get(conflict.seat) == person:
         return not_met(house.terms, "ruling-own-conflict", "conflicts", seat=conflict.seat)
-    asked = asked_to_rule(tx, house, conflict)
-    roles = frozenset({Role.PRESIDING} if person == asked else ())
-    facts = {"presiding": asked or "", "as_what": "presiding"}
+    rulers = list_item_rulers(tx, house, conflict)
+    roles = frozenset({Role.PRESIDING} if person in rulers else ())
+    facts = {"presiding": next(iter(rulers), ""), "as_what": "presiding"}
     if item.kind is ItemKind.RATIFICATION and tx.ratification(item.decision) is None:
         return check_role("item-ruling", roles, house.terms, **facts)  # the answer may be recorded after the meeting
     return check_role("item-ruling", roles, house.terms, **facts) or too_late(house, item)
@@ -213,20 +215,3 @@ def copied(tx: Transaction, decision: Decision, conflict: ItemConflict) -> Confl
         raised_by=conflict.raised_by,
         interest=get_interest_id(conflict),
     )
-
-
-def _describe_conflict(meeting: MeetingFacts, item: AgendaItem, conflict: ItemConflict) -> dict[str, object]:
-    return {
-        "conflict": conflict.id,
-        "title": item.title,
-        "confidential": item.confidential is not None,
-        "held_at": meeting.meeting.held_at.isoformat(),
-        "zone": meeting.meeting.zone,
-        "person": conflict.declared_by,
-        "seat": meeting.terms.seat(conflict.seat).title,
-        "kind": conflict.kind,
-        "nature": conflict.nature,
-        "clause": meeting.terms.conflicts.clause,
-        "words": dict(meeting.terms.words),
-        "alternates": meeting.terms.alternates is not None and meeting.terms.alternates.votes,
-    }

@@ -6,12 +6,14 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
+from bot.rules.schema.basics import Office
 from bot.services.agenda.order import is_listed
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.people.at_meeting import load_meeting, named_for
+from bot.services.people.chair_order import rank_chairs
 from bot.services.people.room import THERE
 from bot.services.record.roll import list_mandates
 from storage.facts import Act, MandateKind, PresenceState
@@ -123,7 +125,9 @@ def _fill_chair(tx: Transaction, command: StartMeeting) -> None:
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return
-    seat = next((seat for seat in meeting.terms.may_preside if seat in meeting.there), "")
-    is_chair_here = seat == meeting.terms.chair and meeting.there[seat] == meeting.holders.get(seat)
-    if seat and seat != meeting.chair_seat and (meeting.presider is None or is_chair_here):
+    seat = next((seat for seat, _ in rank_chairs(meeting, meeting.there.items())), "")
+    in_person = {held for held, person in meeting.there.items() if person == meeting.holders.get(held)}
+    alternate_chairs = in_person.intersection(meeting.terms.offices.get(Office.ALTERNATE_CHAIR, ()))
+    keeps_chair = meeting.chair_seat in alternate_chairs and meeting.terms.chair not in in_person
+    if seat and seat != meeting.chair_seat and not keeps_chair:
         preside(tx, Preside(act=command.act, meeting=command.meeting, seat=seat))

@@ -14,6 +14,7 @@ from bot.services.decisions.casting_vote import confirmation_of, wants_confirmat
 from bot.services.meetings.quorum import inquorate, inquorate_there, without_unsent
 from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.people.at_meeting import open_at
+from bot.services.people.chair_order import rank_chairs
 from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.meeting_hours import long_past
 from bot.services.people.presiding import presider, presiding_over
@@ -202,7 +203,8 @@ def _find_chair_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
 
 def list_chairs(meeting: MeetingFacts) -> tuple[str, ...]:
     """Return the seats that are present and can take the chair, with the office holders first."""
-    seats = dict.fromkeys((*meeting.terms.may_preside, *(seat.id for seat in meeting.terms.seats)))
+    ranked = (seat for seat, _ in rank_chairs(meeting, meeting.there.items()))
+    seats = dict.fromkeys((*ranked, *(seat.id for seat in meeting.terms.seats)))
     return tuple(seat for seat in seats if seat in meeting.there and may_take_chair(meeting.terms, seat))
 
 

@@ -19,6 +19,7 @@ from bot.services.matters.entries import choose_seat, copy_fields
 from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.people.on_decision import seats_of
 from bot.services.people.presiding import Presiding, presiding_over
+from bot.services.people.ruling_requests import forward_requests
 from bot.services.record.ruling_notices import announce_earlier_ruling
 from bot.services.votes.calling import call_vote_if_opposed, start_as_vote_if_contested
 from storage.facts import Conflict, DecisionState, ItemConflict, MatterRuling
@@ -75,6 +76,7 @@ def apply_interests(tx: Transaction, matter: str) -> None:
             call_vote_if_opposed(tx, decision)
             if decision.channel is Channel.MEETING:
                 start_as_vote_if_contested(tx, decision)
+    forward_requests(tx, tx.matter_conflicts(matter))
 
 
 def _lock_decisions(tx: Transaction, matter: str, state: DecisionState) -> list[Decision]:

@@ -15,7 +15,12 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under, signing_under
 from bot.services.record.awaited_rulings import answered, ask_to_rule
 from bot.services.record.disputes import disputed
-from bot.services.record.ratification_meetings import is_meeting_over, list_free_recorders, recorders
+from bot.services.record.ratification_meetings import (
+    find_acting_chair,
+    is_meeting_over,
+    list_prompted,
+    recorders,
+)
 from bot.services.record.ratification_votes import on_record
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ItemState
@@ -99,7 +104,7 @@ def ask_to_record(tx: Transaction, decision: Decision, meeting: Meeting, *, anew
     decisions that the meeting is to ratify.
     """
     terms, sitting = tx.terms_on(decision), tx.sitting(meeting.id)
-    about, people = _build_prompt_key(decision, meeting, anew=anew), list_free_recorders(tx, decision, terms)
+    about, people = _build_prompt_key(decision, meeting, anew=anew), list_prompted(tx, decision, meeting)
     data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), "count": count}
     if not anew and not is_meeting_over(tx, terms, meeting):
         about, data[STARTING] = f"{meeting.id}:{STARTING}", True  # One prompt covers all of the meeting's decisions.
@@ -115,8 +120,10 @@ def redraw_prompts(tx: Transaction, decision: Decision) -> None:
     people = dict.fromkeys((*recorders(tx, decision, tx.terms_on(decision)), *tx.officers(decision.body, SECRETARIAT)))
     for meeting in tx.meetings(decision.body, after=decision.closed_at):
         about = _build_prompt_key(decision, meeting, anew=False)
+        acting = find_acting_chair(tx, decision, meeting) if meeting.held_at <= tx.now() else None
         for prompt, person in product(
-            (about, f"{meeting.id}:{STARTING}", _build_prompt_key(decision, meeting, anew=True)), people
+            (about, f"{meeting.id}:{STARTING}", _build_prompt_key(decision, meeting, anew=True)),
+            dict.fromkeys(filter(None, (*people, acting))),
         ):
             if tx.posted_at(key := f"ratification-prompt:{prompt}:{person}") is not None:
                 tx.redraw(key=key)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.at_meetings import only_to_attend, put_out
-from bot.services.common.messages import notify, refresh_card, refresh_result
+from bot.services.common.messages import refresh_card, refresh_result
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
@@ -23,12 +23,10 @@ from bot.services.people.at_meeting import (
     after_votes,
     announce_at,
     load_meeting,
-    open_at,
     refuse_at,
     retell_at,
     tell_at,
 )
-from bot.services.people.presiding import presiding_over
 from bot.services.people.unconfirmed_alternates import latest
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.outcomes import outcome_now
@@ -104,7 +102,6 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
         announce_at(tx, "alternate-confirmed", meeting, answer.id, sending=answer.id, settled=settled)
     for person in sorted(frozenset[str]().union(*(recipients[ref] for ref in settled)) - {answer.member}):
         tell_at(tx, "alternate-confirmed", meeting, person, answer.id, sending=answer.id, settled=settled)
-    _ask_presider_to_rule(tx, meeting)
     noted(tx, meeting)
     return SendingAnswered(meeting=meeting.meeting.id, seat=answer.seat, person=answer.person, sent=answer.sent is True)
 
@@ -115,15 +112,6 @@ def _remove_alternate(tx: Transaction, meeting: MeetingFacts, answer: Sending) -
         was = tx.presence_of(meeting.meeting.id, answer.seat, answer.member)
         note(tx, meeting, answer.seat, answer.member, was.state if was else PresenceState.EXPECTED, answer.at)
     put_out(tx, meeting, answer.seat, answer.person, "not-sent")
-
-
-def _ask_presider_to_rule(tx: Transaction, meeting: MeetingFacts) -> None:
-    """Request rulings on undecided interests in open votes, since confirming an alternate can change who rules."""
-    for decision in open_at(tx, meeting.meeting.id):
-        for conflict in (conflict for conflict in tx.conflicts(decision.id) if conflict.ruling is None):
-            person = presiding_over(tx, decision, tx.terms_on(decision), conflict).person
-            if person is not None:
-                notify(tx, "conflict-ruling", decision, person, conflict.id, data={"conflict": conflict.id})
 
 
 def _prompt_ratifications(tx: Transaction, facts: MeetingFacts) -> None:

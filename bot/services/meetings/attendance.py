@@ -10,6 +10,7 @@ from zlib import crc32
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, take_seat, vouch
+from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -19,7 +20,6 @@ from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_
 from bot.services.people.at_meeting import (
     after_votes,
     change,
-    lasts,
     load_meeting,
     named_for,
     open_at,
@@ -31,6 +31,7 @@ from bot.services.people.at_meeting import (
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.meeting_notices import redraw_invited
+from bot.services.people.ruling_requests import forward_meeting_requests
 from storage.facts import Act, MandateKind, Presence, PresenceState, SittingState
 from storage.queries.inbox import service_result
 
@@ -132,9 +133,8 @@ def _find_seat_to_cover(tx: Transaction, meeting: MeetingFacts, person: str) -> 
     free = [seat for seat in named_for(tx, meeting, person) if seat not in meeting.there]
     away = {
         mandate.seat
-        for mandate in (tx.mandates(meeting.body.id, MandateKind.ALTERNATE) if free else ())
+        for mandate in (list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE) if free else ())
         if mandate.person == person
-        and lasts(mandate, meeting.meeting.held_at, meeting.meeting.id)
         and (mandate.meeting or mandate.ends_at or sent_apologies(tx, meeting, mandate.given_by))
     }
     return next((seat for seat in free if seat in away), "")
@@ -297,4 +297,6 @@ def noted(tx: Transaction, house: MeetingFacts) -> Noted:
         refresh_card(tx, decision)
     review_ties(tx, house.meeting.id)
     seats = [seat for seat in house.there if seat in house.holders]
+    if len(seats) > 1:  # Until attendance is taken, the Chair is not known to be absent.
+        forward_meeting_requests(tx, house.meeting.id)
     return Noted(meeting=house.meeting.id, there=len(seats), presiding=house.sitting.presiding)

@@ -27,7 +27,7 @@ from bot.services.people.presiding import in_the_chair
 from bot.services.record.disputes import disputed, list_successors
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials, fallen, ratified_since
-from bot.services.record.ratification_meetings import days, may_be_asked, meeting_since, no_meeting
+from bot.services.record.ratification_meetings import days, find_acting_chair, may_be_asked, meeting_since, no_meeting
 from bot.services.record.ratification_roll import asked_at, cast_free_proxies
 from bot.services.record.ratification_votes import (
     EVERYBODY,
@@ -273,6 +273,7 @@ def _check_may_record(
     terms = tx.terms_on(decision)
     chair = in_the_chair(tx, meeting.id) if meeting is not None else None
     presides = (chair is not None and chair[1] == person) or _is_item_chair(tx, decision, meeting, person)
+    presides = presides or (meeting is not None and person == find_acting_chair(tx, decision, meeting))
     roles = offices(tx, decision, terms, person) | ({Role.PRESIDING} if presides else set())
     finding = check_permission("ratification", roles, decision=decision, terms=terms, now=now)
     if finding is not None:

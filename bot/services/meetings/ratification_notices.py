@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.hours import morning, working_day
 from bot.services.common.messages import notify
 from bot.services.people.at_meeting import days_off
-from bot.services.record.ratification_meetings import list_free_recorders
+from bot.services.record.ratification_meetings import list_prompted
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -58,6 +58,6 @@ def _list_unsent(tx: Transaction, body: str) -> Iterator[tuple[Decision, str, st
                 continue
             about = decision.id
             data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), "item": number}
-            for person in list_free_recorders(tx, decision, tx.terms_on(decision)):
+            for person in list_prompted(tx, decision, meeting):
                 if tx.posted_at(f"ratification-notice:{about}:{person}") is None:
                     yield decision, person, about, data

@@ -6,17 +6,19 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel, Ruling
+from bot.services.common.cover import list_cover_at
+from bot.services.people.occasion import Occasion
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.recusals import Recusals, recusals, recusals_on
-from bot.services.people.room import room_of
+from bot.services.people.recusals import Recusals, recusals
 from bot.services.people.seats import seated_under
-from bot.services.people.unconfirmed_alternates import unsent
-from storage.facts import DecisionState, OfferState
+from storage.facts import DecisionState
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from bot.rules.terms.parts import Terms
-    from bot.services.people.room import Room
-    from storage.facts import Conflict, Decision
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Conflict, Decision, ItemConflict, Mandate
     from storage.transaction import Transaction
 
 
@@ -85,44 +87,76 @@ def presides_there(tx: Transaction, decision: Decision) -> tuple[str, str] | Non
     return None if person is None else (seat, person)
 
 
-def presiding_over(tx: Transaction, decision: Decision, terms: Terms, conflict: Conflict) -> Presiding:
-    """Return who rules on a declared interest: the Chair or, if they cannot, the next eligible person.
+def choose_ruler(occasion: Occasion, interest: Conflict | ItemConflict) -> Presiding:
+    """Return who rules on an interest. The person first asked keeps that right while eligible and present."""
+    able = _list_eligible(occasion, interest)
+    first_asked = (ruler for ruler in able if ruler.person == interest.asked and not _is_absent(occasion, ruler))
+    return next(first_asked, able[0] if able else Presiding(person=None))
 
-    The person first asked keeps the right while eligible and present. Otherwise the order is the meeting's chair, the
-    Chair, the Vice-Chair (or alternate chair), the Chair's alternate on this decision, then the secretaries, with
-    members who are present first. No one rules if they declared the interest, hold or act in its seat, or are recused.
-    Nor does an unconfirmed deputy, because a ruling can remove votes.
+
+def _list_eligible(occasion: Occasion, interest: Conflict | ItemConflict) -> list[Presiding]:
+    """List who could rule: the meeting's chair, the Chair, the Vice Chair, the Chair's deputy, then the secretaries.
+
+    Members and deputies who are present come first. No one rules if they declared the interest, hold or act in its
+    seat, or are recused. Nor does an unconfirmed deputy, because a ruling can remove votes.
     """
-    holders, ruled = seated_under(tx, decision.body, terms), recusals_on(tx, decision.id)
-    room = room_of(tx, decision)
-    doubted = unsent(tx, room.meeting) if room is not None else frozenset()
-    accepted = [n for n in tx.nominations(decision=decision.id) if n.state is OfferState.ACCEPTED]
-    barred = ruled.seats | {conflict.seat}
-    never = ruled.people | {conflict.declared_by} | {holders.get(seat) for seat in barred}
-    never |= {n.person for n in accepted if n.seat == conflict.seat}
-    candidates: list[tuple[str | None, str]] = [
-        (holders.get(seat), _get_office(terms, seat)) for seat in terms.may_preside if seat not in barred
+    terms, holders = occasion.terms, occasion.holders
+    barred = occasion.recusals.seats | {interest.seat}
+    never = {None, interest.declared_by, *occasion.recusals.people, *map(holders.get, barred)}
+    never |= {person for seat, person in occasion.deputies if seat == interest.seat}
+    officers = [*filter(None, [occasion.chair]), *((seat, holders.get(seat)) for seat in terms.may_preside)]
+    places = [(seat, person, _get_office(terms, seat)) for seat, person in officers]
+    places += [(seat, person, "alternate") for seat, person in occasion.deputies if seat == terms.chair]
+    rulers = [
+        Presiding(person=person, as_what=role)
+        for seat, person, role in places
+        if seat not in barred and (seat, person) not in occasion.powerless
     ]
-    there = presides_there(tx, decision)
-    if there is not None and there[0] not in barred and there not in doubted:
-        candidates.insert(0, (there[1], _get_office(terms, there[0])))
-    sent = (n for n in accepted if (n.seat, n.person) not in doubted)
-    candidates += [(n.person, "alternate") for n in sent if n.seat == terms.chair and n.seat not in barred]
-    if room is not None:
-        candidates.sort(key=lambda option: option[0] not in room.there.values())
-    candidates += [(person, "secretariat") for person in tx.officers(decision.body, SECRETARIAT)]
-    able = [Presiding(person=who, as_what=role) for who, role in candidates if who is not None and who not in never]
-    original = next((option for option in able if option.person == conflict.asked), None)
-    if original is None or _has_left(room, original):
-        return next(iter(able), Presiding(person=None))
-    return original
+    rulers.sort(key=lambda ruler: _is_absent(occasion, ruler))
+    rulers += [Presiding(person=person, as_what=SECRETARIAT) for person in occasion.secretaries]
+    return [ruler for ruler in rulers if ruler.person not in never]
 
 
-def _has_left(room: Room | None, ruler: Presiding) -> bool:
-    """Return whether a member who was asked to rule at a meeting is no longer present."""
-    return room is not None and ruler.as_what != SECRETARIAT and ruler.person not in room.there.values()
+def _is_absent(occasion: Occasion, ruler: Presiding) -> bool:
+    return occasion.present is not None and ruler.as_what != SECRETARIAT and ruler.person not in occasion.present
+
+
+def _list_rulers(tx: Transaction, occasion: Occasion, interest: Conflict | ItemConflict) -> tuple[str, ...]:
+    """Return who rules and, if they are away between meetings, the next in order who is not.
+
+    That second person answers a request. They can't ask anyone to abstain, or change someone else's ruling.
+    """
+    first = choose_ruler(occasion, interest).person
+    if first is None:
+        return ()
+    if occasion.present is not None or interest.raised_by is not None:
+        return (first,)
+    away = find_away(list_cover_at(tx, occasion.body, tx.now()))
+    second = next((ruler.person for ruler in _list_eligible(occasion, interest) if ruler.person not in away), None)
+    return (first, second) if first in away and second and interest.ruled_by in (None, second) else (first,)
+
+
+def find_away(cover: Iterable[Mandate]) -> set[str]:
+    """Return the members who gave this cover for a period or a meeting. A standing deputy implies no absence."""
+    return {mandate.given_by for mandate in cover if mandate.meeting or mandate.begins_at or mandate.ends_at}
+
+
+def presiding_over(tx: Transaction, decision: Decision, terms: Terms, conflict: Conflict) -> Presiding:
+    """Return who rules on an interest in a vote."""
+    return choose_ruler(Occasion.for_vote(tx, decision, terms, presides_there(tx, decision)), conflict)
+
+
+def list_vote_rulers(tx: Transaction, decision: Decision, conflict: Conflict) -> tuple[str, ...]:
+    """Return everyone who is asked, and allowed, to rule on an interest in a vote."""
+    occasion = Occasion.for_vote(tx, decision, tx.terms_on(decision), presides_there(tx, decision))
+    return _list_rulers(tx, occasion, conflict)
+
+
+def list_item_rulers(tx: Transaction, meeting: MeetingFacts, conflict: ItemConflict) -> tuple[str, ...]:
+    """Return everyone who is asked, and allowed, to rule on an interest in an agenda item."""
+    return _list_rulers(tx, Occasion.for_item(tx, meeting, conflict.item), conflict)
 
 
 def _get_office(terms: Terms, seat: str) -> str:
-    office = terms.seat(seat).office
+    office = terms.seat(seat).office if seat in terms.seat_ids else None
     return office.value if office is not None else ""

@@ -6,11 +6,15 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
+from bot.services.matters.entries import choose_seat
+from storage.facts import Conflict
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    from storage.facts import Conflict, Nomination
+    from bot.services.matters.interests import MatterInterest
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import ItemConflict, Nomination
     from storage.transaction import Transaction
 
 
@@ -62,6 +66,28 @@ def possible_recusals(conflicts: Iterable[Conflict]) -> Recusals:
 def recusals_on(tx: Transaction, decision: str) -> Recusals:
     """Return the seats and people that are barred from the decision with this ID."""
     return recusals(tx.conflicts(decision))
+
+
+def recusals_on_item(tx: Transaction, meeting: MeetingFacts, item: str) -> Recusals:
+    """Return the seats and people that are barred from the agenda item with this ID."""
+    return recusals(as_conflict(meeting, entry) for entry in tx.item_conflicts(meeting.meeting.id, item))
+
+
+def as_conflict(meeting: MeetingFacts, interest: MatterInterest | ItemConflict) -> Conflict:
+    """Convert an interest to a `Conflict`. It belongs to a person, so bars a seat only while they hold it."""
+    held = meeting.seats_of(interest.declared_by)
+    return Conflict(
+        team=meeting.meeting.team,
+        id=interest.id,
+        decision="",
+        seat=choose_seat(interest.seat, held),
+        declared_by=interest.declared_by,
+        kind=interest.kind,
+        nature=interest.nature,
+        declared_at=interest.declared_at,
+        ruling=interest.ruling,
+        bars_seat=bool(held),
+    )
 
 
 def find_stopped_deputies(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import product
 from typing import TYPE_CHECKING
 
@@ -11,7 +11,7 @@ from bot.rules.facts.record import Ruling
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.common.messages import notify
 from bot.services.common.to_rule import ToRule
-from bot.services.people.presiding import presiding_over
+from bot.services.people.presiding import list_vote_rulers
 from bot.services.record.facts import find_stopped_seats
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.owing_votes import reminder_key
@@ -124,11 +124,10 @@ def ask_to_rule(tx: Transaction, facts: DecisionFacts) -> frozenset[str]:
 
     Each is a new message, because updating an old one notifies no one.
     """
-    terms, rulers = tx.terms_on(facts.decision), set()
+    rulers = set()
     answer = answered(tx, facts)
     for conflict in awaited(tx, facts):
-        person = presiding_over(tx, facts.decision, terms, conflict).person
-        if person is not None:
+        for person in list_vote_rulers(tx, facts.decision, conflict):
             about = _make_meeting_key(conflict.id) if answer is not None else _make_close_key(conflict.id)
             data = {"conflict": conflict.id}
             notify(tx, "conflict-ruling", facts.decision, person, about, data=data)
@@ -145,7 +144,7 @@ def redraw_rulings(tx: Transaction, facts: DecisionFacts) -> None:
 def redraw_ruling(tx: Transaction, decision: Decision, conflict: Conflict) -> None:
     """Refresh the ruling requests on one interest: those sent at its declaration, the close and ratification."""
     terms = tx.terms_on(decision)
-    people = {conflict.ruled_by, presiding_over(tx, decision, terms, conflict).person}
+    people = {conflict.ruled_by, conflict.asked, *list_vote_rulers(tx, decision, replace(conflict, ruled_by=None))}
     for about, person in product((conflict.id, _make_close_key(conflict.id), _make_meeting_key(conflict.id)), people):
         tx.redraw(key=f"conflict-ruling:{about}:{person}")
     for reminder in terms.channels[decision.channel].reminders:

@@ -14,6 +14,8 @@ from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import days_off, load_meeting
+from bot.services.people.chair_order import find_absentees, list_expected_chairs
+from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import long_past
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.people.presiding import in_the_chair
@@ -97,6 +99,39 @@ def recorders(tx: Transaction, decision: Decision, terms: Terms) -> tuple[str, .
         if person is not None:
             return tuple(dict.fromkeys((*presiding, person)))
     return tuple(dict.fromkeys((*presiding, *tx.officers(decision.body, SECRETARIAT))))
+
+
+def find_acting_chair(tx: Transaction, decision: Decision, meeting: Meeting) -> str | None:
+    """Return who chairs a ratification in place of a Chair who is away, at a meeting not started in Quorate.
+
+    A deputy is passed over if they, or their member, are ruled out.
+    """
+    facts = _load_if_chair_away(tx, decision, meeting)
+    if facts is None:
+        return None
+    ruled_out = list_ruled_out(tx, decision.matter)
+    chairs = list_expected_chairs(tx, facts)
+    return next((person for seat, person in chairs if ruled_out.isdisjoint((person, facts.holders.get(seat)))), None)
+
+
+def _load_if_chair_away(tx: Transaction, decision: Decision, meeting: Meeting) -> MeetingFacts | None:
+    facts = load_meeting(tx, meeting.id, lock=False)
+    if facts is None or facts.sitting.began_at is not None:
+        return None
+    usual = recorders(tx, decision, tx.terms_on(decision))
+    return facts if facts.stand_in or find_absentees(tx, facts).issuperset(usual) else None
+
+
+def list_prompted(tx: Transaction, decision: Decision, meeting: Meeting) -> tuple[str, ...]:
+    """Return who is prompted about a ratification. If the Chair is away, so is the acting chair or the secretary."""
+    terms = tx.terms_on(decision)
+    people = list_free_recorders(tx, decision, terms)
+    if _load_if_chair_away(tx, decision, meeting) is None:
+        return people
+    if (acting := find_acting_chair(tx, decision, meeting)) is not None:
+        return tuple(dict.fromkeys((*people, acting)))
+    secretaries = tx.officers(decision.body, SECRETARIAT) if may_ratify(terms, by=ROLE_SECRETARIAT).met else ()
+    return (*people, *sorted(set(secretaries) - set(people) - list_ruled_out(tx, decision.matter)))
 
 
 def list_free_recorders(tx: Transaction, decision: Decision, terms: Terms) -> tuple[str, ...]:

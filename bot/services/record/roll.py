@@ -12,15 +12,16 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.record import EDITION, Channel
-from bot.services.matters.entries import choose_seat
+from bot.services.common.cover import lasts, list_accepted_cover
 from bot.services.matters.interests import list_interests
-from bot.services.people.at_meeting import lasts, put_there
+from bot.services.people.at_meeting import put_there
 from bot.services.people.on_decision import doubled_seats
+from bot.services.people.recusals import as_conflict
 from bot.services.people.room import Room
 from bot.services.people.seats import judged_as_of
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.rules_input import build_record
-from storage.facts import Conflict, Decision, Elector, LodgedProxy, MandateKind, Nomination, OfferState
+from storage.facts import Decision, Elector, LodgedProxy, MandateKind, Nomination, OfferState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -98,7 +99,7 @@ def take_roll(
 def list_mandates(tx: Transaction, meeting: MeetingFacts) -> list[Mandate]:
     """Return the deputies and proxies that are in force at a meeting."""
     at = judged_as_of(meeting.meeting, meeting.sitting.closed_at or tx.now())
-    return [mandate for mandate in tx.mandates(meeting.body.id) if _is_in_force(meeting, mandate, at)]
+    return [mandate for mandate in list_accepted_cover(tx, meeting.body.id) if _is_in_force(meeting, mandate, at)]
 
 
 def assemble_roll(
@@ -121,7 +122,7 @@ def assemble_roll(
         lapses=meeting.lapses,
         room=room,
         put_there=meeting.put_there,
-        conflicts=tuple(_as_conflict(meeting, interest) for interest in interests),
+        conflicts=tuple(as_conflict(meeting, interest) for interest in interests),
         nominations=_list_nominations(meeting, acting, mandates),
         proxies=_list_proxies(meeting, mandates),
         ballots=(),
@@ -158,23 +159,6 @@ def _draft_motion(meeting: MeetingFacts) -> Decision:
         text_sha="",
         electorate_sha="",
         edition=EDITION,
-    )
-
-
-def _as_conflict(meeting: MeetingFacts, interest: MatterInterest | ItemConflict) -> Conflict:
-    """Convert an interest to a `Conflict`. It belongs to a person, so bars a seat only while they hold it."""
-    held = meeting.seats_of(interest.declared_by)
-    return Conflict(
-        team=meeting.meeting.team,
-        id=interest.id,
-        decision="",
-        seat=choose_seat(interest.seat, held),
-        declared_by=interest.declared_by,
-        kind=interest.kind,
-        nature=interest.nature,
-        declared_at=interest.declared_at,
-        ruling=interest.ruling,
-        bars_seat=bool(held),
     )
 
 

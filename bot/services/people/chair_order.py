@@ -1,0 +1,40 @@
+"""The order in which people take the chair of a meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from bot.services.common.cover import list_current_cover, list_meeting_cover
+from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.occasion import list_named_deputies
+from bot.services.people.presiding import find_away
+from storage.facts import PresenceState
+from storage.transaction import Transaction
+
+
+def rank_chairs(meeting: MeetingFacts, people: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
+    """Return each (seat, person) who takes the chair without being chosen by the meeting, in order.
+
+    The office holders come first, in person, and then the Chair's nominated member or deputy.
+    """
+    terms, places = meeting.terms, list(people)
+    members = {seat: person for seat, person in places if person == meeting.holders.get(seat)}
+    nominated = meeting.put_there & {meeting.sitting.presiding}
+    ranked = [(seat, members[seat]) for seat in (*terms.may_preside, *nominated) if seat in members]
+    ranked += [place for seat in terms.may_preside if seat != terms.vice_chair for place in places if place[0] == seat]
+    return list(dict.fromkeys(ranked))
+
+
+def find_absentees(tx: Transaction, meeting: MeetingFacts) -> set[str]:
+    """Return the people who have sent apologies for a meeting, or arranged cover for it."""
+    apologies = {row.person for row in tx.presences(meeting.meeting.id) if row.state is PresenceState.APOLOGIES}
+    return apologies | find_away(list_meeting_cover(tx, meeting.meeting))
+
+
+def list_expected_chairs(tx: Transaction, meeting: MeetingFacts) -> list[tuple[str, str]]:
+    """Return each (seat, person) who is expected at a meeting and could chair it, while their role or cover lasts."""
+    absent = find_absentees(tx, meeting)
+    members = [(seat, person) for seat, person in meeting.holders.items() if person and meeting.rights_of(person)]
+    current = {(cover.seat, cover.person) for cover in list_current_cover(tx, meeting.body.id)}
+    deputies = (deputy for deputy in list_named_deputies(tx, meeting) if deputy in current)
+    return rank_chairs(meeting, (place for place in (*members, *deputies) if place[1] not in absent))

@@ -1,0 +1,77 @@
+"""The people around a vote or an agenda item, in one shape, so that the same rules apply to both."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from bot.rules.terms.parts import Terms
+from bot.services.common.cover import list_cover_at, list_meeting_cover
+from bot.services.people.at_meeting import named_for
+from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.recusals import Recusals, recusals_on, recusals_on_item
+from bot.services.people.room import room_of
+from bot.services.people.seats import seated_under
+from bot.services.people.unconfirmed_alternates import unsent
+from storage.facts import Decision, MandateKind, OfferState
+from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Occasion:
+    """Who has a part in a vote or an agenda item. The chair and the deputies are given as (seat, person)."""
+
+    body: str
+    terms: Terms
+    holders: Mapping[str, str | None]
+    secretaries: tuple[str, ...]
+    present: frozenset[str] | None
+    """The people at the meeting, or None between meetings."""
+    chair: tuple[str, str] | None
+    deputies: tuple[tuple[str, str], ...]
+    powerless: frozenset[tuple[str, str]]
+    """The deputies who are unconfirmed, or who cover for their member today but not on this occasion."""
+    recusals: Recusals
+
+    @classmethod
+    def for_vote(cls, tx: Transaction, decision: Decision, terms: Terms, chair: tuple[str, str] | None) -> Occasion:
+        room, nominations = room_of(tx, decision), tx.nominations(decision=decision.id)
+        return cls(
+            body=decision.body,
+            terms=terms,
+            holders=seated_under(tx, decision.body, terms),
+            secretaries=tuple(tx.officers(decision.body, SECRETARIAT)),
+            present=None if room is None else frozenset(room.there.values()),
+            chair=chair,
+            deputies=tuple((named.seat, named.person) for named in nominations if named.state is OfferState.ACCEPTED),
+            powerless=frozenset() if room is None else unsent(tx, room.meeting),
+            recusals=recusals_on(tx, decision.id),
+        )
+
+    @classmethod
+    def for_item(cls, tx: Transaction, meeting: MeetingFacts, item: str) -> Occasion:
+        meeting, body = meeting.at_item(item), meeting.body.id
+        acting = [(seat, person) for seat, person in meeting.there.items() if person != meeting.holders.get(seat)]
+        deputies = [*acting, *list_named_deputies(tx, meeting)]
+        today = [(cover.seat, cover.person) for cover in list_cover_at(tx, body, tx.now(), MandateKind.ALTERNATE)]
+        return cls(
+            body=body,
+            terms=meeting.terms,
+            holders=meeting.holders,
+            secretaries=tuple(tx.officers(body, SECRETARIAT)),
+            present=None if meeting.sitting.began_at is None else frozenset(meeting.there.values()),
+            chair=None if meeting.presider is None else (meeting.chair_seat, meeting.presider),
+            deputies=tuple(dict.fromkeys((*deputies, *today))),
+            powerless=unsent(tx, meeting.meeting.id) | frozenset(today).difference(deputies),
+            recusals=recusals_on_item(tx, meeting, item),
+        )
+
+
+def list_named_deputies(tx: Transaction, meeting: MeetingFacts) -> list[tuple[str, str]]:
+    """Return (seat, person) for each deputy whom a member has named and who may act at this meeting."""
+    return [
+        (cover.seat, cover.person)
+        for cover in list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)
+        if cover.given_by == meeting.holders.get(cover.seat) and cover.seat in named_for(tx, meeting, cover.person)
+    ]
