@@ -43,6 +43,7 @@ from bot.services.people.at_meeting import (
     tell_at,
     unfit_at,
 )
+from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.record.matter_links import NewBusiness
 from storage.facts import Act, Agreement, Consent, ItemKind, ItemState, SittingState
@@ -260,7 +261,7 @@ def leave_out(tx: Transaction, command: LeaveOut) -> LeftOut | Refusal:
         return refuse_unknown("no-such-meeting-here")
     finding = check_may_agree(tx, meeting, command.act.person) or out_of_phase(meeting, Phase.OPEN)
     if finding is None and item.state not in (ItemState.PROPOSED, ItemState.ACCEPTED):
-        finding = not_met(meeting.terms, "item-settled", "meeting", title=item.title)
+        finding = not_met(meeting.terms, "item-settled", "meeting", title=item_told(tx, item, tx.act.person).title)
     if finding is not None:
         return refuse_at(tx, "agenda-agreement", finding, meeting)
     return leave_off(tx, meeting, item)

@@ -12,6 +12,7 @@ from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.order import place_item
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Phase
+from bot.services.common.visibility import WITHHELD
 from bot.services.people.at_meeting import days_off, out_of_phase
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import AgendaItem, ItemKind, ItemState
@@ -61,7 +62,8 @@ def lies_ahead(item: AgendaItem) -> bool:
 def too_late(house: MeetingFacts, item: AgendaItem) -> Finding | None:
     """Return a finding if the item is settled or its meeting is over, so that nothing can be added to it."""
     if item.state not in (ItemState.PROPOSED, ItemState.ACCEPTED):
-        return not_met(house.terms, "item-settled", "meeting", title=item.title)
+        title = item.title if item.confidential is None else WITHHELD
+        return not_met(house.terms, "item-settled", "meeting", title=title)
     return out_of_phase(house, Phase.OPEN)
 
 

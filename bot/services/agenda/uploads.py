@@ -11,7 +11,7 @@ from bot.services.agenda.items import is_withdrawn
 from bot.services.agenda.papers import PaperAdded, load_item_for_papers
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.people.at_meeting import redraw_agenda
-from bot.services.people.confidence import item_told
+from bot.services.people.confidence import can_read_shared_paper
 from storage.facts import Act
 from storage.facts.uploads import Upload
 
@@ -91,7 +91,7 @@ def list_items_with(tx: Transaction, upload: Upload) -> list[AgendaItem]:
 
 
 def can_read_upload(tx: Transaction, upload: Upload, person: str) -> bool:
-    """Return whether no item with this paper is kept from `person`, who is empty for an audience of anyone."""
+    """Return whether `person`, who is empty for an audience of anyone, may read a paper."""
     current: list[AgendaItem | None] = [item for item in list_items_with(tx, upload) if not is_withdrawn(item)]
     items = current or [tx.item(upload.item)]
-    return all(item is not None and item_told(tx, item, person) is item for item in items)
+    return None not in items and can_read_shared_paper(tx, filter(None, items), person)

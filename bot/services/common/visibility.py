@@ -67,7 +67,8 @@ Anyone in the body's channel sees what is posted there. Everything else is limit
 to some of them. An invited guest sees only the item they were invited for.
 
 Two things are decided elsewhere. A person's vote is visible only to them before the close, and as the terms say
-afterwards. Confidential material is also hidden from anyone whom a ruling excludes from it.
+afterwards. Confidential material is also hidden from anyone whom a ruling excludes from it, and from a deputy who does
+not cover it.
 """
 
 WITHHELD = Title("A confidential matter", {"cy": "Mater cyfrinachol"})

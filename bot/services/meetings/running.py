@@ -36,6 +36,7 @@ from bot.services.people.at_meeting import (
     unfit_at,
     unsettled,
 )
+from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.meeting_notices import show_as_over
@@ -129,7 +130,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "item", meeting, command.act.person) or not_yet(tx, meeting)
     if finding is None and item.state not in (ItemState.ACCEPTED, *OUTCOMES):
-        finding = not_met(meeting.terms, "item-settled", "meeting", title=item.title)
+        finding = not_met(meeting.terms, "item-settled", "meeting", title=item_told(tx, item, tx.act.person).title)
     if finding is not None:
         return refuse_at(tx, "item", finding, meeting)
     note = merge_notes(item.note if command.shown is None else command.shown, command.note, item.note)
@@ -151,7 +152,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     return ItemSettled(
         item=item.id,
         meeting=meeting.meeting.id,
-        title=item.title,
+        title=item_told(tx, item, tx.act.person).title,
         following=following,
         has_joined_notes=is_joined(note, command.note, item.note),
     )
@@ -167,7 +168,7 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
     finding = unfit_at(tx, "item", meeting, command.act.person) or _check_no_open_vote(tx, meeting)
     is_reopened = command.reopen and _can_go_back(tx, item)
     if finding is None and item.state is not ItemState.ACCEPTED and not is_reopened:
-        finding = not_met(meeting.terms, "item-settled", "meeting", title=item.title)
+        finding = not_met(meeting.terms, "item-settled", "meeting", title=item_told(tx, item, tx.act.person).title)
     if finding is not None:
         return refuse_at(tx, "item", finding, meeting)
 

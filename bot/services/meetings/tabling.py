@@ -46,6 +46,7 @@ from bot.services.people.at_meeting import (
     refuse_at,
     unfit_at,
 )
+from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import not_the_hour
 from bot.services.people.on_decision import SECRETARIAT
@@ -228,7 +229,9 @@ def _check_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Fin
         return not_met(meeting.terms, "standing-item", "meeting")
     if item.state is not ItemState.ACCEPTED or item.kind is not ItemKind.MATTER:
         in_dispute = still_in_dispute(tx, put_before(tx, item)) if item.state is ItemState.NOT_TAKEN else None
-        return in_dispute or not_met(meeting.terms, "item-settled", "meeting", title=item.title)
+        return in_dispute or not_met(
+            meeting.terms, "item-settled", "meeting", title=item_told(tx, item, tx.act.person).title
+        )
     if meeting.presider is None:
         return not_met(meeting.terms, "presider-not-there", "meeting", seat=meeting.chair_seat)
     if (open_votes := open_at(tx, meeting.meeting.id)) != ():

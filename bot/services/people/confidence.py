@@ -9,8 +9,11 @@ from bot.services.common.looking import get_viewer_roles
 from bot.services.common.redaction import redact
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown, can_see
-from bot.services.people.on_decision import SECRETARIAT, acting_for
+from bot.services.matters.interests import list_interests
+from bot.services.people.covered_business import list_covered_at_meeting, list_covered_on_decision
+from bot.services.people.on_decision import SECRETARIAT, seats_of
 from bot.services.people.seats import signs_for
+from storage.facts import PlaceKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -59,9 +62,29 @@ def is_item_hidden(tx: Transaction, item_id: str, person: str) -> bool:
     return item is not None and item_told(tx, item, person) is not item
 
 
+def can_read_shared_paper(tx: Transaction, items: Iterable[AgendaItem], person: str) -> bool:
+    """Return whether a person may read a paper that has followed its business through these agenda items.
+
+    A deputy needs to cover only one of the meetings at which it is confidential.
+    """
+    confidential = [item for item in items if item.confidential is not None]
+    hidden = [item for item in confidential if item_told(tx, item, person) is not item]
+    if not hidden or not person:
+        return not hidden
+    members = {
+        member for item in confidential for member in list_covered_at_meeting(tx, item.body, item.meeting, person)
+    }
+    return all(
+        _can_deputy_read(tx, item.matter, members) and not _is_excluded_from_item(tx, item, person) for item in hidden
+    )
+
+
 def privy(tx: Transaction, body: str, person: str) -> frozenset[Role]:
-    """Return the person's roles in the body if they give access to its confidential matters, or else an empty set."""
-    roles = get_viewer_roles(tx, body, person) - {Role.OFFICER}
+    """Return the person's roles in the body if they give access to all its confidential matters, or else an empty set.
+
+    Being a deputy does not, because a deputy reads only the business that they cover.
+    """
+    roles = get_viewer_roles(tx, body, person) - {Role.OFFICER, Role.ALTERNATE}
     roles |= {
         Role(office) for held_in, office in tx.offices_of(person) if held_in == body and office in _OFFICES_WITH_ACCESS
     }
@@ -71,15 +94,47 @@ def privy(tx: Transaction, body: str, person: str) -> frozenset[Role]:
 def _can_read_decision(tx: Transaction, decision: Decision, person: str) -> bool:
     if _is_excluded(tx.conflicts(decision.id), person):
         return False
-    if person == decision.opened_by or tx.elector_seats(decision.id, person) or acting_for(tx, decision, person):
+    if seats_of(tx, decision, person) and not _left_before_close(tx, decision, person):
         return True
-    return bool(privy(tx, decision.body, person)) or signs_for(tx, decision, tx.terms_on(decision), person)
+    if privy(tx, decision.body, person) or signs_for(tx, decision, tx.terms_on(decision), person):
+        return True
+    if person == decision.opened_by and _has_own_role(tx, decision.body, person):
+        return True
+    return _can_deputy_read(tx, decision.matter, list_covered_on_decision(tx, decision, person))
 
 
 def _can_read_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
-    if _is_excluded((conflict for conflict in tx.item_conflicts(item.meeting) if conflict.item == item.id), person):
+    if _is_excluded_from_item(tx, item, person):
         return False
-    return person == item.proposed_by or bool(privy(tx, item.body, person))
+    if privy(tx, item.body, person) or (person == item.proposed_by and _has_own_role(tx, item.body, person)):
+        return True
+    return _can_deputy_read(tx, item.matter, list_covered_at_meeting(tx, item.body, item.meeting, person))
+
+
+def _left_before_close(tx: Transaction, decision: Decision, person: str) -> bool:
+    """Return whether a person left a seat while a decision that is now over was open."""
+    return decision.closed_at is not None and any(
+        (post.person, post.kind) == (person, PlaceKind.SEAT)
+        and post.ended_at is not None
+        and decision.opened_at <= post.ended_at < decision.closed_at
+        for post in tx.appointments(decision.body)
+    )
+
+
+def _has_own_role(tx: Transaction, body: str, person: str) -> bool:
+    return bool(get_viewer_roles(tx, body, person) - {Role.ALTERNATE})
+
+
+def _can_deputy_read(tx: Transaction, matter: str, members: set[str]) -> bool:
+    """Return whether a deputy covers for any `members`, none of whom must withdraw without a deputy voting instead."""
+    return bool(members) and not any(
+        interest.declared_by in members and interest.ruling is Ruling.WITHDRAW
+        for interest in list_interests(tx, matter)
+    )
+
+
+def _is_excluded_from_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
+    return _is_excluded((conflict for conflict in tx.item_conflicts(item.meeting) if conflict.item == item.id), person)
 
 
 def _is_excluded(conflicts: Iterable[Conflict | ItemConflict], person: str) -> bool:

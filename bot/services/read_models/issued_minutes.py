@@ -14,6 +14,7 @@ from bot.papers.kept import unpacked
 from bot.services.common.visibility import Readers
 from bot.services.minutes.stored import Source
 from bot.services.people.confidence import decision_told, is_item_hidden, privy
+from bot.services.people.covered_business import list_current_deputies
 from bot.services.read_models.minutes_editions import list_decisions, list_items
 
 if TYPE_CHECKING:
@@ -52,7 +53,8 @@ def find_issued_minutes(
 
 def _is_whole_copy(tx: Transaction, whole: MeetingBrief, edition: EditionBrief, person: str) -> bool:
     """Return whether a file for this person had all of the edition's business and no more. "" is the command line."""
-    if person and (not privy(tx, whole.body.id, person) or _could_show_confidential_cost(tx, whole, edition)):
+    had_access = privy(tx, whole.body.id, person) or person in list_current_deputies(tx, whole.body.id)
+    if person and (not had_access or _could_show_confidential_cost(tx, whole, edition)):
         return False
     return not any(is_item_hidden(tx, item, person) for item in edition.items) and all(
         decision_told(tx, decision, person) is decision for decision in list_decisions(whole)

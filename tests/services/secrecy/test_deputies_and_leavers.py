@@ -1,0 +1,171 @@
+"""A deputy reads only the confidential business that they cover, and someone who leaves stops reading it."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Ruling
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.uploads import UploadPaper, upload_paper
+from bot.services.bodies.appointments import EndAppointment, end_appointment
+from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.meetings.attendance import NoteActing, note_acting
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.votes.my_votes import VotesQuery, my_votes
+from tests.services.alternates.naming import answer, name
+from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.meeting_world import HELD, LEAD, add, called, gathered, look, matters, put
+from tests.services.minutes.stored_world import OPEN_NOTE, STAFFING_NOTE, change, hold_meeting, send, text
+from tests.services.secrecy.months import accepted
+from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY
+
+DENTIST, SECRET = PEOPLE["dental"], {"title": "Okapi", "confidential": "A tender"}
+AUGUST = {"scope": "period", "first": "2027-08-02", "last": "2027-08-06"}
+each_ruling = pytest.mark.parametrize(
+    ("ruling", "reads"), [(Ruling.WITHDRAW, False), (Ruling.SEND_ALTERNATE, True), (Ruling.SPEAK, True)]
+)
+
+
+async def cover(world, person=COLLEAGUE, **scope):
+    world.now += timedelta(minutes=1)
+    accepted(await answer(world, await name(world, person, **scope), person))
+    world.now += timedelta(minutes=1)
+
+
+async def reads_vote(world, decision, person=COLLEAGUE):
+    return await world.look(lambda tx: decision_told(tx, stored := tx.decision(decision), person) is stored)
+
+
+async def make_confidential(world, meeting):
+    """Move a meeting's first item to Part II with a paper, and return its ID."""
+    item = (await matters(world, meeting))[0].id
+    accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=item, reason="A tender"))
+    paper = {"title": "Bids", "ending": "pdf", "data": b"%PDF-1.7", "pages": 1}
+    accepted(await world.do(upload_paper, UploadPaper, SECRETARY, item=item, **paper))
+    return item
+
+
+async def reads_item(world, item_id, person=COLLEAGUE):
+    """Return whether a person reads an item. The agenda and the download of its paper must agree."""
+    item = await world.look(lambda tx: tx.item(item_id))
+    about = f"{item.meeting} {item.id} {item.uploads}"
+    paper = await world.ask(document, DocumentQuery, person, document=Document.PAPER, about=about)
+    is_shown = item.title in repr(await look(world, item.meeting, person))
+    assert is_shown is not isinstance(paper, Refusal)
+    return is_shown
+
+
+async def test_a_deputy_for_next_year_reads_nothing_today(world):
+    await cover(world, **AUGUST)
+    assert "Okapi" not in repr(await world.brief(await world.opened(**SECRET), COLLEAGUE))
+    assert not await reads_item(world, await make_confidential(world, await called(world)))
+
+
+@pytest.mark.parametrize(("seconds", "reads"), [(-1, True), (0, False), (1, False)])
+async def test_reading_an_open_vote_ends_with_the_period(world, seconds, reads):
+    await cover(world, scope="period", last="2026-11-24")
+    decision = await world.opened(**SECRET)
+    world.now = datetime(2026, 11, 25, tzinfo=UTC) + timedelta(seconds=seconds)
+    assert await reads_vote(world, decision) is reads
+
+
+async def test_a_standing_deputy_does_not_read_votes_that_were_over_before_they_accepted(world):
+    earlier = await world.opened(**SECRET)
+    await world.close(earlier)
+    await cover(world)
+    assert not await reads_vote(world, earlier)
+
+
+async def test_a_deputy_for_one_meeting_reads_that_meeting_alone(world):
+    covered, other = await called(world), await called(world, date="2026-12-17", matters="Parking")
+    await cover(world, scope="meeting", meeting=covered)
+    assert await reads_item(world, await make_confidential(world, covered))
+    assert not await reads_item(world, await make_confidential(world, other))
+    assert not await reads_vote(world, await world.opened(**SECRET))
+
+
+async def test_a_deputy_reads_a_decision_that_their_meeting_is_to_ratify(world):
+    decision = await world.opened(**SECRET)
+    await world.votes(decision, SEATS)
+    await world.close(decision)
+    (item,) = await world.look(lambda tx: tx.matter_items(tx.decision(decision).matter))
+    await cover(world, scope="meeting", meeting=item.meeting)
+    assert await reads_vote(world, decision)
+
+
+@each_ruling
+async def test_the_ruling_on_a_member_decides_whether_their_deputy_reads_a_vote(world, ruling, reads):
+    await cover(world)
+    await cover(world, OTHER, by="gp")
+    decision = await world.opened(**SECRET)
+    accepted(await rule(world, await declare(world, decision, "dental"), ruling))
+    assert await reads_vote(world, decision) is reads
+    assert await reads_vote(world, decision, OTHER)
+
+
+@each_ruling
+async def test_the_ruling_on_a_member_decides_whether_their_deputy_reads_an_item(world, ruling, reads):
+    meeting = await called(world)
+    item = await make_confidential(world, meeting)
+    declared = await world.do(declare_on_item, DeclareOnItem, DENTIST, item=item, kind="financial", nature="A bidder")
+    accepted(await world.do(rule_on_item, RuleOnItem, LEAD, conflict=declared.conflict, ruling=ruling))
+    await cover(world, scope="meeting", meeting=meeting)
+    assert await reads_item(world, item) is reads
+
+
+async def test_a_deputy_reads_a_motion_only_if_they_come_instead_of_the_member(world):
+    await cover(world)
+    await cover(world, OTHER, by="third-sector", **AUGUST)
+    meeting = await gathered(world)
+    accepted(await world.do(note_acting, NoteActing, LEAD, meeting=meeting, seat="third-sector", person=OTHER))
+    item = await make_confidential(world, meeting)
+    motion = (await put(world, meeting)).decision
+    assert [await reads_item(world, item), await reads_vote(world, motion)] == [False, False]
+    assert [await reads_item(world, item, OTHER), await reads_vote(world, motion, OTHER)] == [True, True]
+
+
+async def test_a_deputy_gets_a_paper_that_followed_its_item_to_their_meeting(world):
+    meeting = await gathered(world)
+    item = await make_confidential(world, meeting)
+    await world.meets(HELD + timedelta(days=30))
+    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
+    later = (await world.look(lambda tx: tx.matter_items(tx.item(item).matter)))[-1]
+    await cover(world, scope="meeting", meeting=later.meeting)
+    assert await reads_item(world, later.id)
+    assert await world.look(lambda tx: is_item_hidden(tx, item, COLLEAGUE))
+
+
+async def test_a_deputy_has_part_two_of_the_minutes_only_for_a_meeting_that_they_covered(world):
+    await cover(world, by="third-sector")
+    held = await hold_meeting(world)
+    await cover(world, OTHER, by="medicines")
+    await send(world, held)
+    assert STAFFING_NOTE in await text(world, held, COLLEAGUE, part_two=True)
+    named_later = await text(world, held, OTHER, part_two=True)
+    assert (OPEN_NOTE in named_later, STAFFING_NOTE in named_later) == (True, False)
+
+
+async def test_a_member_who_leaves_keeps_their_receipt_but_not_the_confidential_business(world):
+    item = (await add(world, await called(world), by="dental", **SECRET)).item
+    decision = await world.opened(**SECRET)
+    await world.vote(decision, "dental")
+    facts = {"body": world.body, "place": "seat:dental", "agreed": "the group"}
+    accepted(await world.do(end_appointment, EndAppointment, LEAD, **facts))
+    assert await world.look(lambda tx: is_item_hidden(tx, item, DENTIST))
+    brief = await world.brief(decision, DENTIST)
+    assert "Okapi" not in repr(brief)
+    (receipt,) = await world.ask(my_votes, VotesQuery, DENTIST)
+    assert (receipt.ref, receipt.choice) == (brief.ref, "for")
+    await world.close(decision)
+    assert not await reads_vote(world, decision, DENTIST)
+
+
+async def test_a_chair_who_is_replaced_no_longer_reads_the_vote_that_they_started(world):
+    decision = await world.opened(**SECRET)
+    await change(world, lambda tx: tx.appoint(world.body, "lead", OTHER))
+    assert [await reads_vote(world, decision, person) for person in (LEAD, OTHER)] == [False, True]
