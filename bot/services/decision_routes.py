@@ -12,17 +12,13 @@ from bot.services.people.at_meeting import load_meeting, out_of_phase
 from bot.services.people.in_body import bodies_of, roles_in
 from bot.services.people.looking_at_meetings import MayQuery, why_not
 from bot.services.people.presets import rank_committees
-from bot.services.petitions.meeting_requests import AskingQuery, where_to_ask
+from bot.services.petitions.meeting_requests import AskingQuery, find_extra_meeting_kind, list_callers, where_to_ask
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in, may_open_in
 
 if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
     from bot.services.decisions.proposal import OpeningBrief
     from storage.facts import Body, Meeting
     from storage.transaction import Transaction
-
-ORDINARY = "ordinary"
-_SCHEDULED_KINDS = frozenset({ORDINARY, "annual"})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,6 +37,8 @@ class DecisionRoutes:
     is_member: bool
     next_meeting: Meeting | None
     """The next meeting to whose agenda the reader can add an item."""
+    callers: tuple[str, ...] = ()
+    """The names of the people who may call a meeting of `meeting_kind`."""
 
 
 def list_openings(tx: Transaction, query: BodiesQuery) -> tuple[OpeningBrief, ...]:
@@ -61,6 +59,8 @@ def read_routes(tx: Transaction, query: BodiesQuery) -> DecisionRoutes | None:
     (vote,) = bodies_to_open_in(tx, BodiesQuery(act=act, body=body.id))
     kind = find_extra_meeting_kind(vote.terms)
     call = calling(tx, CallingQuery(act=act, body=body.id, kind=kind, settled=True))
+    callers = list_callers(tx, body, vote.terms, kind)
+    people = tx.people(callers)
     return DecisionRoutes(
         committees=tuple(sorted(committees, key=lambda committee: committee.key)),
         vote=vote,
@@ -70,13 +70,8 @@ def read_routes(tx: Transaction, query: BodiesQuery) -> DecisionRoutes | None:
         is_member=Role.HOLDER in roles_in(tx, body, act.person),
         can_petition=where_to_ask(tx, AskingQuery(act=act, body=body.id)) is not None,
         next_meeting=_find_next_meeting(tx, body, query),
+        callers=tuple(sorted(people[person].name if person in people else person for person in callers)),
     )
-
-
-def find_extra_meeting_kind(terms: Terms) -> str:
-    """Return the kind of meeting for business that cannot wait. Without such a kind, it is another ordinary one."""
-    kinds = terms.meetings.kinds
-    return next((kind for kind in kinds if kind not in _SCHEDULED_KINDS), ORDINARY if ORDINARY in kinds else "")
 
 
 def _list_committees(tx: Transaction, query: BodiesQuery, *, can_open_first: bool = False) -> list[Body]:

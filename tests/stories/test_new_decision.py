@@ -177,6 +177,18 @@ async def test_a_member_requests_a_meeting_and_the_chair_sets_its_date(workspace
     assert list_fields(workspace, LEAD)["kind"]["element"]["initial_option"]["value"] == "additional"
 
 
+async def test_a_chair_who_cannot_call_a_meeting_asks_the_voting_members_who_can(workspace):
+    linda, frances, imran = "U0CHIEFOPERATINGOFFICER", "U0COUNCILCHIEFEXECUTIVE", "U0CCGCHIEFFINANCEOFFICER"
+    await follow(workspace, "new", linda, "C0PMG")
+    assert "Frances Oakley or Imran Sheikh can call one." in read_page(workspace, linda)
+    await workspace.slack.press_view(linda, "meeting.request")
+    assert "Frances Oakley or Imran Sheikh will decide" in str(workspace.slack.view(linda))
+    await submit(workspace, linda, title="Winter beds")
+    for caller in (frances, imran):
+        await workspace.answer(caller, "Winter beds", "meeting.call-extra")
+        assert "date" in list_fields(workspace, caller)
+
+
 async def test_a_committee_that_decides_only_at_meetings_offers_an_extraordinary_one(workspace):
     member = "U0CCGCHIEFFINANCEOFFICER"
     await follow(workspace, "open", member, "C0PMG")

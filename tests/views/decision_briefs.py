@@ -32,6 +32,7 @@ def routes(vote: OpeningBrief, **changes) -> DecisionRoutes:
         calling=SimpleNamespace(earliest=b.CLOSES.date()),
         can_petition=False,
         is_member=True,
+        callers=("Carys Llewellyn",),
         next_meeting=SimpleNamespace(id="M1", held_at=b.CLOSES, zone="Europe/London"),
     )
     return dataclasses.replace(default, **changes)
@@ -42,6 +43,8 @@ def views(vote: OpeningBrief, own: str):
     yield "new decision", render_chooser(routes(vote), SAY)
     member = routes(dataclasses.replace(vote, proposes=True), can_act_urgently=False, calling=None)
     yield "new decision, member", render_chooser(member, SAY)
+    yield "new decision, no one can call a meeting", render_chooser(dataclasses.replace(member, callers=()), SAY)
+    yield "request a meeting from many", petitions.render_request_form(vote.body, vote.terms, SAY, (own,) * 30)
     partnership = dataclasses.replace(vote, terms=b.terms("pmg"))
     several = routes(partnership, can_act_urgently=False, committees=(vote.body, b.body(id="B1", name=own)))
     yield "new decision, only at meetings", render_chooser(several, SAY)

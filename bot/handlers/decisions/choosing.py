@@ -39,9 +39,10 @@ async def open_meeting_form(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def open_request_form(desk: HandlerContext, tap: Interaction) -> Answer:
     routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=tap.value))
-    if routes is None or not routes.is_member:
+    if routes is None or not routes.is_member or not routes.callers:
         return await open_chooser(desk, tap)
-    await desk.open_modal(tap, render_request_form(routes.vote.body, routes.vote.terms, await desk.words(tap)))
+    words = await desk.words(tap)
+    await desk.open_modal(tap, render_request_form(routes.vote.body, routes.vote.terms, words, routes.callers))
     return None
 
 

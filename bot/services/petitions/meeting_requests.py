@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.actors import is_one_of
+from bot.rules.conduct.meetings import may_call_meeting
 from bot.rules.conduct.support import Asked, enough_ask, last_day_to_call
 from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import Refusal
@@ -22,6 +23,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.at_meeting import days_off
 from bot.services.people.in_body import bodies_for, body_asked, roles_in, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.seats import seated_under
 from bot.services.votes.petitions import asking, back, begin_petition, enough, show, told_of, vacant_in
 from storage.facts import Act
 from storage.facts.petitions import Wanted
@@ -34,6 +36,9 @@ if TYPE_CHECKING:
     from storage.facts import Body, Meeting
     from storage.facts.petitions import Petition
     from storage.transaction import Transaction
+
+ORDINARY = "ordinary"
+_SCHEDULED_KINDS = frozenset({ORDINARY, "annual"})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -114,18 +119,23 @@ def ask_for_meeting(tx: Transaction, command: AskForMeeting) -> MeetingAsked | F
 
 
 def ask_chair_for_meeting(tx: Transaction, command: AskForMeeting) -> MeetingAsked | FieldErrors | Refusal:
-    """Pass a member's request for a meeting to the Chair. It binds no one, so no petition is stored."""
+    """Pass a member's request for a meeting to those who may call it. It binds no one, so no petition is stored."""
     body = tx.body(command.body)
     if body is None:
         return refuse_unknown("no-such-body")
-    finding = check_role("petition", roles_in(tx, body, command.act.person), tx.terms(body.terms))
+    terms = tx.terms(body.terms)
+    kind = find_extra_meeting_kind(terms)
+    recipients = list_callers(tx, body, terms, kind)
+    finding = check_role("petition", roles_in(tx, body, command.act.person), terms)
+    if finding is None and not recipients:
+        finding = may_call_meeting(terms, by=None, kind=kind)
     if finding is not None:
         return refuse_in(tx, "petition", finding, body=body.id)
     title = clean_text(command.title)
     if (problem := check_words(title, name="title", limit=TITLE_LIMIT)) is not None:
         return FieldErrors(errors={"title": problem})
     data = {"wants": Wanted.MEETING.value, "by": command.act.person, "title": title, "body": body.name, "call": body.id}
-    for person in those_presiding(tx, body):
+    for person in recipients:
         notify_about_body(tx, "petition-due", body, person, tx.new_id(), data=data)
     return MeetingAsked(petition="")
 
@@ -146,11 +156,22 @@ def weigh_meeting(tx: Transaction, body: Body, petition: Petition) -> None:
 def callers(tx: Transaction, body: Body, terms: Terms) -> tuple[str, ...]:
     """Return the people who may call a meeting that members request or, if there are none, those who preside."""
     on_request = terms.meetings.on_request
-    kind = terms.meetings.kinds.get(on_request.kind) if on_request else None
-    by = () if kind is None else kind.called_by
-    people = [holder for seat, holder in tx.holders(body.id).items() if holder and is_one_of(terms, seat, by)]
+    return list_callers(tx, body, terms, on_request.kind if on_request else "") or those_presiding(tx, body)
+
+
+def list_callers(tx: Transaction, body: Body, terms: Terms, kind: str) -> tuple[str, ...]:
+    """Return the people whose role lets them call this kind of meeting, in the order of the terms."""
+    by = terms.meetings.kinds[kind].called_by if kind in terms.meetings.kinds else ()
+    holders = seated_under(tx, body.id, terms)
+    people = [holders.get(seat.id) for seat in terms.seats if is_one_of(terms, seat.id, by)]
     people += tx.officers(body.id, SECRETARIAT) if Actor.SECRETARIAT in by else ()
-    return tuple(dict.fromkeys(people)) or those_presiding(tx, body)
+    return tuple(dict.fromkeys(filter(None, people)))
+
+
+def find_extra_meeting_kind(terms: Terms) -> str:
+    """Return the kind of meeting for business that cannot wait. Without such a kind, it is another ordinary one."""
+    kinds = terms.meetings.kinds
+    return next((kind for kind in kinds if kind not in _SCHEDULED_KINDS), ORDINARY if ORDINARY in kinds else "")
 
 
 def last_day(terms: Terms, petition: Petition) -> date | None:

@@ -17,7 +17,8 @@ new-meeting = { $count ->
      }
     .no-notice = Dim isafswm rhybudd.
     .earliest = Dyddiad cynharaf: { $day }.
-    .ask = Gall { Y($chair) } alw un os gofynnwch.
+    .callers = Gall { $who } alw un.
+    .vacant = Mae’r rolau a all alw un yn wag.
 button-set-date = Pennu dyddiad
 new-period-calendar = { $count ->
     [two] { $count } ddiwrnod
@@ -187,6 +188,7 @@ petition-ask-intro = { $needed ->
  }
 petition-ask-title = Beth fydd y cyfarfod yn ei drafod?
     .to-chair = Bydd { Y($chair) } yn cael hwn, ac yn penderfynu a ddylid ei alw.
+    .to-callers = Bydd { $who } yn penderfynu a ddylid ei alw.
 meeting-requested-done = Mae eich cais am gyfarfod wedi’i anfon.
 petition-ask-days = { $days ->
     [0] Pan fydd digon o aelodau’n cefnogi, gallwch alw’r cyfarfod eich hunain.

@@ -18,7 +18,8 @@ new-meeting = { $count ->
      }
     .no-notice = No minimum notice.
     .earliest = Earliest date: { $day }.
-    .ask = Ask the { CAP($chair) } to call one.
+    .callers = { $who } can call one.
+    .vacant = The roles that can call one are vacant.
 button-set-date = Set date
 new-period-calendar = { $count ->
     [one] 1 day
@@ -187,6 +188,7 @@ petition-ask-intro = { $needed ->
  }
 petition-ask-title = What is the meeting about?
     .to-chair = This goes to the { CAP($chair) }, who decides whether to call it.
+    .to-callers = { $who } will decide whether to call it.
 meeting-requested-done = Your request for a meeting has been sent.
 petition-ask-days = { $days ->
     [0] Once enough members support it, you can call the meeting yourselves.

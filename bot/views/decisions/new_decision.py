@@ -11,6 +11,7 @@ from bot.text import body_words, kind_of_meeting, strong
 from bot.text.urgent import choose_urgent_key
 from bot.views.components import form
 from bot.views.components.blocks import button, context, divider, row_button, section
+from bot.views.components.callers import name_callers
 from bot.views.components.committee_field import render_committee
 
 if TYPE_CHECKING:
@@ -112,12 +113,14 @@ def _render_extra_meeting(routes: DecisionRoutes, words: Words) -> list[Block]:
         earliest = routes.calling.earliest
         lines.append(words.say("new-meeting.earliest", day=words.due(earliest)) if earliest else "")
         action = row_button("meeting.call-extra", "button-set-date", body, heading, words)
-    elif routes.is_member:
-        action = row_button(
-            "petition.ask" if routes.can_petition else "meeting.request", "submit-petition-ask", body, heading, words
-        )
     else:
-        lines.append(words.say("new-meeting.ask", **body_words(terms)))
+        if routes.callers:
+            lines.append(words.say("new-meeting.callers", who=name_callers(routes.callers, words)))
+        elif terms.meetings.kinds[kind].called_by:
+            lines.append(words.say("new-meeting.vacant"))
+        if routes.is_member and (routes.can_petition or routes.callers):
+            action_id = "petition.ask" if routes.can_petition else "meeting.request"
+            action = row_button(action_id, "submit-petition-ask", body, heading, words)
     return [_render_route(heading, lines, action)]
 
 

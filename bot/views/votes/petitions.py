@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.text import HOME_ZONE, Words, body_words, own, own_lines, person, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, message, quote, rich, section
+from bot.views.components.callers import name_callers
 from bot.views.components.form import Field
 from bot.views.components.message_data import text_of
 
@@ -61,9 +62,12 @@ def asking(brief: AskingBrief, words: Words) -> Block:
     return form.sheet("petition.ask", "petition-ask", blocks, words, about=brief.body.id)
 
 
-def render_request_form(body: Body, terms: Terms, words: Words) -> Block:
-    """Render the form in which a member asks the Chair for a meeting, where the rules give no right to one."""
-    hint = words.say("petition-ask-title.to-chair", **body_words(terms))
+def render_request_form(body: Body, terms: Terms, words: Words, callers: tuple[str, ...] = ()) -> Block:
+    """Render the form in which a member asks `callers` for a meeting, where the rules give no right to one."""
+    if callers:
+        hint = words.say("petition-ask-title.to-callers", who=name_callers(callers, words))
+    else:
+        hint = words.say("petition-ask-title.to-chair", **body_words(terms))
     field = Field(name="title", label=words.say("petition-ask-title"), hint=hint)
     blocks = [context(own(body.name, 100)), form.typed(field, most=TITLE)]
     return form.sheet("meeting.request", "petition-ask", blocks, words, about=body.id)
