@@ -165,8 +165,9 @@ class HandlerContext:
         """Open a modal. Its trigger expires in three seconds, so this cannot go through the outbox.
 
         On top of "Run meeting" one form replaces another, so that closing it always leads back there.
+        The third modal is also replaced, because Slack refuses a fourth.
         """
-        if get_meeting_below(tap):
+        if get_meeting_below(tap) or _is_stack_full(tap):
             await self.update_modal(tap, view)
             return
         shown = mark_origin(tap, view)
@@ -241,6 +242,12 @@ def get_meeting_below(tap: Interaction) -> str:
     return str(tap.view.get("external_id") or "").partition(_OVER_MEETING)[2]
 
 
+def _is_stack_full(tap: Interaction) -> bool:
+    """Return whether this is the third modal: the one beneath it is not the first. The web page has no limit."""
+    root, below = tap.view.get("root_view_id"), tap.view.get("previous_view_id")
+    return bool(root and below and below != root)
+
+
 def _get_origin_marker(tap: Interaction) -> dict[str, str]:
     """Return the external ID to carry over to the next view, which says where the first one was opened."""
     external_id = str(tap.view.get("external_id") or "")
@@ -264,6 +271,8 @@ def restore_slack_ids(tap: Interaction, answer: Mapping[str, Any]) -> dict[str, 
     A replacement view also keeps the marker that shows where it was opened.
     """
     match answer.get("response_action"):
+        case "push" if _is_stack_full(tap):
+            return restore_slack_ids(tap, {**answer, "response_action": "update"})
         case "update":
             return {**answer, "view": {**add_suffixes(answer["view"], tap.view, tap.marks), **_get_origin_marker(tap)}}
         case "errors":
