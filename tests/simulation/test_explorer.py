@@ -1,0 +1,131 @@
+"""Each of the explorer's checks passes correct behaviour, and catches a planted fault. The steps are fixed."""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import replace
+from random import Random
+from unittest.mock import AsyncMock, patch
+
+import pytest
+
+from bot.handlers import ACTIONS
+from bot.services.people.seated import SeatedQuery
+from bot.views.components.blocks import actions, button
+from tests.simulation.checked_steps import open_checked_workspace
+from tests.simulation.curious_users import CuriousUsers
+from tests.simulation.explore import describe_reach
+from tests.simulation.finishing import finish_everything
+from tests.simulation.screens import list_buttons
+from tests.stories.workspace import CHANNEL
+
+LEAD, MEMBER, GUEST = "U0LEAD", "U0DENTAL", "U0GUEST"
+
+
+@pytest.fixture
+async def steps(tmp_path):
+    async with open_checked_workspace(tmp_path) as steps:
+        await steps.take("", "Scheduled jobs run now, not during the test", steps.workspace.move(seconds=60))
+        yield steps
+
+
+def take_faults(steps):
+    faults, steps.faults = steps.faults, []
+    return [fault.summary for fault in faults]
+
+
+async def press(steps, person, name):
+    """Press the newest button of this name, in the open modal or else in a message."""
+    modal = steps.screens.get_modal(person)
+    screens = [modal] if modal else sorted(steps.screens.list_messages(person), key=lambda screen: screen.id)
+    await steps.press(person, [offered for offered in list_buttons(*screens) if offered.name == name][-1])
+
+
+async def send(steps, to, text, *buttons):
+    blocks = [actions("planted", *buttons)] if buttons else None
+    await steps.take(
+        "", "A message is planted", steps.desk.client.chat_postMessage(channel=to, text=text, blocks=blocks)
+    )
+
+
+def make_abstain_button(steps):
+    on_card = next(
+        offered for offered in list_buttons(*steps.screens.list_messages(MEMBER)) if offered.name == "vote.for"
+    )
+    return button("vote.abstain", "Abstain", on_card.value)
+
+
+async def declare(steps):
+    await press(steps, MEMBER, "conflict.declare")
+    assert not await steps.submit(MEMBER, {"kind": "financial", "nature": "I own the building."})
+
+
+@pytest.mark.provokes("incident")
+async def test_an_incident_and_a_refusal_by_slack_are_reported(steps):
+    async def post_nowhere(desk, _tap):
+        await desk.client.chat_postMessage(channel="C0MISSING", text="Hello")
+
+    await press(steps, MEMBER, "vote.for")
+    assert (take_faults(steps), steps.actions) == ([], {"vote.for"})
+    with patch.dict(ACTIONS, {"vote.for": post_nowhere}):
+        await press(steps, LEAD, "vote.for")
+    assert take_faults(steps) == [
+        "step failed: dispatch_failed: We had some trouble connecting. Try again?",
+        "logged: incident, SlackApiError",
+        "Slack refused: chat.postMessage, channel_not_found",
+    ]
+
+
+async def test_a_change_by_someone_with_no_part_is_reported(steps):
+    def record(tx, query):
+        tx.log(tx.decision(query.body).body, "slack:decision:reminded", {}, decision=query.body)
+
+    async def allow_anyone(desk, tap):
+        await desk.run(record, SeatedQuery(act=replace(tap.act, request=""), body=tap.value))
+
+    await press(steps, GUEST, "vote.for")
+    with patch.dict(ACTIONS, {"vote.for": allow_anyone}):
+        await press(steps, MEMBER, "vote.for")
+        assert take_faults(steps) == []
+        await press(steps, GUEST, "vote.for")
+    assert take_faults(steps) == ["changed without a part: decision:reminded"]
+
+
+async def test_confidential_words_are_reported_if_an_outsider_or_a_ruled_out_member_sees_them(steps):
+    await steps.type(LEAD, CHANNEL, "/quorate open")
+    await press(steps, LEAD, "open.more")
+    assert not await steps.submit(LEAD, {"title": "zq1x", "text": "Review a complaint.", "confidential": "Staffing"})
+    await send(steps, MEMBER, "zq1x")
+    await declare(steps)
+    await press(steps, LEAD, "conflict.rule.withdraw")
+    assert take_faults(steps) == []
+    for reader in (GUEST, CHANNEL, MEMBER):
+        await send(steps, reader, "zq1x")
+        assert take_faults(steps) == ["read without a part: a message"], reader
+
+
+async def test_a_request_that_no_one_can_finish_is_reported(steps):
+    users = CuriousUsers(steps, Random(0), "cluster", Counter())
+    await declare(steps)
+    assert steps.forms == {"interest.submit"}
+    steps.requests.clear()
+    await send(steps, LEAD, "Will you vote?", make_abstain_button(steps))
+    dead = [name for name in ACTIONS if name.startswith(("conflict.rule.", "vote.abstain"))]
+    with patch.dict(ACTIONS, dict.fromkeys(dead, AsyncMock(return_value=None))):
+        await finish_everything(users)
+    assert take_faults(steps) == ["no one can finish: a ruling on a vote", "no one can finish: vote.abstain"]
+    await finish_everything(users)
+    assert take_faults(steps) == []
+
+
+async def test_a_refused_button_is_reported_only_while_its_screen_is_fresh(steps):
+    await send(steps, GUEST, "Will you vote?", make_abstain_button(steps))
+    await press(steps, GUEST, "vote.abstain")
+    assert take_faults(steps) == ["offered but refused: vote.abstain on a message, no-seat"]
+    await press(steps, LEAD, "vote.for")
+    await press(steps, GUEST, "vote.abstain")
+    assert (take_faults(steps), steps.effects.refusals) == ([], {"no-seat"})
+
+
+def test_the_report_counts_only_registered_names_and_lists_the_rest():
+    assert describe_reach("Forms", {"b", "unknown"}, ("c", "b", "a")) == "Forms: 1 of 3 (33%). Not reached: a c"
