@@ -24,7 +24,7 @@ readings:
   - name: base-is-votes-cast
     number: 2
     clause: "3.2.4"
-    words: At a quorate meeting, more than half of the votes for and against carry a proposal. Absences and abstentions are not counted.
+    words: At a quorate meeting, more than half of the votes for and against carry a proposal. Absences and abstentions are not counted. Between meetings, the majority is based on the members in post.
     setting: classes.ordinary.vote.rule.of
   - name: recusal-leaves-count-and-base
     number: 3
@@ -229,7 +229,12 @@ blanks:
         title: Those who vote at a quorate meeting
         reading: base-is-votes-cast
         instead:
-          classes.ordinary.vote.rule.of: votes_cast
+          classes.ordinary.vote_by_channel:
+            meeting:
+              clause: "3.2.4"
+              words: a majority vote (50% + 1) will secure the decision. (xx representatives)
+              reading: base-is-votes-cast
+              rule: {count: for, more_than: 1/2, of: votes_cast, reading: majority-is-more-than-half}
           classes.ordinary.vote.reading: base-is-votes-cast
   - name: leads_deputy
     clause: "3.1.1"

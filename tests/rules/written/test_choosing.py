@@ -68,6 +68,15 @@ def test_a_majority_of_those_who_vote_at_a_quorate_meeting(against, members, cas
     assert decided("cluster", {"majority_of": "votes"}, **facts) == cast
 
 
+@pytest.mark.parametrize(("fill", "needed"), [({}, 7), ({"majority": 8}, 8)])
+@pytest.mark.parametrize("in_favour", [4, 6, 7, 8, 9])
+def test_a_majority_chosen_for_meetings_changes_nothing_between_them(fill, needed, in_favour):
+    seats = [seat.id for seat in terms_of("cluster").seats]
+    ballots = votes(**dict.fromkeys(seats[:in_favour], FOR), **dict.fromkeys(seats[-2:], AGAINST))
+    result = decided("cluster", {"majority_of": "votes", **fill}, channel=Channel.REMOTE, ballots=ballots)
+    assert result == ("carried" if in_favour >= needed else "lost")
+
+
 @pytest.mark.parametrize(("signed", "after", "first"), [(None, "carried", "undetermined"), (True, "carried", "carried"), (False, "carried", "undetermined")])  # fmt: skip
 def test_what_the_lead_decides_alone_counts_only_once_it_is_signed(signed, after, first):
     facts = {"decision_class": "financial", "channel": Channel.URGENT, "decided_by": "lead", "signed": signed}

@@ -12,7 +12,7 @@ from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.text import words
 from bot.views.bodies.renewal import terms_offer
 from tests.services.bodies.test_appointing import AGREED, day
-from tests.services.world import PEOPLE, SECRETARY, terms_data
+from tests.services.world import FILL, PEOPLE, SECRETARY, terms_data
 
 SAY = words()
 
@@ -65,6 +65,19 @@ async def test_a_cluster_whose_planned_spending_needs_only_a_majority_is_warned_
     await world.do(submit_draft, SubmitDraft, SECRETARY, draft=draft)
     await world.do(answer_draft, AnswerDraft, PEOPLE["lead"], draft=draft, activate=True)
     assert await check_shipped_terms(world.store, await world.store.bodies()) == []
+
+
+async def test_only_a_cluster_whose_majority_for_meetings_applies_between_them_is_offered_that_correction(world):
+    data = copy.deepcopy(dict(terms_data()))
+    (blank,) = (blank for blank in data["blanks"] if blank["name"] == "majority_of")
+    blank["answers"][1]["instead"] = {
+        "classes.ordinary.vote.rule.of": "votes_cast",
+        "classes.ordinary.vote.reading": "base-is-votes-cast",
+    }
+    for answer, is_offered in (("members", False), ("votes", True)):
+        world.body = ""
+        await world.adopt(key=answer, channel=f"C0{answer.upper()}", terms=data, fill={**FILL, "majority_of": answer})
+        assert await offered(world) is is_offered
 
 
 async def test_reworded_explanations_cause_no_offer_and_no_warning_and_hide_no_real_change(world):

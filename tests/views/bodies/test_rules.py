@@ -60,7 +60,8 @@ def test_the_list_follows_the_answers_that_complete_the_cluster():
     fill = {**FILL, "quorum": 8, "three_quarters": 10, "majority_of": "votes", "recused_present": "counted"}
     rules = rules_of(load_terms("cluster", fill))
     assert rules["Quorum for decisions"].startswith("8 of 12 members")
-    assert rules["Ordinary decisions"].startswith("More than half of the votes cast in favour")
+    assert rules["Ordinary decisions"].startswith("7 of 12 in favour")
+    assert "At a meeting: more than half of the votes cast in favour" in rules["Ordinary decisions"]
     assert rules["Spending"].startswith("10 of 12 in favour")
     assert "still counts towards the quorum" in rules["Interests"]
 
