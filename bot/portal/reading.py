@@ -41,7 +41,9 @@ DOWNLOAD = "web.download"
 CHANGE_VOTE = "vote.change"
 REFUSALS = frozenset({"refusal", "private-answer"})
 """Messages that answer one press, and so never lead a later visit."""
-BEFORE_MEETING = frozenset({"meeting-notice", "meeting-moved", "meeting-tomorrow", "agenda", "absent-asked"})
+BEFORE_MEETING = frozenset(
+    {"meeting-notice", "meeting-moved", "meeting-tomorrow", "agenda", "absent-asked", "proxy-holder-away"}
+)
 """Messages that the panel replaces once the meeting has started."""
 
 

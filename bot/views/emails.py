@@ -48,6 +48,7 @@ IN_FULL = frozenset({
     "ratification-prompt", "ratification-notice", "not-ratified", "restore-deadline", "conflict-ruling",
     "conflict-ruled", "ruling-given", "ruled-after-close", "alternate-offer", "alternate-answered", "alternate-ended",
     "proxy-offer", "proxy-answered", "proxy-void", "proxy-ballot", "proxy-reminder", "cover-requested",
+    "proxy-holder-away",
     "mandate-offer", "mandate-answered", "mandate-ended", "return-asked", "return-noted", "return-answered",
     "alternate-noted", "alternate-confirmed", "meeting-notice", "meeting-moved", "meeting-stood-down",
     "meeting-tomorrow", "meeting-over", "stand-down-asked", "stand-in-named", "chair-absent", "chair-handed",

@@ -106,6 +106,7 @@ AT_MEETINGS: Mapping[str, Render] = {
     "chair-absent": _require_meeting(apologies.chair_absent),
     "short-notice": _require_meeting(short_notice.render_consent),
     "stand-in-named": _require_meeting(apologies.stand_in_named),
+    "proxy-holder-away": _require_meeting(apologies.render_proxy_holder_away),
     "view-given": _require_meeting(apologies.view_given),
     "minutes-released": _require_meeting(copy_forms.released),
     "copies-refused": _require_meeting(letters.refused),

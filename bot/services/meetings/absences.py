@@ -21,11 +21,12 @@ from bot.services.alternates.mandates import (
 )
 from bot.services.alternates.nominations import AlternateNominated, NominateAlternate, nominate_alternate
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
+from bot.services.common.cover import list_current_cover, list_meeting_cover
 from bot.services.common.fields import FieldErrors
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
 from bot.services.common.refusals import refuse_unknown
-from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view
+from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view, tell_proxy_givers
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.people.at_meeting import lasts, load_meeting, unfit_at
 from bot.services.votes.proxies import GiveProxy, ProxyGiven, give_proxy
@@ -138,13 +139,13 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
 def _replace_earlier_cover(tx: Transaction, body: Body, command: ReportAbsence, request: str) -> bool:
     """End the cover for this one meeting that a new request replaces. Return whether any remains despite "No one"."""
     meeting = tx.meeting(command.target.partition(":")[2])
-    own = [mandate for mandate in tx.mandates(body.id) if mandate.given_by == command.act.person]
+    cover = list_meeting_cover(tx, meeting, with_requests=True) if meeting else []
+    own = [mandate for mandate in cover if mandate.given_by == command.act.person]
     new = next((mandate for mandate in own if f"mandate:{mandate.id}" == request), None)
     for mandate in own:
         if new and mandate.id != new.id and (mandate.seat, mandate.meeting) == (new.seat, new.meeting):
             end(tx, body, mandate, "ended")
-    is_covered = meeting is not None and any(lasts(mandate, meeting.held_at, meeting.id) for mandate in own)
-    return is_covered and command.cover == NO_ONE
+    return bool(own) and command.cover == NO_ONE
 
 
 def _will_confirm(tx: Transaction, meeting: MeetingFacts) -> bool:
@@ -200,6 +201,8 @@ def _run_meeting_steps(
             last=command.last,
         )
         yield give_standing_proxy(tx, proxy)
+        for meeting in meetings:  # The holder may already have sent apologies for one in the period.
+            tell_proxy_givers(tx, meeting, command.person)
     if request.meeting and command.chair:
         yield name_stand_in(tx, NameStandIn(act=act, meeting=request.meeting, person=command.chair))
     if request.meeting and command.views.strip():
@@ -256,7 +259,7 @@ def _find_deputy_for_vote(tx: Transaction, command: ReportAbsence, decision: str
 def _find_deputy_for_span(tx: Transaction, command: ReportAbsence, span: Span) -> Mandate | None:
     """Return the member's earlier request to the same deputy, if it covers the whole absence."""
     wanted = (DEPUTY, command.act.person, command.person, command.authority)
-    for mandate in tx.mandates(command.body, MandateKind.ALTERNATE):
+    for mandate in list_current_cover(tx, command.body, MandateKind.ALTERNATE, with_requests=True):
         is_same = (command.cover, mandate.given_by, mandate.person, mandate.authority) == wanted
         if is_same and command.seat in ("", mandate.seat) and _is_span_covered(tx, mandate, span):
             return mandate

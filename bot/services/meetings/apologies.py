@@ -9,6 +9,7 @@ from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.decision.in_person import find_needed_in_person
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.items import too_late
+from bot.services.common.cover import list_meeting_cover
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import (
@@ -65,6 +66,10 @@ class Absent:
     view: bool
     mandates: tuple[Mandate, ...] = ()
     """Every deputy and proxy for the meeting, including those who have not yet accepted."""
+    absent_holders: tuple[str, ...] = ()
+    """Those who have this member's free proxy but have sent apologies, so that it is no cover."""
+    proxy_givers: tuple[str, ...] = ()
+    """Those whose free proxy this member holds."""
 
     @property
     def awaited(self) -> str:
@@ -75,14 +80,10 @@ class Absent:
 
 def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
     """Return the alternates, proxy and shared views that are in place for a seat at this meeting."""
-    held_at, meeting = house.meeting.held_at, house.meeting.id
-    live = [
-        mandate
-        for mandate in tx.mandates(house.body.id)
-        if mandate.seat == seat
-        and mandate.state in (OfferState.OFFERED, OfferState.ACCEPTED)
-        and lasts(mandate, held_at, meeting)
-    ]
+    cover = list_meeting_cover(tx, house.meeting, with_requests=True)
+    live = [mandate for mandate in cover if mandate.seat == seat]
+    free = [mandate for mandate in cover if mandate.kind is MandateKind.PROXY and mandate.instruction is None]
+    unusable = [mandate for mandate in free if mandate.seat == seat and sent_apologies(tx, house, mandate.person)]
     named = [mandate for mandate in live if mandate.kind is MandateKind.ALTERNATE]
     accepted = [mandate for mandate in named if mandate.state is OfferState.ACCEPTED]
     return Absent(
@@ -90,8 +91,10 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
         alternates=tuple(mandate.person for mandate in accepted or named),
         accepted=bool(accepted),
         mandates=tuple(live),
-        proxy=any(mandate.kind is MandateKind.PROXY for mandate in live),
-        view=any(view.seat == seat for view in tx.views_shared(meeting)),
+        proxy=any(mandate.kind is MandateKind.PROXY and mandate not in unusable for mandate in live),
+        view=any(view.seat == seat for view in tx.views_shared(house.meeting.id)),
+        absent_holders=tuple(mandate.person for mandate in unusable),
+        proxy_givers=tuple(m.given_by for m in free if m.holder == seat and m.state is OfferState.ACCEPTED),
     )
 
 
@@ -103,6 +106,7 @@ def is_cover_shown(mandate: Mandate, meeting: str, held_at: datetime, *, is_away
 
 def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> None:
     """Follow up a member's apologies by asking about cover. Warn officers if that leaves no chair, or no quorum."""
+    tell_proxy_givers(tx, house, person)
     if house.holders.get(seat) != person or house.sitting.state is not SittingState.CALLED:
         return
     retell_at(tx, "absent-asked", house, person, seat=seat)
@@ -112,6 +116,21 @@ def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> 
         return
     for officer in _find_officers_to_warn(tx, house, person):
         retell_at(tx, "chair-absent", house, officer, seat=seat)
+
+
+def tell_proxy_givers(tx: Transaction, meeting: MeetingFacts, holder: str) -> None:
+    """Tell those who gave this member a proxy of their apologies, or update that message once they are withdrawn."""
+    proxies = list_meeting_cover(tx, meeting.meeting, MandateKind.PROXY, with_requests=True)
+    for proxy in (proxy for proxy in proxies if proxy.person == holder):
+        about = f"{meeting.meeting.id}:{proxy.id}"
+        if sent_apologies(tx, meeting, holder):
+            is_instructed = proxy.instruction is not None
+            retell_at(
+                tx, "proxy-holder-away", meeting, proxy.given_by, about, seat=proxy.holder, instructed=is_instructed
+            )
+        else:
+            tx.redraw(key=f"proxy-holder-away:{about}:{proxy.given_by}")
+        tx.redraw(key=f"absent-asked:{meeting.meeting.id}:{proxy.given_by}")
 
 
 def sent_apologies(tx: Transaction, house: MeetingFacts, person: str) -> bool:
@@ -127,6 +146,7 @@ def welcome_back(tx: Transaction, house: MeetingFacts, seat: str, person: str) -
     if house.holders.get(seat) != person:
         return
     retell_at(tx, "absent-asked", house, person, seat=seat)
+    tell_proxy_givers(tx, house, person)
     refresh_chair_warning(tx, house.body, house.meeting.id, person)
 
 

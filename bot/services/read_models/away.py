@@ -13,10 +13,11 @@ from bot.services.alternates.candidates import CandidatesQuery, People, who_can_
 from bot.services.alternates.mandate_spans import MEETING, PERIOD, Span, meetings_ahead
 from bot.services.alternates.mandates import cannot_carry
 from bot.services.alternates.overview import ActingBrief, ActingQuery, Carrier, acting_in
+from bot.services.common.cover import list_current_cover, list_meeting_cover
 from bot.services.common.looking import LIVE_OFFER_STATES, find_visible_decision
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.meetings.absences import DEPUTY, PROXY, VOTE
-from bot.services.meetings.apologies import is_cover_shown, sent_apologies
+from bot.services.meetings.apologies import Absent, arranged, is_cover_shown, sent_apologies
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.came import sent_enough
 from bot.services.people.confidence import decision_told
@@ -110,6 +111,8 @@ class AwayBrief:
     """The deputies and proxies that the person already has for the chosen meeting, or for periods."""
     vote_cover: tuple[VoteCover, ...] = ()
     names: Mapping[str, str] = field(default_factory=dict)
+    arrangements: Absent | None = None
+    """What is in place for the person at the chosen meeting."""
 
 
 def read_away_options(tx: Transaction, query: AwayQuery) -> AwayBrief | None:
@@ -145,9 +148,10 @@ def read_away_options(tx: Transaction, query: AwayQuery) -> AwayBrief | None:
 
 def _add_own_cover(tx: Transaction, away: AwayBrief) -> AwayBrief:
     chosen, person = away.chosen, tx.act.person
-    granted = [mandate for mandate in tx.mandates(away.body.id) if mandate.given_by == person]
+    current = list_current_cover(tx, away.body.id, with_requests=True)
+    granted = [mandate for mandate in current if mandate.given_by == person]
     if chosen.at is None:
-        cover = [mandate for mandate in granted if mandate.ends_at is not None and mandate.ends_at > tx.now()]
+        cover = [mandate for mandate in granted if mandate.ends_at is not None]
     else:
         cover = [
             mandate for mandate in granted if is_cover_shown(mandate, chosen.id, chosen.at, is_away=chosen.is_settled)
@@ -305,6 +309,8 @@ def _add_meeting_options(
         holders=tuple(holder for holder in holders if holder.person not in absent),
         stand_ins=tuple(member for member in acting.members if names_chair and member[0] not in absent),
         items=list_items_ahead(meeting),
+        arrangements=arranged(tx, facts, seat),
+        names={**meeting.names, **away.names},
         can_share_views=True,
     )
     in_time = may_send(away.terms, named=tx.now(), until=meeting.named_until)
@@ -315,7 +321,7 @@ def _add_meeting_options(
 def _find_absent(tx: Transaction, facts: MeetingFacts) -> set[str]:
     """Return who has sent apologies, or has asked a deputy to cover the meeting and not since said they will attend."""
     meeting, replies = facts.meeting, {presence.person: presence.state for presence in tx.presences(facts.meeting.id)}
-    deputies = tx.mandates(meeting.body, MandateKind.ALTERNATE)
+    deputies = list_meeting_cover(tx, meeting, MandateKind.ALTERNATE, with_requests=True)
     covered = {
         mandate.given_by for mandate in deputies if is_cover_shown(mandate, meeting.id, meeting.held_at, is_away=False)
     }

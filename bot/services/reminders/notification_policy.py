@@ -168,10 +168,10 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="Someone sends apologies",
-        who="that member and, if the Chair is away, the person who will chair",
+        who="that member, anyone whose proxy they hold and, if the Chair is away, the person who will chair",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
-        kinds=("absent-asked", "chair-absent", "chair-handed", "view-given"),
+        kinds=("absent-asked", "chair-absent", "chair-handed", "view-given", "proxy-holder-away"),
     ),
     Told(
         what="The secretary records a show of hands",

@@ -101,6 +101,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
         (TROUBLE, ""),
     ),
     "copies-refused": (TROUBLE, "meeting"),
+    "proxy-holder-away": (ACTED, "proxies"),
     "absent-asked": (OWED, "alternates"),
     "short-notice": (ACTED, "meeting"),
     "chair-absent": (OWED, "meeting"),

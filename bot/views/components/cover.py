@@ -13,6 +13,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from bot.rules.terms.parts import Terms
+    from bot.services.meetings.apologies import Absent
     from bot.services.read_models.away import VoteCover
     from bot.text import Words
     from bot.views.components.blocks import Block
@@ -61,6 +62,15 @@ def describe_cover(mandate: Mandate | VoteCover, terms: Terms, names: Mapping[st
 def describe_not_covered(asked: str, names: Mapping[str, str], words: Words) -> str:
     """Warn a member that the person whom they asked for cover has not answered."""
     return words.say("away-not-covered", first=own(names.get(asked, ""), MAX_NAME_LENGTH) or person(asked))
+
+
+def list_proxy_warnings(absent: Absent, names: Mapping[str, str], words: Words) -> list[str]:
+    """Warn a member of each free proxy, given or held, that an absence from the meeting leaves uncast."""
+    return [
+        words.say(key, who=own(names.get(other, ""), MAX_NAME_LENGTH) or person(other))
+        for key, people in (("absent-proxy-given", absent.absent_holders), ("absent-proxy-held", absent.proxy_givers))
+        for other in people[:MAX_ROWS]
+    ]
 
 
 def render_cover_rows(

@@ -19,7 +19,7 @@ from bot.views.components.blocks import (
     section,
     top_text,
 )
-from bot.views.components.cover import describe_cover, render_cover_rows
+from bot.views.components.cover import describe_cover, list_proxy_warnings, render_cover_rows
 from bot.views.components.message_data import text_of
 from bot.views.meetings.items import item_title
 
@@ -75,6 +75,21 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     return render_about_meeting(brief, words, words.say("absent-sent"), notes, row)
 
 
+def render_proxy_holder_away(brief: MeetingBrief, data: Data, words: Words) -> Message:
+    """Tell a member that the holder of their proxy has sent apologies, and what that means for their vote."""
+    seat = text_of(data, "seat")
+    who = holder_of(brief.terms, seat, words)
+    if seat not in brief.around.absent:
+        return render_about_meeting(brief, words, words.say("proxy-holder-back", who=who), [])
+    lead = words.say("proxy-holder-away", who=who)
+    if brief.sitting.state not in ("called", "sitting"):
+        return render_about_meeting(brief, words, lead, [_describe_state(brief, words)])
+    if data.get("instructed"):
+        return render_about_meeting(brief, words, lead, [words.say("proxy-holder-not-needed")])
+    row = actions("absent", button("away.open", words.say("button-arrange-cover"), f"meeting:{brief.meeting.id}"))
+    return render_about_meeting(brief, words, lead, [words.say("proxy-holder-needed")], row)
+
+
 def _describe_deputy_deadline(brief: MeetingBrief, words: Words) -> str:
     if brief.named_until is None:
         return words.say("absent-uncovered")
@@ -85,6 +100,7 @@ def _describe_deputy_deadline(brief: MeetingBrief, words: Words) -> str:
 def _list_arrangements(brief: MeetingBrief, seat: str, words: Words) -> list[str]:
     absent = brief.around.absent[seat]
     lines = [describe_cover(mandate, brief.terms, brief.names, words) for mandate in absent.mandates]
+    lines += list_proxy_warnings(absent, brief.names, words)
     lines += [words.say("absent-view-shared")] if absent.view else []
     if seat == brief.terms.chair and brief.holders.get(brief.stand_in):
         lines.append(words.say("away-chair-named", who=holder_of(brief.terms, brief.stand_in, words)))

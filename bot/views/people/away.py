@@ -12,7 +12,7 @@ from bot.services.votes.statements import WORDS_LIMIT as VOTE_VIEWS_LIMIT
 from bot.text import Words, body_words, own, strong, title_of
 from bot.views.components import fields, form, pages
 from bot.views.components.blocks import Block, Message, context, message, section
-from bot.views.components.cover import describe_cover, render_cover_rows
+from bot.views.components.cover import describe_cover, list_proxy_warnings, render_cover_rows
 from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
 from bot.views.meetings.items import item_title
@@ -45,6 +45,7 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
         _ask_committee(away, words),
         _ask_absence(away, words),
         *render_cover_rows(away.cover, away.terms, away.names, words, END),
+        *map(section, list_proxy_warnings(away.arrangements, away.names, words) if away.arrangements else ()),
         *_describe_vote_cover(away, words),
         *_ask_dates(away, chosen, words),
         *_ask_cover(away, covers, chosen, words),

@@ -1,0 +1,77 @@
+"""When the holder of a proxy sends apologies, both members are told what that means."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from bot.rules.facts.record import Choice
+from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.read_models.away import AwayQuery, read_away_options
+from bot.text import words
+from bot.views.messages import render
+from bot.views.people.away import render_form
+from storage.facts import PresenceState
+from tests.services.alternates.naming import answer, lodge
+from tests.services.meeting_world import called, here, look
+from tests.services.world import PEOPLE
+
+GIVER, HOLDER = PEOPLE["dental"], PEOPLE["gp"]
+
+
+async def give_proxy(world, instruction=None):
+    meeting = await called(world)
+    await answer(world, await lodge(world, instruction=instruction, scope="meeting", meeting=meeting, last=""), "gp")
+    await here(world, meeting, GIVER, PresenceState.APOLOGIES)
+    return meeting
+
+
+async def read_message(world, meeting, kind, person):
+    (queued,) = (message for message in await world.parcels(kind) if message["to"] == person)
+    message = render(kind, await look(world, meeting, person), queued["data"], (words(),))
+    return json.dumps(message.blocks, ensure_ascii=False)
+
+
+async def read_form(world, meeting, person):
+    away = await world.ask(read_away_options, AwayQuery, person, target=f"meeting:{meeting}")
+    return json.dumps(render_form(away, words()), ensure_ascii=False)
+
+
+async def test_the_holder_is_warned_and_the_giver_is_asked_to_choose_again(world):
+    meeting = await give_proxy(world)
+    assert "can’t cast it if you’re away" in await read_form(world, meeting, HOLDER)
+    assert not await world.parcels("proxy-holder-away")
+
+    await world.do(report_absence, ReportAbsence, HOLDER, body=world.body, target=f"meeting:{meeting}")
+    assert "can’t cast it if you’re away" in await read_message(world, meeting, "absent-asked", HOLDER)
+    warning = await read_message(world, meeting, "proxy-holder-away", GIVER)
+    assert "Your vote will not be cast" in warning
+    assert "away.open" in warning
+    assert "No one is covering for you" in await read_message(world, meeting, "absent-asked", GIVER)
+    assert "so can’t cast your proxy" in await read_form(world, meeting, GIVER)
+
+    await here(world, meeting, HOLDER, PresenceState.EXPECTED)
+    assert "has withdrawn their apologies" in await read_message(world, meeting, "proxy-holder-away", GIVER)
+    assert "can’t cast" not in await read_form(world, meeting, GIVER)
+
+
+async def test_the_giver_of_an_instructed_proxy_is_told_that_it_counts(world):
+    meeting = await give_proxy(world, Choice.AGAINST)
+    await here(world, meeting, HOLDER, PresenceState.APOLOGIES)
+    assert "counts even if its holder is away" in await read_message(world, meeting, "proxy-holder-away", GIVER)
+    for person in (GIVER, HOLDER):
+        assert "can’t cast" not in await read_message(world, meeting, "absent-asked", person)
+
+
+@pytest.mark.parametrize("is_holder_first", [False, True])
+@pytest.mark.parametrize(("last", "told"), [("2026-12-02", []), ("2026-12-03", [GIVER]), ("2026-12-04", [GIVER])])
+async def test_the_giver_for_a_period_is_told_if_it_includes_the_meeting(world, last, told, is_holder_first):
+    meeting = await called(world)
+    if is_holder_first:
+        await here(world, meeting, HOLDER, PresenceState.APOLOGIES)
+    cover = {"target": "period", "cover": "proxy", "person": HOLDER, "last": last}
+    assert (await world.do(report_absence, ReportAbsence, GIVER, body=world.body, **cover)).request
+    if not is_holder_first:
+        await here(world, meeting, HOLDER, PresenceState.APOLOGIES)
+    assert [message["to"] for message in await world.parcels("proxy-holder-away")] == told
