@@ -339,3 +339,26 @@ async def test_a_deputy_for_one_meeting_sees_only_that_meeting_and_its_date(away
     lines = await read_home(away, DEPUTY)
     assert lines.count("Rhydfelin Cluster meeting") == 1
     assert lines[-1] == "Deputy for Siân Maddocks at the meeting on 17 Dec"
+
+
+@pytest.mark.parametrize("has_member_voted", [False, True])
+async def test_the_receipt_for_a_holders_own_vote_offers_the_proxy_until_it_is_cast(away, has_member_voted):
+    prompt = "You also hold Siân Maddocks’s proxy, and haven’t cast it."
+
+    def find_in_channel(text):
+        return next((m for m in away.slack.messages(CHANNEL, HOLDER) if m["ephemeral"] and text in shown(m)), None)
+
+    await ask(away, "vote", "proxy", instruction="free")
+    await answer(away, HOLDER)
+    await away.workspace.tap(HOLDER, "vote.for")
+    receipt = await away.workspace.until(lambda: find_in_channel(prompt), "the receipt in the channel")
+    await away.workspace.until(lambda: prompt in inbox(away, HOLDER)[0], "the receipt in Messages")
+    if has_member_voted:
+        await away.workspace.tap(MEMBER, "vote.for")
+    await away.slack.press(HOLDER, CHANNEL, receipt["ts"], "proxyvote.against")
+    if has_member_voted:
+        await away.workspace.until(lambda: find_in_channel("not recorded"), "the refusal")
+    else:
+        await away.workspace.until(lambda: "You voted Against as" in inbox(away, HOLDER)[0], "the proxy's receipt")
+        await away.workspace.until(lambda: not find_in_channel(prompt), "the updated receipt")
+        await wait_until_gone(away, [HOLDER], [prompt])

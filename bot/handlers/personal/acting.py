@@ -5,11 +5,14 @@ The two forms here can no longer be opened, but may have been open during an upg
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.slack_people import fetch_person_if_unknown
+from bot.handlers.votes.own_vote import show_outcome
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
@@ -18,7 +21,7 @@ from bot.services.alternates.overview import ActingQuery, acting_in
 from bot.services.alternates.returns import AnswerReturn, AskToReturn, answer_return, ask_to_return
 from bot.services.alternates.standing_in import StandInNamed
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.proxy_votes import CastForProxy, ProxyVoteCast, cast_for_proxy
 from bot.text import person
 from bot.views.components.fields import AUTHORITY, FREE
 from bot.views.people import overview as views
@@ -88,7 +91,9 @@ async def end(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
     """Cast a vote as the holder of a proxy with no instruction. The receipt is sent as a direct message."""
-    await desk.run(cast_for_proxy, CastForProxy(act=tap.act, proxy=tap.value, choice=_CHOICES[tap.name]))
+    result = await desk.run(cast_for_proxy, CastForProxy(act=tap.act, proxy=tap.value, choice=_CHOICES[tap.name]))
+    if tap.is_ephemeral:  # The outbox cannot update the receipt that is shown in the channel.
+        show_outcome(desk, replace(tap, value=result.decision) if isinstance(result, ProxyVoteCast) else tap, result)
     return None
 
 

@@ -21,14 +21,14 @@ from bot.services.alternates.mandates import (
 )
 from bot.services.alternates.nominations import AlternateNominated, NominateAlternate, nominate_alternate
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
-from bot.services.common.cover import list_current_cover, list_meeting_cover
+from bot.services.common.cover import lasts, list_current_cover, list_meeting_cover
 from bot.services.common.fields import FieldErrors
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view, tell_proxy_givers
 from bot.services.meetings.attendance import NoteSelf, note_self
-from bot.services.people.at_meeting import lasts, load_meeting, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.votes.proxies import GiveProxy, ProxyGiven, give_proxy
 from bot.services.votes.statements import ShareViews, Stated, share_views
 from storage.facts import Act, MandateKind, OfferState, PresenceState, SittingState

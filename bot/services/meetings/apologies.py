@@ -9,11 +9,10 @@ from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.decision.in_person import find_needed_in_person
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.items import too_late
-from bot.services.common.cover import list_meeting_cover
+from bot.services.common.cover import lasts, list_meeting_cover
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import (
-    lasts,
     load_meeting,
     refresh_panel,
     refuse_at,

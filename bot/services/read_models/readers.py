@@ -15,7 +15,7 @@ from bot.services.decisions.reminding import may_remind
 from bot.services.people.at_meeting import roles_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import check_cover_started, check_deputy_period, offices
-from bot.services.record.owing_votes import list_asked
+from bot.services.record.owing_votes import list_asked, unused_proxies
 from bot.services.record.withdrawals import check_free_to_end, check_withdrawal
 from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState
 
@@ -65,6 +65,8 @@ class ReaderBrief:
     """When the reader starts deputising, if they have no part in the decision until then."""
     withdraws: bool | None = None
     """Whether the reader may withdraw it now. If None, the Chair and the proposer are taken to."""
+    proxies_to_cast: tuple[tuple[str, str], ...] = ()
+    """The ID of each free proxy that the reader is asked to cast, with the name of the member who gave it."""
     is_former_opener: bool = False
     """The reader opened the decision, in a role that they have since left."""
     has_cover_ended: bool = False
@@ -123,7 +125,14 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         is_former_opener=reader == decision.opened_by and Role.OPENER not in roles,
         has_cover_ended=bool(acting) and check_deputy_period(tx, decision, terms, reader) is not None,
         not_yet=None if seats or acting else check_cover_started(tx, decision, terms, reader),
+        proxies_to_cast=_list_proxies_to_cast(tx, facts, reader) if is_open else (),
     )
+
+
+def _list_proxies_to_cast(tx: Transaction, facts: DecisionFacts, reader: str) -> tuple[tuple[str, str], ...]:
+    present = facts.room.there if facts.room else {}
+    held = (proxy for proxy in unused_proxies(facts) if proxy.holder_person == reader and proxy.grantor not in present)
+    return tuple((proxy.id, giver.name if (giver := tx.person(proxy.lodged_by)) else "") for proxy in held)
 
 
 def reader_of(

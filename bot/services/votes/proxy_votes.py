@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.services.common.messages import notify, refresh_card, refresh_notification
+from bot.services.common.messages import notify, refresh_card, refresh_notification, refresh_receipt
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -87,6 +87,7 @@ def _log_proxy_vote(tx: Transaction, decision: Decision, vote: ProxyVote, replac
     notify(tx, "proxy-receipt", decision, vote.cast_by, f"{decision.id}:{vote.id}", data=receipt)
     tx.redraw(decision=decision.id, to=vote.cast_by)
     refresh_notification(tx, "proxy-ballot", decision, vote.cast_by, vote.proxy, data={"proxy": vote.proxy})
+    refresh_holder_receipt(tx, decision, vote.seat, vote.cast_by)
     refresh_card(tx, decision)
     call_vote_if_opposed(tx, decision)
     return ProxyVoteCast(
@@ -99,6 +100,13 @@ def _log_proxy_vote(tx: Transaction, decision: Decision, vote: ProxyVote, replac
         replaced=replaced,
         stands=vote.live,
     )
+
+
+def refresh_holder_receipt(tx: Transaction, decision: Decision, grantor: str, holder: str) -> None:
+    """Refresh the receipt for the holder's own vote, which offers the proxy until it is cast."""
+    _, own_ballot = tx.live_ballots_for(decision.id, grantor, holder)
+    if own_ballot is not None:
+        refresh_receipt(tx, own_ballot)
 
 
 def check_proxy_vote(

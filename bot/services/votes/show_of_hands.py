@@ -28,7 +28,7 @@ from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.votes.ballots import check_ballot
 from bot.services.votes.calling import call_vote_if_opposed
-from bot.services.votes.proxy_votes import check_proxy_vote
+from bot.services.votes.proxy_votes import check_proxy_vote, refresh_holder_receipt
 from bot.services.votes.recorded_votes import has_objected, store_recorded_vote
 from storage.facts import Act, CastBallotFact, ProxyVote, ReceivedBy, RecordedVote
 from storage.queries.inbox import service_result
@@ -343,6 +343,7 @@ def _store_vote(tx: Transaction, decision: Decision, voter: Voter, choice: Choic
     vote = _build_vote(decision, voter, choice, tx.new_ballot_ref(), tx.now())
     if isinstance(vote, ProxyVote):
         tx.add_proxy_vote(vote)
+        refresh_holder_receipt(tx, decision, voter.seat, voter.person)
         refresh_notification(tx, "proxy-ballot", decision, voter.person, voter.proxy, data={"proxy": voter.proxy})
     else:
         tx.add_ballot(vote)

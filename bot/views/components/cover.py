@@ -1,4 +1,4 @@
-"""Deputies and proxies for a meeting or period: what they cover, and the button that ends it."""
+"""Deputies and proxies for a meeting or period: what they cover, and the buttons that end or cast them."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from bot.views.components.blocks import Block
     from storage.facts import Mandate
 
+CHOICES = ("for", "against", "abstain")
 MAX_ROWS = 3
 MAX_NAME_LENGTH = 40
 
@@ -86,3 +87,13 @@ def render_cover_rows(
             end = button(action, words.say("button-cancel-request"), mandate.id)
         rows.append(section(describe_cover(mandate, terms, names, words), dates, accessory=end))
     return rows
+
+
+def proxy_choices(proxy: str, ref: str, words: Words, seat: str = "") -> list[Block]:
+    """Return the three buttons for casting a free proxy. A screen reader also hears `seat`, which says whose it is."""
+    about = ", ".join(filter(None, (words.called(own(seat, MAX_NAME_LENGTH)), ref)))
+    labels = {choice: words.say(f"button-by-proxy-{choice}") for choice in CHOICES}
+    return [
+        button(f"proxyvote.{choice}", label, proxy, words.say("button-about", label=label, ref=about))
+        for choice, label in labels.items()
+    ]

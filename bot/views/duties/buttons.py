@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 from bot.text import Words, body_words, own
 from bot.views.bodies.setup import waiting
 from bot.views.components.blocks import Block, asking_first, button, row_button
+from bot.views.components.cover import proxy_choices
 from bot.views.decisions.buttons import choosing
 from bot.views.decisions.consensus import consenting
 from bot.views.decisions.ties import CASTING_ANSWERS, confirm_casting
 from bot.views.duties.naming import CALLED, duty_name, own_words
 from bot.views.meetings.buttons import final
 from bot.views.meetings.item_conflicts import RULINGS as ITEM_RULINGS
-from bot.views.people.mandates import proxy_choices
 from bot.views.votes.rulings import by_name, final_rulings, rulings
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section
-from bot.views.components.cover import end_button, end_label, span
+from bot.views.components.cover import end_button, end_label, proxy_choices, span
 from bot.views.components.message_data import text_of
 from bot.views.decisions.wording import running
 from bot.views.people.cover_requests import (
@@ -31,8 +31,6 @@ if TYPE_CHECKING:
     from storage.facts import LodgedProxy
 
 Data = Mapping[str, object]
-CHOICES = ("for", "against", "abstain")
-NAME = 40
 MAX_PROPOSAL = 600
 
 
@@ -201,16 +199,6 @@ def proxy_reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | 
     if proxy is None or proxy.state != "accepted" or not running(brief) or proxy.id in brief.chosen:
         return None
     return proxy_ballot(brief, data, words)
-
-
-def proxy_choices(proxy: str, ref: str, words: Words, seat: str = "") -> list[Block]:
-    """Return the three buttons for casting a free proxy. A screen reader also hears `seat`, which says whose it is."""
-    about = ", ".join(filter(None, (words.called(own(seat, NAME)), ref)))
-    labels = {choice: words.say(f"button-by-proxy-{choice}") for choice in CHOICES}
-    return [
-        button(f"proxyvote.{choice}", label, proxy, words.say("button-about", label=label, ref=about))
-        for choice, label in labels.items()
-    ]
 
 
 def proxy_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message:

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import Words, strong
+from bot.text import Words, own, strong
 from bot.views.components.blocks import Block, Message, actions, message, section
+from bot.views.components.cover import proxy_choices
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import own_lines_for, render_choices
@@ -27,6 +28,9 @@ from bot.views.votes.recorded_votes import recorded_receipt
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
 
+MAX_PROXIES = 10
+"""How many uncast proxies a receipt shows at once. Each takes two of a message's 50 blocks."""
+
 
 def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = False) -> Message:
     """Render the receipt for one ballot. With `changing`, the three vote buttons replace Change vote."""
@@ -47,6 +51,7 @@ def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = 
         *render_title(brief, words),
         section(strong(voted), *lines),
         *_render_buttons(brief, words, can_change=is_vote_changeable(brief), changing=changing),
+        *_render_proxies_to_cast(brief, words),
     ]
     text = summarise(brief, words, words.say("receipt-notified"), *lines)
     return message([text], blocks, footer=join_facts(recorded, brief.ref))
@@ -69,6 +74,16 @@ def render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool = Fals
         rows = _render_buttons(brief, words, can_change=can_change_vote(brief), changing=changing)
     lines = what_you_can_do(brief, words) or [words.say("you-need-not")]
     return render_notice(brief, words, lines, *rows, summary=[words.say("receipt-checked")])
+
+
+def _render_proxies_to_cast(brief: DecisionBrief, words: Words) -> list[Block]:
+    blocks = []
+    for proxy, name in brief.reader.proxies_to_cast[:MAX_PROXIES] if brief.reader and running(brief) else ():
+        blocks += [
+            section(strong(words.say("receipt-proxy-uncast", member=own(name, 60) or words.say("somebody-new")))),
+            actions(f"proxyvote.{proxy}", *proxy_choices(proxy, brief.ref, words, name)),
+        ]
+    return blocks
 
 
 def _list_next_steps(brief: DecisionBrief, words: Words) -> list[str]:

@@ -59,7 +59,7 @@ async def test_the_holder_is_warned_and_the_giver_is_asked_to_choose_again(world
 async def test_the_giver_of_an_instructed_proxy_is_told_that_it_counts(world):
     meeting = await give_proxy(world, Choice.AGAINST)
     await here(world, meeting, HOLDER, PresenceState.APOLOGIES)
-    assert "counts even if its holder is away" in await read_message(world, meeting, "proxy-holder-away", GIVER)
+    assert "counts even if they are away" in await read_message(world, meeting, "proxy-holder-away", GIVER)
     for person in (GIVER, HOLDER):
         assert "can’t cast" not in await read_message(world, meeting, "absent-asked", person)
 

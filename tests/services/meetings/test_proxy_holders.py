@@ -38,11 +38,14 @@ async def cast(world, decision, choice=Choice.FOR):
 
 
 async def is_offered(world, decision):
-    """Return whether the holder's message has the buttons, which must agree with their tasks and reminders."""
+    """Return whether the holder's message has the buttons, which must agree with their receipt and tasks."""
     (request,) = await world.parcels("proxy-ballot")
-    message = render("proxy-ballot", await world.brief(decision, PEOPLE[HOLDER]), request["data"], (words(),))
+    brief = await world.brief(decision, PEOPLE[HOLDER])
+    message = render("proxy-ballot", brief, request["data"], (words(),))
     has_buttons = "proxyvote.for" in json.dumps(message.blocks)
     assert bool(await world.look(lambda tx: unused_proxies(load_facts(tx, tx.decision(decision))))) is has_buttons
+    assert bool(brief.reader.proxies_to_cast) is has_buttons
+    assert not (await world.brief(decision, LEAD)).reader.proxies_to_cast
     return has_buttons
 
 
