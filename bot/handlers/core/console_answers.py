@@ -42,7 +42,9 @@ async def render_current(
     if console is None:
         return pages.not_found(words)
     if isinstance(result, Refusal):
-        done = knowing(words, console.meeting).reason(result.finding, console.meeting.terms)
+        named = knowing(words, console.meeting)
+        explain = named.finding if tap.warning else named.reason  # With a warning, the notes were recorded.
+        done = explain(result.finding, console.meeting.terms)
     done = "\n".join(filter(None, (done, tap.warning)))
     entered = (entered or read_entered(tap)) if read_step(tap.view)[0] == console.step.key else Entered()
     request = tap.act.request[:8]

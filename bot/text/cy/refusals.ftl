@@ -84,12 +84,12 @@ finding-principal-has-voted = Mae { $seat } eisoes wedi pleidleisio, ac mae’r 
 finding-alternate-has-voted = Mae { $alternate } { $seat } eisoes wedi pleidleisio, ac mae’r bleidlais honno’n cyfrif
 finding-alternate-has-voted-yours = Mae eich { $alternate } eisoes wedi pleidleisio, ac mae’r bleidlais honno’n cyfrif
     .next = { $may_change ->
-        [yes] Os yw’n anghywir, gofynnwch am ei newid cyn i’r bleidlais gau.
+        [yes] Gallant ei newid nes i’r bleidlais gau, ond dim ond tra byddant yn gweithredu ar eich rhan.
        *[other] Ni ellir ei newid.
      }
 finding-other-alternate-has-voted = Mae { $alternate } arall eisoes wedi pleidleisio ar ran { $seat }, ac mae’r bleidlais honno’n cyfrif
     .next = { $may_change ->
-        [yes] Os yw’n anghywir, gofynnwch am ei newid cyn i’r bleidlais gau.
+        [yes] Gallant ei newid nes i’r bleidlais gau, ond dim ond tra byddant yn gweithredu ar eich rhan.
        *[other] Ni ellir ei newid.
      }
 finding-alternate-acting = Mae { $alternate } yn gweithredu ar ran { $seat } yn y bleidlais hon
@@ -125,6 +125,7 @@ finding-decision-still-open = Mae’r bleidlais ar agor o hyd
 finding-never-extended = Ni allwch newid y dyddiad cau ar ôl i’r bleidlais ddechrau
     .next = Tynnwch y cynnig yn ôl neu gadewch iddo gau, yna dechreuwch bleidlais newydd.
 finding-not-the-opener = Dim ond { Y($chair) } neu’r person a ddechreuodd y bleidlais all wneud hyn
+    .next = Daw’r hawl honno i ben pan fyddant yn gadael eu rôl.
 finding-ruled-out-of-withdrawing = Ni allwch dynnu hwn yn ôl, ei newid na’i ailddechrau, am eich bod wedi’ch eithrio a bod eraill wedi pleidleisio
     .next = Gofynnwch i swyddog arall ei dynnu’n ôl.
 finding-ruling-before-withdrawing = Mae eraill wedi pleidleisio, felly ni allwch dynnu hwn yn ôl, ei newid na’i ailddechrau nes cael dyfarniad ar eich buddiant

@@ -165,7 +165,7 @@ actor-secretariat = yr ysgrifennydd
 
 ## Pages
 
-page-not-found = Nid yw’r penderfyniad hwn yn y man gwaith Slack hwn.
+page-not-found = Nid yw hwn yn y man gwaith Slack hwn, neu nid oes gennych fynediad ato.
 page-nothing-to-open = Nid ydych ar bwyllgor sy’n gallu gwneud hyn. I ymuno ag un, gofynnwch i’w ysgrifennydd.
 
 ## Buttons that several screens share

@@ -84,12 +84,12 @@ finding-principal-has-voted = { $seat } has already voted, and that vote counts
 finding-alternate-has-voted = The { $alternate } for { $seat } has already voted, and that vote counts
 finding-alternate-has-voted-yours = Your { $alternate } has already voted, and that vote counts
     .next = { $may_change ->
-        [yes] If it’s wrong, ask them to change it before voting closes.
+        [yes] They can change it until voting closes, but only while they’re covering for you.
        *[other] It can’t be changed.
      }
 finding-other-alternate-has-voted = Another { $alternate } has already voted for { $seat }, and that vote counts
     .next = { $may_change ->
-        [yes] If it’s wrong, ask them to change it before voting closes.
+        [yes] They can change it until voting closes, but only while they’re covering for you.
        *[other] It can’t be changed.
      }
 finding-alternate-acting = { CAP(A($alternate)) } is acting for { $seat } in this vote
@@ -120,6 +120,7 @@ finding-decision-still-open = Voting is still open
 finding-never-extended = The deadline can’t be changed once voting has started
     .next = Withdraw the proposal or let it close, then start a new vote.
 finding-not-the-opener = Only the { $chair } or the person who started the vote can do this
+    .next = That right ends when they leave their role.
 finding-ruled-out-of-withdrawing = You can’t withdraw, change or restart this, because you are ruled out and others have voted
     .next = Ask another officer to withdraw it.
 finding-ruling-before-withdrawing = Others have voted, so you can’t withdraw, change or restart this until your interest is ruled on

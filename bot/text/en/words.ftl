@@ -162,7 +162,7 @@ actor-secretariat = the secretary
 
 ## Pages
 
-page-not-found = That decision isn’t in this workspace.
+page-not-found = That isn’t in this workspace, or you don’t have access to it.
 page-nothing-to-open = You’re not on a committee that can do this. To join one, ask its secretary.
 
 ## Buttons that several screens share

@@ -105,3 +105,17 @@ async def test_accepting_a_correction_keeps_a_note_that_was_saved_while_the_form
     await workspace.whispered(SECRETARY, JOINED, workspace.slack.dm_channel(SECRETARY))
     await workspace.slack.command(chair.user, chair.channel, "/quorate minutes")
     assert chair.text.index(INTEREST) < chair.text.index("The GP came late.")
+
+
+async def test_notes_joined_after_the_meeting_moved_on_are_not_called_unrecorded(workspace):
+    await begun(workspace)
+    chair, secretary = console(workspace), console(workspace, SECRETARY)
+    await chair.go_to("Winter pressures")
+    await chair.choose("next", "note")
+    await secretary.open()
+    await secretary.next_item("Wait for June.")
+    await chair.choose("notes", "Wait for July.")
+    screen = await chair.submit()
+    assert JOINED in screen
+    assert "The meeting moved on" in screen
+    assert "Nothing was recorded" not in screen
