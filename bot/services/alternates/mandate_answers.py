@@ -18,6 +18,7 @@ from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.meeting_notices import send_missed_notices
+from bot.services.people.ruling_requests import forward_body_requests
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState
 from storage.queries.inbox import service_result
 
@@ -105,6 +106,7 @@ def answer_mandate(tx: Transaction, command: AnswerMandate) -> MandateAnswered |
     refresh_mandate_messages(tx, body, mandate)
     if command.accept:
         join_open_votes(tx, body.id)
+        forward_body_requests(tx, body.id)
         send_missed_notices(tx, body.id, mandate.person)
     return MandateAnswered(
         mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, accepted=command.accept

@@ -142,3 +142,10 @@ async def test_the_request_is_forwarded_when_the_chairs_leave_begins(world, rout
     world.now = world.now.replace(day=4)
     await world.do(update_cover, BeginMandates, "", request="", body=world.body)
     assert set(await business.requests(declared)) == {LEAD, COLLEAGUE}
+
+
+async def test_the_request_is_forwarded_when_the_chair_goes_away_at_once(world):
+    business = await set_up(world, "remote", started=False)
+    declared = await business.declare(GP)
+    await name_deputy(world, COLLEAGUE, **CURRENT)
+    assert set(await business.requests(declared)) == {LEAD, COLLEAGUE}
