@@ -21,7 +21,7 @@ from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.ratification_notices import has_notices_due, send_notices
 from bot.services.meetings.reported_attendance import list_reported_seats, record_reported_attendance
 from bot.services.meetings.seat_returns import return_seats
-from bot.services.people.at_meeting import load_meeting
+from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, offices
 from bot.services.people.presiding import in_the_chair
 from bot.services.record.disputes import disputed, list_successors
@@ -273,6 +273,7 @@ def _check_may_record(
     terms = tx.terms_on(decision)
     chair = in_the_chair(tx, meeting.id) if meeting is not None else None
     presides = (chair is not None and chair[1] == person) or _is_item_chair(tx, decision, meeting, person)
+    presides = presides and _keeps_seat(tx, meeting, person)
     presides = presides or (meeting is not None and person == find_acting_chair(tx, decision, meeting))
     roles = offices(tx, decision, terms, person) | ({Role.PRESIDING} if presides else set())
     finding = check_permission("ratification", roles, decision=decision, terms=terms, now=now)
@@ -317,6 +318,14 @@ def _check_not_ruled_out(
     if any(_check_may_record(tx, facts, meeting, other, tx.now()) is None for other in commands):
         return not_met(held.terms, "recorder-ruled-out", "conflicts")
     return check_chair_is_free(roll) if held.sitting.state is SittingState.SITTING else None
+
+
+def _keeps_seat(tx: Transaction, meeting: Meeting | None, person: str) -> bool:
+    """Return whether the seat in which a person attended a meeting is still theirs, or their member's."""
+    facts = load_meeting(tx, meeting.id, lock=False) if meeting is not None else None
+    return facts is not None and any(
+        who == person and not has_changed_hands(tx, facts, seat) for seat, who in facts.there.items()
+    )
 
 
 def _is_item_chair(tx: Transaction, decision: Decision, meeting: Meeting | None, person: str) -> bool:

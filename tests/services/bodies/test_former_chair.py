@@ -6,11 +6,13 @@ from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.decisions.disclosure import Disclose, disclose
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.looking_at_meetings import MayQuery, why_not
 from storage.facts import ItemKind
-from tests.services.meeting_world import LEAD, gathered
-from tests.services.world import SECRETARY, refused
+from tests.services.meeting_world import HELD, LEAD, attended, called, gathered
+from tests.services.world import SEATS, SECRETARY, refused
 
 
 async def resign(world, then=None):
@@ -47,3 +49,17 @@ async def test_a_former_chair_cannot_move_their_own_item_to_part_two(world):
     assert item.proposed_by == LEAD
     await resign(world)
     refused(await world.do(keep_confidential, KeepConfidential, LEAD, item=item.id, reason="Staff"), "not-your-item")
+
+
+async def test_a_former_chair_cannot_record_what_their_meeting_ratified(world):
+    decision = await world.opened()
+    await world.votes(decision, SEATS)
+    meeting = await called(world)
+    await world.close(decision)
+    world.now = HELD
+    await world.do(begin, Begin, LEAD, meeting=meeting)
+    await attended(world, meeting)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    await resign(world)
+    answer = await world.do(ratify, Ratify, LEAD, decision=decision, meeting=meeting, ratified=False)
+    refused(answer, "not-the-recorder")
