@@ -1,5 +1,7 @@
 """Powers from having started a vote or chaired a meeting end with the role."""
 
+from datetime import timedelta
+
 import pytest
 
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
@@ -11,8 +13,8 @@ from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.looking_at_meetings import MayQuery, why_not
 from storage.facts import ItemKind
-from tests.services.meeting_world import HELD, LEAD, attended, called, gathered
-from tests.services.world import SEATS, SECRETARY, refused
+from tests.services.meeting_world import LEAD, attended, gathered
+from tests.services.world import MEETING, SEATS, SECRETARY, refused
 
 
 async def resign(world, then=None):
@@ -54,12 +56,12 @@ async def test_a_former_chair_cannot_move_their_own_item_to_part_two(world):
 async def test_a_former_chair_cannot_record_what_their_meeting_ratified(world):
     decision = await world.opened()
     await world.votes(decision, SEATS)
-    meeting = await called(world)
+    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
     await world.close(decision)
-    world.now = HELD
+    world.now = MEETING
     await world.do(begin, Begin, LEAD, meeting=meeting)
     await attended(world, meeting)
-    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    world.now += timedelta(days=2)
     await resign(world)
-    answer = await world.do(ratify, Ratify, LEAD, decision=decision, meeting=meeting, ratified=False)
+    answer = await world.do(ratify, Ratify, LEAD, decision=decision, ratified=False)
     refused(answer, "not-the-recorder")
