@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.meetings import sets_agenda
+from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
 from bot.services.people.at_meeting import change, redraw_agenda, retell_at, tell_at
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Consent, ItemKind, ItemState
@@ -33,8 +33,16 @@ def ask_setters(tx: Transaction, house: MeetingFacts, about: str) -> None:
 
 
 def setters(house: MeetingFacts) -> tuple[str, ...]:
-    """Return the people who set the agenda: those named in the terms, or else the Chair."""
-    seats = sets_agenda(house.terms) or house.terms.may_preside[:1]
+    """Return the people who set the agenda: those named in the terms, or else the Chair.
+
+    If the Chair may not set this kind of meeting's agenda, return the members who may.
+    """
+    terms, kind = house.terms, house.meeting.kind
+    seats = sets_agenda(terms)
+    if not seats:
+        chair = terms.may_preside[:1]
+        allowed = tuple(seat.id for seat in terms.seats if may_set_agenda(terms, by=seat.id, kind=kind).met)
+        seats = allowed if allowed and set(chair).isdisjoint(allowed) else chair
     return tuple(dict.fromkeys(person for seat in seats if (person := house.holders.get(seat)) is not None))
 
 
