@@ -166,3 +166,14 @@ def test_whoever_locks_a_decision_asks_only_then_what_time_it_is():
                 asked = _first_call(function, "now")
                 assert not asked or asked > locked, f"{path.name}: {function.name}"
     assert seen > 20
+
+
+def test_only_the_cover_module_and_the_commands_that_change_cover_read_it_unfiltered():
+    readers = {_name(path) for path in SOURCES if "tx.mandates(" in path.read_text(encoding="utf-8")}
+    assert readers == {
+        "bot/services/common/cover.py",
+        "bot/services/alternates/applied_mandates.py",
+        "bot/services/alternates/mandate_answers.py",
+        "bot/services/alternates/mandates.py",
+        "bot/services/bodies/terms_versions.py",
+    }, "Ask bot/services/common/cover.py, because storage also returns cover that is over."
