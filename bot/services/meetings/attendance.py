@@ -10,6 +10,7 @@ from zlib import crc32
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, take_seat, vouch
+from bot.services.alternates.offers import refresh_cover_messages
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
@@ -295,6 +296,7 @@ def noted(tx: Transaction, house: MeetingFacts) -> Noted:
         refresh_panel(tx, house)
     for decision in open_at(tx, house.meeting.id):
         refresh_card(tx, decision)
+        refresh_cover_messages(tx, decision)
     review_ties(tx, house.meeting.id)
     seats = [seat for seat in house.there if seat in house.holders]
     if len(seats) > 1:  # Until attendance is taken, the Chair is not known to be absent.

@@ -85,3 +85,14 @@ async def test_the_next_day_a_free_proxy_can_only_be_recorded_from_the_show_of_h
     refused(await cast(world, decision), (await world.vote(decision, HOLDER)).finding.code)
     listed = await world.ask(find_show_of_hands, HandsQuery, LEAD, decision=decision)
     assert [hand.key for hand in listed.hands if hand.is_proxy] == ["medicines"]
+
+
+async def test_the_holders_message_is_updated_when_they_arrive(world):
+    meeting, _ = await put_one_vote_short(world)
+    while claimed := await world.store.claim(100, world.now, 30):
+        for message in claimed:
+            await world.store.mark_sent(message, f"D{message.to}", "1.1")
+    (before,) = await world.parcels("proxy-ballot")
+    await here(world, meeting, HOLDER, PresenceState.PRESENT)
+    (after,) = await world.parcels("proxy-ballot")
+    assert after["version"] > before["version"]
