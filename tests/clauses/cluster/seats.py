@@ -53,7 +53,7 @@ async def other_members_are_included(room):
 
 @clause("3.2.4")
 async def the_body_says_what_a_majority_is(room):
-    """The committee chooses whose majority counts, or sets a number. The approver sees the calculated number too."""
+    """The committee chooses whose majority counts at meetings, or sets a number. The approver sees the calculated number too."""
     await room.types("SECRETARY", "/quorate terms")
     await room.sends(
         "SECRETARY", source="kept", holds_from=room.day(10).isoformat(), agreed="The meeting on the frost plan"
