@@ -258,7 +258,7 @@ class Author:
         seats = [self.model.get_seat(person) for person in self.model.list_voters_on(matter)]
         dissenting = self.dice.sample(seats, min(len(seats), self.pick((0, 0, 0, 0, 1, 2, 3, 4, 5))))
         split = int(self.chance(0.25))
-        self.life.ratify(label, dissenting[split:], dissenting[:split])
+        self.life.ratify(label, dissenting[split:], dissenting[:split], self.chance(0.5))
         if self.chance(0.6 if self.life.decisions[label].ratified is False else 0.05):
             self.life.record_committed(label, self.pick((0, 500, 1000, 3000)))
 

@@ -650,8 +650,8 @@ class Life:
         self.run(settle_item, SettleItem, SECRETARY, item=item.id, outcome=ItemState(outcome))
 
     @step
-    def ratify(self, label: str, against: list[str], abstaining: list[str]) -> None:
-        """Ask the meeting to ratify. Everyone else who may vote is in favour."""
+    def ratify(self, label: str, against: list[str], abstaining: list[str], is_counted: bool = False) -> None:
+        """Ask the meeting to ratify. Everyone else who may vote is in favour. A counted vote needs its majority."""
         decision = self.get_decision(label)
         require(self.meeting and not self.open_vote and self.model.is_due_for_ratification(decision))
         require(None not in self.model.get_rulings(decision.matter).values())
@@ -659,11 +659,12 @@ class Life:
         seats = [self.model.get_seat(person) for person in self.model.list_voters_on(decision.matter)]
         require(chair and {*against, *abstaining} <= {*seats})
         votes = dict.fromkeys(seats, FOR) | dict.fromkeys(against, AGAINST) | dict.fromkeys(abstaining, "abstain")
-        result = None if against or abstaining else self.model.ratify(decision, None)
+        result = None if is_counted or against or abstaining else self.model.ratify(decision, None)
         if result in (None, "no-consensus"):
             result = self.model.ratify(decision, votes)
         self.seen[f"ratification: {result}"] += 1
         fields = {"decision": self.ids[decision], "against": (*against,), "abstained": (*abstaining,)}
+        fields["voted"] = is_counted
         fields["proxy_votes"] = tuple((proxy.seat, Choice.FOR) for proxy in self.meeting.proxies if not proxy.choice)
         response = self.database.run(ratify, Ratify, chair, ratified=True, declared=DECLARED, **fields)
         self.expect("ratification", result == "carried", response)
