@@ -151,6 +151,9 @@ class Author:
             self.finish_vote(decision)
 
     def finish_vote(self, decision) -> None:
+        for member in self.model.away:
+            if self.chance(0.5):
+                self.life.vote(self.pick((FOR, AGAINST)), [member])
         for proxy in self.model.list_proxies(decision):
             if self.chance(0.6):
                 self.life.vote_as_proxy(proxy.seat, self.pick((FOR, FOR, AGAINST)))

@@ -389,7 +389,7 @@ class Life:
 
     def _is_vote_covered(self, decision: Decision, person: str) -> bool:
         """No document says whether a member who is away may vote before their deputy does."""
-        if self.meeting or person not in self.model.away:
+        if self.meeting or person not in self.model.away or self.model.list_replaceable_votes(decision, person):
             return True
         return self.model.is_ruled_out(decision.matter, f"{person}-deputy")
 

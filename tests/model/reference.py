@@ -343,14 +343,24 @@ class Model:
         seat = self.get_seat(person)
         if decision.closed or seat not in self.committee.voters or self._lacks_authority(person):
             return False
-        if person != self._get_actor(decision, seat, self.get_rulings(decision.matter)):
+        replaced = self.list_replaceable_votes(decision, person)
+        if not replaced and person != self._get_actor(decision, seat, self.get_rulings(decision.matter)):
             return False
+        for ballot in replaced:
+            ballot.is_void = True
         standing = [ballot.person for ballot in decision.ballots if ballot.seat == seat and not ballot.is_void]
         if standing and self.get_seat(standing[-1]) is None:
             return False  # A predecessor's vote stands.
         decision.ballots.append(Ballot(person, seat, choice))
         decision.is_called |= choice == AGAINST
         return True
+
+    def list_replaceable_votes(self, decision: Decision, member: str) -> list[Ballot]:
+        """Between meetings a member's own vote replaces their deputy's, since a vote can be changed (reading 17)."""
+        if decision.meeting or self.is_ruled_out(decision.matter, member):
+            return []
+        deputies = {deputy for named_by, deputy, _ in self.deputies if named_by == member}
+        return [ballot for ballot in decision.ballots if ballot.person in deputies and not ballot.is_void]
 
     def cast_free_proxy(self, decision: Decision, seat: str, choice: str) -> bool:
         if not self.can_cast_free_proxy(decision, seat):
