@@ -34,6 +34,8 @@ class StepKind(StrEnum):
     CASTING_DECLINED = "casting-declined"
     CASTING_LAPSED = "casting-lapsed"
     CASTING_NO_VOTER = "casting-no-voter"
+    AGREED = "agreed"
+    """A motion that was put to a show of hands was agreed by consensus instead."""
 
 
 class ReceivedBy(StrEnum):

@@ -53,7 +53,7 @@ class Steps(Row, table=True):
         holds(
             "kind",
             "kind IN ('vote', 'casting', 'confirmed', 'money',"
-            " 'casting-declined', 'casting-lapsed', 'casting-no-voter')",
+            " 'casting-declined', 'casting-lapsed', 'casting-no-voter', 'agreed')",
         ),
         holds("choice", "choice IN ('for', 'against')"),
         holds("casting", "(kind = 'casting') = (choice IS NOT NULL)"),

@@ -1,0 +1,30 @@
+"""Record that a motion which was put to a show of hands was agreed by consensus instead."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0086"
+down_revision = "0085"
+branch_labels = None
+depends_on = None
+
+_STEPS = (
+    "kind IN ('vote', 'casting', 'confirmed', 'money', 'casting-declined', 'casting-lapsed', 'casting-no-voter',"
+    " 'agreed')"
+)
+
+
+def upgrade() -> None:
+    connection = op.get_bind()
+    triggers: list[str] = []
+    if connection.dialect.name == "sqlite":  # It rebuilds the table to change a constraint, and drops the triggers.
+        query = sa.text("SELECT sql FROM sqlite_master WHERE type = 'trigger' AND tbl_name = 'steps'")
+        triggers += connection.execute(query).scalars()
+    name = op.f("ck_steps_kind")
+    with op.batch_alter_table("steps") as steps:
+        steps.drop_constraint(name, type_="check")
+        steps.create_check_constraint(name, _STEPS)
+    for trigger in triggers:
+        op.execute(trigger)
