@@ -1,9 +1,11 @@
-"""A member's proposal for a vote between meetings, addressed to those who may start one."""
+"""A member's proposal for a vote or a meeting, addressed to those who may start or call one."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime
+
+BY_URGENT_VOTE, BY_MEETING = "urgent-vote", "meeting"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -25,3 +27,5 @@ class Proposal:
     """Why it was declined."""
     answered_by: str | None = None
     answered_at: datetime | None = None
+    route: str | None = None
+    """How the member wants it decided: `BY_URGENT_VOTE`, `BY_MEETING`, or None for an ordinary vote."""

@@ -24,6 +24,7 @@ class Proposals(Row, table=True):
     reason: str = column(Text())
     answered_by: str | None
     answered_at: datetime | None = column(Instant(), nullable=True)
+    route: str | None = None
     __table_args__ = (
         owned("bodies", "body"),
         owned("decisions", "decision"),
