@@ -94,16 +94,17 @@ def choose_ruler(occasion: Occasion, interest: Conflict | ItemConflict) -> Presi
     return next(first_asked, able[0] if able else Presiding(person=None))
 
 
-def _list_eligible(occasion: Occasion, interest: Conflict | ItemConflict) -> list[Presiding]:
+def _list_eligible(occasion: Occasion, interest: Conflict | ItemConflict | None = None) -> list[Presiding]:
     """List who could rule: the meeting's chair, the Chair, the Vice Chair, the Chair's deputy, then the secretaries.
 
     Members and deputies who are present come first. No one rules if they declared the interest, hold or act in its
     seat, or are recused. Nor does an unconfirmed deputy, because a ruling can remove votes.
     """
     terms, holders = occasion.terms, occasion.holders
-    barred = occasion.recusals.seats | {interest.seat}
-    never = {None, interest.declared_by, *occasion.recusals.people, *map(holders.get, barred)}
-    never |= {person for seat, person in occasion.deputies if seat == interest.seat}
+    barred = occasion.recusals.seats.union([interest.seat] if interest else [])
+    never = {None, *occasion.recusals.people, *map(holders.get, barred)}
+    if interest is not None:
+        never |= {interest.declared_by, *(person for seat, person in occasion.deputies if seat == interest.seat)}
     officers = [*filter(None, [occasion.chair]), *((seat, holders.get(seat)) for seat in terms.may_preside)]
     places = [(seat, person, _get_office(terms, seat)) for seat, person in officers]
     places += [(seat, person, "alternate") for seat, person in occasion.deputies if seat == terms.chair]
@@ -150,6 +151,15 @@ def list_vote_rulers(tx: Transaction, decision: Decision, conflict: Conflict) ->
     """Return everyone who is asked, and allowed, to rule on an interest in a vote."""
     occasion = Occasion.for_vote(tx, decision, tx.terms_on(decision), presides_there(tx, decision))
     return _list_rulers(tx, occasion, conflict)
+
+
+def list_vote_chairs(tx: Transaction, decision: Decision) -> tuple[str, ...]:
+    """Return who is prompted about a vote between meetings: the first in order, and the first who is not away."""
+    occasion = Occasion.for_vote(tx, decision, tx.terms_on(decision), None)
+    people = [ruler.person for ruler in _list_eligible(occasion) if ruler.person]
+    away = find_away(list_cover_at(tx, occasion.body, tx.now()))
+    available = [person for person in people if person not in away]
+    return tuple(dict.fromkeys((*people[:1], *available[:1])))
 
 
 def list_item_rulers(tx: Transaction, meeting: MeetingFacts, conflict: ItemConflict) -> tuple[str, ...]:
