@@ -150,6 +150,8 @@ class Decision:
     """When that amount was recorded, or None if no one has recorded it."""
     casting_until: datetime | None = None
     """When the casting vote on its tie lapses. None if there is no tie, or it arose before casting votes lapsed."""
+    downtime_seconds: int | None = None
+    """How long Quorate was unavailable while voting was open, or None if it never was."""
 
     def discussed_at(self, now: datetime) -> bool:
         """Return whether the decision is still in its discussion period, so that no one can vote yet."""

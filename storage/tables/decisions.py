@@ -61,6 +61,7 @@ class Decisions(Row, table=True):
     committed_pence: int | None = column(Number, nullable=True)
     committed_at: datetime | None = column(Instant(), nullable=True)
     casting_until: datetime | None = column(Instant(), nullable=True)
+    downtime_seconds: int | None = None
     unsettled: bool = flag(default=True)
     """Whether the decision may need follow-up. A check clears this, and later activity sets it again."""
     __table_args__ = (

@@ -16,6 +16,11 @@ ASKING = (
     " 'concern-raised', 'statement-receipt', 'proxy-reminder', 'rule-changed')"
 )
 """Matches the requests about a decision, which are re-rendered once dealt with. A partial index covers them."""
+SHOWS_STATUS = (
+    "kind IN ('urgent-decided', 'matter-told', 'result-notice', 'signature-given', 'ruling-given',"
+    " 'ruled-after-close', 'casting-request', 'confirmation-request', 'ratification-notice', 'quorum-warning')"
+)
+"""Matches the messages, other than the channel's card and result, that say how a decision stands."""
 MINUTES_STORED = "record:minutes:stored"
 """The type of the event that lists the hashes of a meeting's stored minutes."""
 STORES_MINUTES = f"type = '{MINUTES_STORED}'"
@@ -170,6 +175,7 @@ class Outbox(Row, table=True):
         # Without `team`, so that SQLite still prefers the narrower indexes when a vote looks for a person's requests.
         Index("ix_outbox_recipient", "to", "id"),
         where(ASKING, "ix_outbox_asking", "team", "decision"),
+        where(SHOWS_STATUS, "ix_outbox_status", "team", "decision"),
         where(REQUESTS, "ix_outbox_requests", "team", "decision"),
     )
 
@@ -183,4 +189,6 @@ class Instance(Row, table=True):
     id: int = Field(primary_key=True)
     uuid: str
     clock: datetime | None = column(Instant(), nullable=True)
+    heartbeat_at: datetime | None = column(Instant(), nullable=True)
+    """When a server was last known to be running. Command-line tools move `clock`, but not this."""
     __table_args__ = (holds("single", "id = 1"),)

@@ -36,7 +36,7 @@ OTHER_FIELDS = {
         again_of closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts money_class
         committed_pence committed_at
         reminded_at corrected_as extended_at votes_from asked_at veto_until unopposed_at edition translated matter
-        casting_until
+        casting_until downtime_seconds
     """,
 }
 
