@@ -20,7 +20,7 @@ from bot.services.decisions.discussing import ask_members, with_discussion
 from bot.services.decisions.form import FIELD_OF, permitted, read_draft
 from bot.services.decisions.funding import keep_funding
 from bot.services.decisions.linking import join_linked, link_form
-from bot.services.decisions.matter_interests import apply_to_decision
+from bot.services.decisions.matter_interests import apply_to_decision, join_matters
 from bot.services.decisions.money import carry_spending
 from bot.services.decisions.open_votes import check_no_open_vote
 from bot.services.decisions.proposal import Draft, OpenDecision, as_kept
@@ -217,7 +217,7 @@ def _choose_matter(tx: Transaction, decision: Decision, named: str, earlier: Dec
     continued = (*occasions[:1], *([earlier] if earlier else ()))
     matters = [occasion.matter for occasion in continued if occasion.body == decision.body]
     if len(set(matters)) > 1:
-        tx.merge_matters(matters[1], matters[0])
+        join_matters(tx, matters[1], matters[0])
     return matters[0] if matters else decision.id
 
 

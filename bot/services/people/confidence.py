@@ -9,7 +9,7 @@ from bot.services.common.looking import get_viewer_roles
 from bot.services.common.redaction import redact
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown, can_see
-from bot.services.matters.interests import list_interests
+from bot.services.matters.interests import MatterInterest, list_interests
 from bot.services.people.covered_business import list_covered_at_meeting, list_covered_on_decision
 from bot.services.people.on_decision import SECRETARIAT, seats_of
 from bot.services.people.seats import signs_for
@@ -92,7 +92,7 @@ def privy(tx: Transaction, body: str, person: str) -> frozenset[Role]:
 
 
 def _can_read_decision(tx: Transaction, decision: Decision, person: str) -> bool:
-    if _is_excluded(tx.conflicts(decision.id), person):
+    if _is_excluded(tx, decision.matter, tx.conflicts(decision.id), person):
         return False
     if seats_of(tx, decision, person) and not _left_before_close(tx, decision, person):
         return True
@@ -134,9 +134,14 @@ def _can_deputy_read(tx: Transaction, matter: str, members: set[str]) -> bool:
 
 
 def _is_excluded_from_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
-    return _is_excluded((conflict for conflict in tx.item_conflicts(item.meeting) if conflict.item == item.id), person)
+    entries = (conflict for conflict in tx.item_conflicts(item.meeting) if conflict.item == item.id)
+    return _is_excluded(tx, item.matter, entries, person)
 
 
-def _is_excluded(conflicts: Iterable[Conflict | ItemConflict], person: str) -> bool:
-    """Return whether a ruling on one of the person's interests excludes them from the matter."""
-    return any(conflict.declared_by == person and conflict.ruling in AWAY for conflict in conflicts)
+def _is_excluded(tx: Transaction, matter: str, entries: Iterable[Conflict | ItemConflict], person: str) -> bool:
+    """Return whether a ruling excluded the person from this occasion, or excludes them from its matter now.
+
+    An occasion that is over has no entry for an interest that was declared later, or in a matter linked to it since.
+    """
+    interests: list[Conflict | ItemConflict | MatterInterest] = [*entries, *list_interests(tx, matter)]
+    return any(interest.declared_by == person and interest.ruling in AWAY for interest in interests)

@@ -105,10 +105,10 @@ def _list_special_readers(tx: Transaction, body: str, items: Iterable[str], deci
     people = list_current_deputies(tx, body)
     for item in filter(None, map(tx.item, items)):
         if item.confidential is not None:
-            people |= {item.proposed_by, *(entry.declared_by for entry in tx.item_conflicts(item.meeting, item.id))}
+            people |= {item.proposed_by, *(entry.declared_by for entry in tx.matter_conflicts(item.matter))}
     for decision in decisions:
         if decision.confidential is not None:
-            people |= {decision.opened_by, *(entry.declared_by for entry in tx.conflicts(decision.id))}
+            people |= {decision.opened_by, *(entry.declared_by for entry in tx.matter_conflicts(decision.matter))}
     return sorted(people - {""})
 
 
