@@ -15,7 +15,7 @@ from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.minutes.erasing import Erasure, erase_from_minutes, erase_from_paper, find_in_minutes
 from bot.services.people.addresses import unlink_account
-from bot.services.people.in_body import bodies_for, list_bodies_with
+from bot.services.people.in_body import bodies_for, has_active_part
 from bot.services.people.places import roles_in
 from storage.facts import Act
 from storage.proof.matching import ELLIPSIS, Phrase
@@ -194,7 +194,8 @@ def _check_fields(tx: Transaction, words: str, person: str, reason: str) -> Fiel
     if errors.get("words") is None and Phrase(words).is_in(reason):
         errors["reason"] = _error(code="erase-repeated")
     # Someone who was entered by address would lose their only way to a role that is coming, or to a single meeting.
-    if person and (list_bodies_with if tx.addresses_ever(person) else bodies_for)(tx, person):
+    is_expected = tx.addresses_ever(person) and any(has_active_part(tx, body.id, person) for body in tx.bodies())
+    if person and (is_expected or bodies_for(tx, person)):
         errors["person"] = _error(code="erase-still-here")
     return wrong_fields(errors)
 

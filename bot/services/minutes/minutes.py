@@ -21,6 +21,7 @@ from bot.services.people.at_meeting import (
     tell_at,
     unfit_at,
 )
+from bot.services.people.covered_business import map_meeting_deputies
 from bot.services.people.items_done import tick
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
@@ -80,7 +81,7 @@ def send_minutes(
         store_copies(tx, meeting.meeting.id)
     people = members(meeting)
 
-    for person in list_members_and_deputies(tx, meeting):
+    for person in _list_recipients(tx, meeting):
         tell_at(tx, "minutes-draft", meeting, person)
     if not told_alone(people):
         announce_at(tx, "minutes-draft", meeting)
@@ -131,8 +132,13 @@ def approve_minutes(
         store_copies(tx, meeting.meeting.id)
 
     announce_at(tx, "minutes-approved", meeting)
-    for person in list_members_and_deputies(tx, meeting):
+    for person in _list_recipients(tx, meeting):
         retell_at(tx, "minutes-draft", meeting, person)
     tx.redraw(key=f"minutes-draft:{meeting.meeting.id}")
     tick(tx, approving_id or "", ItemKind.MINUTES, meeting.meeting.id, now)
     return MinutesApproved(meeting=meeting.meeting.id)
+
+
+def _list_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return who is sent the draft, including any deputy who was only recorded at the meeting."""
+    return tuple(dict.fromkeys((*list_members_and_deputies(tx, meeting), *map_meeting_deputies(tx, meeting))))

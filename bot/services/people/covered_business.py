@@ -5,10 +5,11 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.services.common.cover import MEETING_LENGTH, list_cover_at, list_current_cover, list_meeting_cover
-from bot.services.people.at_meeting import load_meeting
+from bot.services.people.at_meeting import has_changed_hands, load_meeting
+from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import check_period, get_seat_holders
 from bot.services.people.stays import load_attendance
-from storage.facts import Decision, Mandate, MandateKind, OfferState, SittingState
+from storage.facts import Decision, Mandate, MandateKind, MinutesState, OfferState, SittingState
 from storage.transaction import Transaction
 
 
@@ -21,40 +22,58 @@ def list_covered_on_decision(tx: Transaction, decision: Decision, deputy: str) -
     """Return the members for whom a deputy covers a decision, or a meeting that is to ratify or note it."""
     tabled = tx.tabled(decision.id)
     members = _list_nominators(tx, decision, deputy, at_meeting=tabled is not None)
-    if deputy not in list_current_deputies(tx, decision.body):
-        return members
     meetings = {item.meeting for item in tx.matter_items(decision.matter) if item.decision == decision.id}
     if tabled is not None:
         meetings.add(tabled.meeting)
-    else:
+    elif deputy in list_current_deputies(tx, decision.body):
         cover = list_cover_at(tx, decision.body, decision.closed_at or tx.now(), MandateKind.ALTERNATE)
-        members |= _list_givers(cover, deputy, accepted_before=decision.closed_at)
+        members |= {
+            entry.given_by for entry in cover if entry.person == deputy and _is_usable(entry, decision.closed_at)
+        }
     return members.union(*(list_covered_at_meeting(tx, decision.body, meeting, deputy) for meeting in meetings))
 
 
 def list_covered_at_meeting(tx: Transaction, body: str, meeting: str, deputy: str) -> set[str]:
-    """Return the members whose place a current deputy took at a meeting, or who named them for it and have not come."""
-    facts = load_meeting(tx, meeting, lock=False) if deputy in list_current_deputies(tx, body) else None
-    if facts is None:
-        return set()
-    state, stays = facts.sitting.state, load_attendance(tx, meeting).stays
+    """Return the members whose place a deputy took at a meeting, or who named them for it and have not come."""
+    facts = load_meeting(tx, meeting, lock=False)
+    return map_meeting_deputies(tx, facts).get(deputy, set()) if facts and facts.body.id == body else set()
+
+
+def map_meeting_deputies(tx: Transaction, facts: MeetingFacts) -> dict[str, set[str]]:
+    """Map each deputy who covers or covered a meeting to their members. This lasts until the member leaves."""
+    state, stays = facts.sitting.state, load_attendance(tx, facts.meeting.id).stays
+    if state is SittingState.STOOD_DOWN:
+        return {}
     over_at = (
         None if state is SittingState.SITTING else facts.sitting.closed_at or facts.meeting.held_at + MEETING_LENGTH
     )
-    cover = list_meeting_cover(tx, facts.meeting, MandateKind.ALTERNATE)
-    absent = _list_givers(cover, deputy, accepted_before=over_at) - {stay.person for stay in stays}
-    replaced = (facts.holders.get(stay.seat) for stay in stays if stay.is_deputy and stay.person == deputy)
-    return absent.union(filter(None, replaced))
+    came = {stay.person for stay in stays}
+    places = [(stay.person, stay.seat, facts.holders.get(stay.seat)) for stay in stays if stay.is_deputy]
+    places += [
+        (mandate.person, mandate.seat, mandate.given_by)
+        for mandate in list_meeting_cover(tx, facts.meeting, MandateKind.ALTERNATE)
+        if mandate.given_by not in came and _is_usable(mandate, over_at)
+    ]
+    deputies: dict[str, set[str]] = {}
+    for deputy, seat, member in places:
+        if member and facts.in_post.get(seat) == member and not has_changed_hands(tx, facts, seat):
+            deputies.setdefault(deputy, set()).add(member)
+    return deputies
 
 
-def _list_givers(cover: list[Mandate], deputy: str, *, accepted_before: datetime | None) -> set[str]:
-    """Return who gave a deputy this cover. Standing cover has no first day, so its acceptance limits it."""
-    return {
-        mandate.given_by
-        for mandate in cover
-        if mandate.person == deputy
-        and (accepted_before is None or (mandate.answered_at or mandate.given_at) < accepted_before)
-    }
+def list_covered_meetings(tx: Transaction, body: str, deputy: str) -> list[str]:
+    """Return the meetings that a deputy covered, from their start until their minutes are approved."""
+    return [
+        sitting.meeting
+        for sitting in tx.sittings_at_hand(body)
+        if sitting.began_at is not None and sitting.minutes is not MinutesState.APPROVED
+        if list_covered_at_meeting(tx, body, sitting.meeting, deputy)
+    ]
+
+
+def _is_usable(mandate: Mandate, over_at: datetime | None) -> bool:
+    """Return whether cover was accepted before the business was over, and has not been ended since."""
+    return mandate.ended_at is None and (over_at is None or (mandate.answered_at or mandate.given_at) < over_at)
 
 
 def _list_nominators(tx: Transaction, decision: Decision, deputy: str, *, at_meeting: bool) -> set[str]:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.services.common.cover import MEETING_LENGTH, is_current, list_current_cover
 from bot.services.common.looking import LIVE_OFFER_STATES, get_viewer_roles
 from bot.services.common.roles import Role
+from bot.services.people.covered_business import list_covered_meetings
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import signing_office
 from storage.facts import Act, AppointmentState, DecisionState, MandateKind, OfferState, PersonKind
@@ -71,6 +72,11 @@ def list_bodies_with(tx: Transaction, person: str) -> tuple[Body, ...]:
 
 
 def has_part(tx: Transaction, body: str, person: str) -> bool:
+    """Return whether a person takes part in a body, or deputised at a meeting whose minutes await approval."""
+    return has_active_part(tx, body, person) or bool(list_covered_meetings(tx, body, person))
+
+
+def has_active_part(tx: Transaction, body: str, person: str) -> bool:
     """Return whether a person has a role in a body, is about to have one, or has been asked to deputise or attend."""
     offers = (mandate for mandate in tx.mandates_of(person) if (mandate.body, mandate.person) == (body, person))
     return (

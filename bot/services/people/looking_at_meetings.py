@@ -9,7 +9,9 @@ from bot.services.common.looking import get_viewer_roles
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
+from bot.services.common.visibility import BODY_ROLES
 from bot.services.people.at_meeting import load_meeting, roles_at
+from bot.services.people.covered_business import map_meeting_deputies
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -30,6 +32,8 @@ class MayQuery:
 def seen_at(tx: Transaction, house: MeetingFacts, person: str, channel: str = "") -> frozenset[Role]:
     """Return the roles of a person who views a meeting from `channel`. Before it, the expected chair presides."""
     roles = roles_at(tx, house, person) | get_viewer_roles(tx, house.body.id, person, channel)
+    if person and roles.isdisjoint(BODY_ROLES) and person in map_meeting_deputies(tx, house):
+        roles |= {Role.ALTERNATE}  # They left before the end.
     presides = (
         bool(person) and presides_or_will(house) == person and (house.presider is None or Role.PRESIDING in roles)
     )

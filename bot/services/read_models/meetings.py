@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.services.common.looking import list_visible_bodies
 from bot.services.common.visibility import Readers, Shown
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.covered_business import list_covered_meetings
 from bot.services.people.in_body import bodies_for
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import (
@@ -107,7 +108,10 @@ def minutes_meant(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief, 
     """Return the last closed meeting of the channel's body, or of each body whose minutes the user may read."""
     channel_body = tx.body_in_channel(query.channel) if query.channel else None
     bodies = (channel_body,) if channel_body else list_visible_bodies(tx, Shown.MINUTES, query.act.person)
-    closed = (row for body in bodies if (row := _find_last_closed(tx, body)) is not None)
+    closed = [row for body in bodies if (row := _find_last_closed(tx, body)) is not None]
+    if not bodies:
+        covered = (ident for body in tx.bodies() for ident in list_covered_meetings(tx, body.id, query.act.person))
+        closed = [row for row in map(tx.meeting, covered) if row and row.id != tx.sitting_now(row.body)]
     meetings = (
         load_meeting(tx, row.id, lock=False) for row in sorted(closed, key=lambda row: row.held_at, reverse=True)
     )

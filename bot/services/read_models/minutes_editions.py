@@ -6,8 +6,9 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.services.common.visibility import Readers
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.confidence import decision_told, is_item_hidden
-from bot.services.people.covered_business import list_current_deputies
+from bot.services.people.covered_business import list_current_deputies, map_meeting_deputies
 from bot.services.read_models.meeting import told_to
 from bot.services.read_models.outside import told_outside
 from bot.services.record.budgets import budgets_of
@@ -53,7 +54,7 @@ def list_editions(tx: Transaction, whole: MeetingBrief) -> list[EditionBrief]:
     everything = replace(
         part_one, part_two=True, brief=whole, source=whole, items=items, decisions=_list_ids(decisions)
     )
-    people = _list_special_readers(tx, whole.body.id, items, decisions)
+    people = _list_special_readers(tx, whole.meeting.id, items, decisions)
     narrowed = (_narrow(tx, whole, person, decisions) for person in people)
     for edition in (everything, *narrowed):
         is_new = all((edition.items, edition.decisions) != (listed.items, listed.decisions) for listed in editions)
@@ -100,9 +101,12 @@ def list_decisions(whole: MeetingBrief) -> list[Decision]:
     return list({decision.id: decision for decision in decisions}.values())
 
 
-def _list_special_readers(tx: Transaction, body: str, items: Iterable[str], decisions: Iterable[Decision]) -> list[str]:
+def _list_special_readers(
+    tx: Transaction, meeting: str, items: Iterable[str], decisions: Iterable[Decision]
+) -> list[str]:
     """List who may read only some confidential matters: deputies, and those who brought one or declared an interest."""
-    people = list_current_deputies(tx, body)
+    facts = load_meeting(tx, meeting, lock=False)
+    people = {*list_current_deputies(tx, facts.body.id), *map_meeting_deputies(tx, facts)} if facts else set()
     for item in filter(None, map(tx.item, items)):
         if item.confidential is not None:
             people |= {item.proposed_by, *(entry.declared_by for entry in tx.matter_conflicts(item.matter))}

@@ -36,9 +36,11 @@ class Held:
     interest: str
 
 
-async def hold_meeting(world, *, confidential=True):
+async def hold_meeting(world, *, confidential=True, after_start=None):
     """The GP is ruled out of the second item, and the dentist has an interest in the first."""
     meeting = await gathered(world, matters="Flu clinics\nContract dispute\nStaffing")
+    if after_start:
+        await after_start(meeting)
     items = [item.id for item in await matters(world, meeting)]
     for item in items[1:] if confidential else ():
         await world.do(keep_confidential, KeepConfidential, LEAD, item=item, reason="Commercially sensitive")

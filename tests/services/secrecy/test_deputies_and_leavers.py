@@ -12,15 +12,30 @@ from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.uploads import UploadPaper, upload_paper
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.meetings.attendance import NoteActing, note_acting
+from bot.services.meetings.attendance import NoteActing, NoteSelf, note_acting, note_self
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.covered_business import list_covered_meetings
+from bot.services.people.in_body import has_part
+from bot.services.read_models import minutes_editions
 from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
 from bot.services.votes.my_votes import VotesQuery, my_votes
+from storage.facts import PresenceState
 from tests.services.alternates.naming import answer, name
 from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.meeting_world import HELD, LEAD, add, called, gathered, look, matters, put
-from tests.services.minutes.stored_world import OPEN_NOTE, STAFFING_NOTE, change, hold_meeting, send, text
+from tests.services.minutes.stored_world import (
+    DISPUTE_NOTE,
+    OPEN_NOTE,
+    STAFFING_NOTE,
+    approve,
+    change,
+    hold_meeting,
+    read,
+    send,
+    text,
+)
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY
 
@@ -169,3 +184,55 @@ async def test_a_chair_who_is_replaced_no_longer_reads_the_vote_that_they_starte
     decision = await world.opened(**SECRET)
     await change(world, lambda tx: tx.appoint(world.body, "lead", OTHER))
     assert [await reads_vote(world, decision, person) for person in (LEAD, OTHER)] == [False, True]
+
+
+async def hold_with_deputy(world, how):
+    """Hold a meeting at which the colleague stands in for a member who must withdraw from the contract dispute."""
+
+    async def arrive(meeting):
+        item, member = (await matters(world, meeting))[1].id, PEOPLE["third-sector"]
+        declared = await world.do(declare_on_item, DeclareOnItem, member, item=item, kind="financial", nature="Shares")
+        accepted(await world.do(rule_on_item, RuleOnItem, LEAD, conflict=declared.conflict, ruling=Ruling.WITHDRAW))
+        if how == "named":
+            await cover(world, by="third-sector", scope="meeting", meeting=meeting)
+        accepted(await world.do(note_acting, NoteActing, LEAD, meeting=meeting, seat="third-sector", person=COLLEAGUE))
+        if how == "left early":
+            accepted(await world.do(note_self, NoteSelf, COLLEAGUE, meeting=meeting, state=PresenceState.LEFT))
+
+    return await hold_meeting(world, after_start=arrive)
+
+
+@pytest.mark.parametrize("how", ["named", "ticked", "left early"])
+async def test_a_deputy_for_one_meeting_gets_its_minutes_until_their_member_leaves(world, how):
+    held = await hold_with_deputy(world, how)
+    await send(world, held)
+    assert COLLEAGUE in [message["to"] for message in await world.parcels("minutes-draft")]
+    assert [brief.meeting.id for brief in await world.ask(minutes_meant, MeetingsQuery, COLLEAGUE)] == [held.meeting]
+    assert await world.look(lambda tx: has_part(tx, world.body, COLLEAGUE))
+    minutes = await text(world, held, COLLEAGUE, part_two=True)
+    assert (STAFFING_NOTE in minutes, DISPUTE_NOTE in minutes) == (True, False)
+    world.now += timedelta(days=1)
+    facts = {"body": world.body, "place": "seat:third-sector", "agreed": "the group"}
+    accepted(await world.do(end_appointment, EndAppointment, LEAD, **facts))
+    await change(world, lambda tx: tx.appoint(world.body, "third-sector", OTHER))
+    assert isinstance(await read(world, held, COLLEAGUE, part_two=True), Refusal)
+
+
+async def test_minutes_that_were_stored_without_a_deputys_edition_give_them_part_one(world, monkeypatch):
+    held = await hold_with_deputy(world, "ticked")
+    with monkeypatch.context() as patch:
+        patch.setattr(minutes_editions, "_list_special_readers", lambda *_: [])
+        await send(world, held)
+    await approve(world, held)
+    minutes = await text(world, held, COLLEAGUE, part_two=True)
+    assert [note in minutes for note in (OPEN_NOTE, STAFFING_NOTE, DISPUTE_NOTE)] == [True, False, False]
+    assert not await world.look(lambda tx: list_covered_meetings(tx, world.body, COLLEAGUE))
+
+
+async def test_a_deputy_who_is_only_ticked_reads_the_business_of_that_meeting(world):
+    meeting = await gathered(world)
+    item = await make_confidential(world, meeting)
+    assert not await reads_item(world, item)
+    accepted(await world.do(note_acting, NoteActing, LEAD, meeting=meeting, seat="third-sector", person=COLLEAGUE))
+    assert await reads_item(world, item)
+    assert await reads_vote(world, (await put(world, meeting)).decision)
