@@ -19,7 +19,16 @@ from storage.facts.decisions import (
     Person,
     PersonKind,
 )
-from storage.facts.interests import Confirmation, Conflict, Interest, InterestEnd, ItemConflict, MatterRuling, Round
+from storage.facts.interests import (
+    Confirmation,
+    Conflict,
+    InError,
+    Interest,
+    InterestEnd,
+    ItemConflict,
+    MatterRuling,
+    Round,
+)
 from storage.facts.meetings import (
     ActionPoint,
     AgendaItem,
@@ -64,6 +73,7 @@ __all__ = [
     "DraftState",
     "Elector",
     "Funding",
+    "InError",
     "Interest",
     "InterestEnd",
     "Invitation",

@@ -10,6 +10,17 @@ from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import Confirms
 
 
+class InError(StrEnum):
+    """How a member's request to withdraw an interest that they declared in error stands.
+
+    Agreement is stored with the ruling `take-part`, so the count needs to know nothing about it.
+    """
+
+    ASKED = "asked"
+    AGREED = "agreed"
+    REFUSED = "refused"
+
+
 class InterestEnd(StrEnum):
     """Why a declaration no longer applies: the interest ended, was amended, or was superseded by a later one."""
 
@@ -111,6 +122,7 @@ class ItemConflict:
     """The person who asked the member to abstain, which counts as a ruling. None if the member declared it."""
     interest: str | None = None
     """The ID of the declaration, if that was made on another occasion of the same matter."""
+    in_error: InError | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -139,6 +151,7 @@ class Conflict:
     """The person who asked the member to abstain, which counts as a ruling. None if the member declared it."""
     interest: str | None = None
     """The ID of the declaration, if that was made on another occasion of the same matter."""
+    in_error: InError | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

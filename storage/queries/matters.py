@@ -6,7 +6,7 @@ from sqlalchemy import bindparam, select, update
 
 from storage import tables as t
 from storage.database.connection import Prepared
-from storage.facts import AgendaItem, Conflict, Decision, ItemConflict, MatterRuling
+from storage.facts import AgendaItem, Conflict, Decision, InError, ItemConflict, MatterRuling
 from storage.queries.decisions import DECISIONS
 from storage.queries.interests import ITEM_CONFLICTS
 from storage.queries.meetings import ITEMS, MeetingQueries
@@ -69,6 +69,11 @@ class MatterQueries(MeetingQueries):
         """Return every occasion's record of every interest in a matter."""
         on_items = self._all(ITEM_CONFLICTS, _SELECT_ITEM_CONFLICTS, matter=matter)
         return (*on_items, *self._all(CONFLICTS, _SELECT_CONFLICTS, matter=matter))
+
+    def mark_in_error(self, entry: Conflict | ItemConflict, state: InError | None) -> None:
+        """Record how the request to withdraw an interest stands, in one occasion's entry."""
+        mapper = CONFLICTS if isinstance(entry, Conflict) else ITEM_CONFLICTS
+        mapper.update(self._link, self.team, entry.id, {"in_error": state})
 
     def add_matter_ruling(self, ruling: MatterRuling) -> None:
         self._add(RULINGS, ruling)

@@ -12,6 +12,7 @@ from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
 from storage.columns import Document, Instant, Kept, Number, Words
 from storage.facts import DecisionState, OfferState
+from storage.facts.interests import InError
 from storage.tables.base import Row, column, flag, holds, number, owned, where
 
 
@@ -161,6 +162,7 @@ class Conflicts(Row, table=True):
     asked: str | None
     raised_by: str | None
     interest: str | None
+    in_error: InError | None = column(Words(InError), nullable=True)
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("decisions", "decision"),

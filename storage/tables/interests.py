@@ -10,7 +10,7 @@ from sqlmodel import Field
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import Confirms
 from storage.columns import Instant, Words
-from storage.facts.interests import InterestEnd
+from storage.facts.interests import InError, InterestEnd
 from storage.tables.base import Row, column, holds, number, owned, where
 
 
@@ -106,6 +106,7 @@ class ItemConflicts(Row, table=True):
     asked: str | None
     raised_by: str | None
     interest: str | None
+    in_error: InError | None = column(Words(InError), nullable=True)
     __tablename__ = "item_conflicts"
     __table_args__ = (
         UniqueConstraint("team", "id"),

@@ -26,6 +26,7 @@ MINUTES_STORED = "record:minutes:stored"
 STORES_MINUTES = f"type = '{MINUTES_STORED}'"
 REQUESTS = "kind IN ('signature-request', 'casting-request', 'confirmation-request')"
 """The messages whose first sending starts a deadline."""
+RULING_REQUESTS = "kind IN ('conflict-ruling', 'item-ruling')"
 
 
 class Heads(Row, table=True):
@@ -177,6 +178,7 @@ class Outbox(Row, table=True):
         where(ASKING, "ix_outbox_asking", "team", "decision"),
         where(SHOWS_STATUS, "ix_outbox_status", "team", "decision"),
         where(REQUESTS, "ix_outbox_requests", "team", "decision"),
+        where(RULING_REQUESTS, "ix_outbox_rulings", "team", "body"),
     )
 
 

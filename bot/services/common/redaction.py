@@ -27,11 +27,11 @@ _PUBLIC_FIELDS = {
     """,
     "Conflict": """
         team id decision seat declared_by kind declared_at ruling ruled_by ruled_at bars_seat bars_person asked
-        raised_by interest
+        raised_by interest in_error
     """,
     "ItemConflict": """
         team id body meeting item seat declared_by kind declared_at ruling ruled_by ruled_at asked raised_by
-        interest
+        interest in_error
     """,
     "Denial": "team id meeting decision seat person said at",
     "DutyDone": "team id body key name due_on person at needed undone_by undone_at",
