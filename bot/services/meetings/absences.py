@@ -26,7 +26,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
 from bot.services.common.refusals import refuse_unknown
-from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view, tell_proxy_givers
+from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.votes.proxies import GiveProxy, ProxyGiven, give_proxy
@@ -201,8 +201,6 @@ def _run_meeting_steps(
             last=command.last,
         )
         yield give_standing_proxy(tx, proxy)
-        for meeting in meetings:  # The holder may already have sent apologies for one in the period.
-            tell_proxy_givers(tx, meeting, command.person)
     if request.meeting and command.chair:
         yield name_stand_in(tx, NameStandIn(act=act, meeting=request.meeting, person=command.chair))
     if request.meeting and command.views.strip():

@@ -105,7 +105,6 @@ def is_cover_shown(mandate: Mandate, meeting: str, held_at: datetime, *, is_away
 
 def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> None:
     """Follow up a member's apologies by asking about cover. Warn officers if that leaves no chair, or no quorum."""
-    tell_proxy_givers(tx, house, person)
     if house.holders.get(seat) != person or house.sitting.state is not SittingState.CALLED:
         return
     retell_at(tx, "absent-asked", house, person, seat=seat)
@@ -115,21 +114,6 @@ def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> 
         return
     for officer in _find_officers_to_warn(tx, house, person):
         retell_at(tx, "chair-absent", house, officer, seat=seat)
-
-
-def tell_proxy_givers(tx: Transaction, meeting: MeetingFacts, holder: str) -> None:
-    """Tell those who gave this member a proxy of their apologies, or update that message once they are withdrawn."""
-    proxies = list_meeting_cover(tx, meeting.meeting, MandateKind.PROXY, with_requests=True)
-    for proxy in (proxy for proxy in proxies if proxy.person == holder):
-        about = f"{meeting.meeting.id}:{proxy.id}"
-        if sent_apologies(tx, meeting, holder):
-            is_instructed = proxy.instruction is not None
-            retell_at(
-                tx, "proxy-holder-away", meeting, proxy.given_by, about, seat=proxy.holder, instructed=is_instructed
-            )
-        else:
-            tx.redraw(key=f"proxy-holder-away:{about}:{proxy.given_by}")
-        tx.redraw(key=f"absent-asked:{meeting.meeting.id}:{proxy.given_by}")
 
 
 def sent_apologies(tx: Transaction, house: MeetingFacts, person: str) -> bool:
@@ -145,7 +129,6 @@ def welcome_back(tx: Transaction, house: MeetingFacts, seat: str, person: str) -
     if house.holders.get(seat) != person:
         return
     retell_at(tx, "absent-asked", house, person, seat=seat)
-    tell_proxy_givers(tx, house, person)
     refresh_chair_warning(tx, house.body, house.meeting.id, person)
 
 

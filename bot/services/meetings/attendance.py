@@ -32,6 +32,7 @@ from bot.services.people.at_meeting import (
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.meeting_notices import redraw_invited
+from bot.services.people.proxy_notices import update_proxy_notices
 from bot.services.people.ruling_requests import forward_meeting_requests
 from storage.facts import Act, MandateKind, Presence, PresenceState, SittingState
 from storage.queries.inbox import service_result
@@ -213,7 +214,7 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
         elif (holder := meeting.holders.get(seat)) is not None:
             leaving = state is PresenceState.LEFT
             note(tx, meeting, seat, meeting.there.get(seat, holder) if leaving else holder, state, now)
-    return noted(tx, meeting)
+    return noted(tx, meeting, is_attendance_taken=True)
 
 
 def _check_attendance_change(tx: Transaction, meeting: MeetingFacts, seat: str, state: str) -> Finding | None:
@@ -289,7 +290,7 @@ def _is_member_and_deputy(meeting: MeetingFacts, person: str) -> bool:
     return person in holders and any(holder not in {person, None} for holder in holders)
 
 
-def noted(tx: Transaction, house: MeetingFacts) -> Noted:
+def noted(tx: Transaction, house: MeetingFacts, *, is_attendance_taken: bool = False) -> Noted:
     """Refresh the panel, open votes and ties after attendance changes, and return the new attendance summary."""
     house = replace(house, there=tx.present_seats(house.meeting.id))
     if house.sitting.state is SittingState.SITTING:
@@ -297,6 +298,7 @@ def noted(tx: Transaction, house: MeetingFacts) -> Noted:
     for decision in open_at(tx, house.meeting.id):
         refresh_card(tx, decision)
         refresh_cover_messages(tx, decision)
+    update_proxy_notices(tx, house, is_attendance_taken=is_attendance_taken)
     review_ties(tx, house.meeting.id)
     seats = [seat for seat in house.there if seat in house.holders]
     if len(seats) > 1:  # Until attendance is taken, the Chair is not known to be absent.

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.in_person import find_needed_in_person
+from bot.services.people.proxy_notices import APOLOGIES, WARNINGS
 from bot.text import Words, body_words, holder_of, own, own_lines, person, strong
 from bot.views.components.blocks import (
     Block,
@@ -76,12 +77,11 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
 
 
 def render_proxy_holder_away(brief: MeetingBrief, data: Data, words: Words) -> Message:
-    """Tell a member that the holder of their proxy has sent apologies, and what that means for their vote."""
-    seat = text_of(data, "seat")
-    who = holder_of(brief.terms, seat, words)
-    if seat not in brief.around.absent:
-        return render_about_meeting(brief, words, words.say("proxy-holder-back", who=who), [])
-    lead = words.say("proxy-holder-away", who=who)
+    """Tell a member that the holder of their proxy is missing a meeting, and what that means for their vote."""
+    state = text_of(data, "state") or APOLOGIES
+    lead = words.say(f"proxy-holder-{state}", who=holder_of(brief.terms, text_of(data, "seat"), words))
+    if state not in WARNINGS:
+        return render_about_meeting(brief, words, lead, [])
     if brief.sitting.state not in ("called", "sitting"):
         return render_about_meeting(brief, words, lead, [_describe_state(brief, words)])
     if data.get("instructed"):

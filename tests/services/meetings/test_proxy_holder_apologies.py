@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 import json
+from datetime import timedelta
 
 import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.meetings.beginning import Begin, begin
 from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.text import words
 from bot.views.messages import render
 from bot.views.people.away import render_form
 from storage.facts import PresenceState
 from tests.services.alternates.naming import answer, lodge
-from tests.services.meeting_world import called, here, look
+from tests.services.meeting_world import HELD, LEAD, called, here, look
+from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE
 
 GIVER, HOLDER = PEOPLE["dental"], PEOPLE["gp"]
@@ -75,3 +79,43 @@ async def test_the_giver_for_a_period_is_told_if_it_includes_the_meeting(world, 
     if not is_holder_first:
         await here(world, meeting, HOLDER, PresenceState.APOLOGIES)
     assert [message["to"] for message in await world.parcels("proxy-holder-away")] == told
+
+
+async def start(world, meeting, late=timedelta()):
+    world.now = HELD + late
+    accepted(await world.do(begin, Begin, LEAD, meeting=meeting))
+
+
+async def record(world, meeting, **seats):
+    accepted(await world.do(note_others, NoteOthers, LEAD, meeting=meeting, seats=seats))
+
+
+@pytest.mark.parametrize(
+    ("seats", "news"), [({"gp": "apologies"}, "has sent apologies"), ({"pharmacy": "present"}, "is not at the meeting")]
+)
+async def test_the_giver_follows_the_attendance_that_an_officer_records(world, seats, news):
+    meeting = await give_proxy(world)
+    await start(world, meeting)
+    await here(world, meeting, PEOPLE["nursing"], PresenceState.PRESENT)
+    assert not await world.parcels("proxy-holder-away")
+    await record(world, meeting, **seats)
+    assert news in await read_message(world, meeting, "proxy-holder-away", GIVER)
+    await here(world, meeting, HOLDER, PresenceState.PRESENT)
+    assert "has come to the meeting" in await read_message(world, meeting, "proxy-holder-away", GIVER)
+    await record(world, meeting, gp="left")
+    assert [message["data"]["state"] for message in await world.parcels("proxy-holder-away")] == ["present", "absent"]
+
+
+async def test_no_one_is_warned_about_a_meeting_that_is_written_up_later(world):
+    meeting = await give_proxy(world)
+    await start(world, meeting, timedelta(days=2))
+    await record(world, meeting, gp="apologies")
+    assert not await world.parcels("proxy-holder-away")
+
+
+async def test_the_warning_ends_when_the_proxy_is_replaced(world):
+    meeting = await give_proxy(world)
+    await here(world, meeting, HOLDER, PresenceState.APOLOGIES)
+    await answer(world, await lodge(world, "pharmacy", scope="meeting", meeting=meeting, last=""), "pharmacy")
+    message = await read_message(world, meeting, "proxy-holder-away", GIVER)
+    assert ("been replaced" in message, "away.open" in message) == (True, False)
