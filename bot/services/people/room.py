@@ -105,3 +105,20 @@ def not_in_the_room(
     meeting = tx.meeting(room.meeting) if room.has_dispersed else None
     check_time = long_past if by_hands else dispersed
     return None if meeting is None else check_time(terms, meeting, tx.now())
+
+
+def check_voter_present(
+    tx: Transaction, decision: Decision, seat: str, person: str, *, by_hands: bool, proxy_for: str = ""
+) -> Finding | None:
+    """Check that someone is at the meeting in `seat`, to cast its vote or the proxy of the seat `proxy_for`.
+
+    Someone whose hand was recorded wrongly can correct that vote after the meeting.
+    """
+    terms = tx.terms_on(decision)
+    absent = not_in_the_room(tx, decision, terms, seat, person, by_hands=by_hands)
+    if absent is not None and any(
+        vote.by_show_of_hands and vote.disowned and (vote.seat, vote.person) == (proxy_for or seat, person)
+        for vote in tx.recorded_votes(decision.id)
+    ):
+        return not_in_the_room(tx, decision, terms, seat, person, by_hands=True)
+    return absent

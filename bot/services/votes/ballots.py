@@ -18,7 +18,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import Right, check_alternate_authority, right_to_vote
 from bot.services.people.recusals import recusals_on
-from bot.services.people.room import not_in_the_room
+from bot.services.people.room import check_voter_present
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.periods import still_discussed
 from bot.services.votes.calling import call_vote_if_opposed
@@ -115,7 +115,7 @@ def check_ballot(
     previous, in_other_seat = tx.live_ballots_for(decision.id, right.seat, person)
     has_voted = previous is not None and previous.cast_by == person
     obstacle = check_timing("ballot", decision, tx.now()) or still_discussed(tx, terms, decision)
-    obstacle = obstacle or _check_present(tx, decision, terms, right.seat, person, by_hands=by_hands)
+    obstacle = obstacle or check_voter_present(tx, decision, right.seat, person, by_hands=by_hands)
     obstacle = obstacle or _check_eligibility(tx, decision, terms, right, person, voted=has_voted)
     # Voters may replace their own ballot, but not another person's, and may not vote in a second seat.
     conflicting = in_other_seat if previous is None or has_voted else previous
@@ -131,19 +131,6 @@ def validate_reason(terms: Terms, choice: Choice, typed: str) -> str | FieldErro
     reason = clean_text(typed, lines=True)
     error = check_words(reason, name="reason", limit=REASON_LIMIT)
     return reason if error is None else FieldErrors(errors={"reason": error})
-
-
-def _check_present(
-    tx: Transaction, decision: Decision, terms: Terms, seat: str, person: str, *, by_hands: bool
-) -> Finding | None:
-    """Check that the voter is at the meeting. Someone whose hand was recorded wrongly can correct it afterwards."""
-    absent = not_in_the_room(tx, decision, terms, seat, person, by_hands=by_hands)
-    if absent is not None and any(
-        vote.by_show_of_hands and vote.disowned and (vote.seat, vote.person) == (seat, person)
-        for vote in tx.recorded_votes(decision.id)
-    ):
-        return not_in_the_room(tx, decision, terms, seat, person, by_hands=True)
-    return absent
 
 
 def _check_eligibility(

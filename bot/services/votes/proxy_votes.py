@@ -14,11 +14,10 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.on_decision import check_period, seat_held
 from bot.services.people.recusals import recusals_on
-from bot.services.people.room import not_in_the_room
+from bot.services.people.room import check_voter_present
 from bot.services.record.periods import still_discussed
 from bot.services.votes.calling import call_vote_if_opposed
 from bot.services.votes.proxies import found_proxy
-from bot.services.votes.recorded_votes import has_objected
 from storage.facts import Act, OfferState, ProxyVote
 from storage.queries.inbox import service_result
 
@@ -135,13 +134,5 @@ def check_proxy_vote(
     voted = any(vote.proxy == proxy.id for vote in tx.proxy_votes(decision.id))
     barred = recusals_on(tx, decision.id).barred({proxy.grantor: person})
     in_order = may_cast(terms, by=proxy.grantor, channel=decision.channel, recused=barred, voted=voted)
-    return _check_holder_present(tx, proxy, decision, by_hands=by_hands) if in_order.met else in_order
-
-
-def _check_holder_present(tx: Transaction, proxy: LodgedProxy, decision: Decision, *, by_hands: bool) -> Finding | None:
-    """Apply the test for the holder's own vote at a meeting. A wrongly recorded hand can be corrected afterwards."""
-    terms, person = tx.terms_on(decision), proxy.holder_person
-    absent = not_in_the_room(tx, decision, terms, proxy.holder, person, by_hands=by_hands)
-    if absent is not None and has_objected(tx.recorded_votes(decision.id), proxy.grantor, person):
-        return not_in_the_room(tx, decision, terms, proxy.holder, person, by_hands=True)
-    return absent
+    absent = check_voter_present(tx, decision, proxy.holder, person, by_hands=by_hands, proxy_for=proxy.grantor)
+    return absent if in_order.met else in_order
