@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, strong
-from bot.views.components.blocks import Block, Message, actions, message, section
+from bot.views.components.blocks import Block, Message, actions, menu, message, section
 from bot.views.components.cover import proxy_choices
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
@@ -28,9 +28,6 @@ from bot.views.votes.recorded_votes import recorded_receipt
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
 
-MAX_PROXIES = 10
-"""How many uncast proxies a receipt shows at once. Each takes two of a message's 50 blocks."""
-
 
 def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = False) -> Message:
     """Render the receipt for one ballot. With `changing`, the three vote buttons replace Change vote."""
@@ -47,11 +44,11 @@ def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = 
     if brief.reader is not None and (cast_at := brief.reader.voted_at) is not None:
         day, time = words.past(cast_at, brief.zone), words.clock(cast_at, brief.zone)
         recorded = words.say("receipt-recorded", day=day, time=time)
+    proxy = [] if changing else _render_next_proxy(brief, words)
     blocks = [
         *render_title(brief, words),
         section(strong(voted), *lines),
-        *_render_buttons(brief, words, can_change=is_vote_changeable(brief), changing=changing),
-        *_render_proxies_to_cast(brief, words),
+        *(proxy or _render_buttons(brief, words, can_change=is_vote_changeable(brief), changing=changing)),
     ]
     text = summarise(brief, words, words.say("receipt-notified"), *lines)
     return message([text], blocks, footer=join_facts(recorded, brief.ref))
@@ -76,14 +73,16 @@ def render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool = Fals
     return render_notice(brief, words, lines, *rows, summary=[words.say("receipt-checked")])
 
 
-def _render_proxies_to_cast(brief: DecisionBrief, words: Words) -> list[Block]:
-    blocks = []
-    for proxy, name in brief.reader.proxies_to_cast[:MAX_PROXIES] if brief.reader and running(brief) else ():
-        blocks += [
-            section(strong(words.say("receipt-proxy-uncast", member=own(name, 60) or words.say("somebody-new")))),
-            actions(f"proxyvote.{proxy}", *proxy_choices(proxy, brief.ref, words, name)),
-        ]
-    return blocks
+def _render_next_proxy(brief: DecisionBrief, words: Words) -> list[Block]:
+    """Offer the reader's first uncast proxy, with the receipt's own buttons in a menu."""
+    if brief.reader is None or not brief.reader.proxies_to_cast or not running(brief):
+        return []
+    proxy, name = brief.reader.proxies_to_cast[0]
+    others = menu(buttons.change(brief, words) if is_vote_changeable(brief) else None, buttons.needed(brief, words))
+    return [
+        section(strong(words.say("receipt-proxy-uncast", member=own(name, 60) or words.say("somebody-new")))),
+        actions(f"proxyvote.{proxy}", *proxy_choices(proxy, brief.ref, words, name), others),
+    ]
 
 
 def _list_next_steps(brief: DecisionBrief, words: Words) -> list[str]:
