@@ -13,12 +13,12 @@ from bot.handlers.core.console_answers import render_current
 from bot.handlers.core.context import RUN_MEETING, Answer, Handler, HandlerContext, get_meeting_below
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral
-from bot.rules.facts.findings import Refusal
+from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import TellUnseen, notify_unseen_refusal
 from bot.services.meetings.running import ItemSettled
 from bot.services.minutes.corrections import CorrectionAnswered, NotesAmended
-from bot.services.people.looking_at_meetings import MayQuery, why_not
+from bot.services.people.looking_at_meetings import MayQuery, read_known_terms, why_not
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
@@ -129,8 +129,7 @@ async def respond_to_meeting_form(
         errors = decision_forms.field_errors(result.errors, tap.view, words_with_names, terms)
         return {"response_action": "errors", "errors": errors}
     if isinstance(result, Refusal):
-        brief = await read_meeting_brief(desk, tap, meeting)
-        return {"response_action": "update", "view": refused.page(result.finding, brief, words)}
+        return {"response_action": "update", "view": await _render_refusal(desk, tap, result.finding, meeting)}
     text = words.say(key, **facts)
     if has_joined_notes(result):
         text = f"{text} {words.say('notes-joined')}"
@@ -191,6 +190,17 @@ async def refresh_current_modal(desk: HandlerContext, tap: Interaction, result: 
         await show_result_page(desk, tap, result, key)
 
 
+async def _render_refusal(
+    desk: HandlerContext, tap: Interaction, finding: Finding, meeting: str = ""
+) -> Mapping[str, Any]:
+    """Render a refusal in the committee's own words, even for someone who can no longer see the meeting."""
+    words = await desk.words(tap)
+    if brief := await read_meeting_brief(desk, tap, meeting):
+        return refused.page(finding, brief, words)
+    terms = await desk.read(read_known_terms, MeetingQuery(act=tap.act, meeting=meeting or tap.value))
+    return pages.refusal(finding, terms, words) if terms else await render_refusal_page(desk, tap, finding)
+
+
 async def show_result_page(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
     """Show a button's result in the modal in which it was pressed. An agenda or minutes page stays open."""
     if tap.view.get("type") != "modal":
@@ -198,7 +208,7 @@ async def show_result_page(desk: HandlerContext, tap: Interaction, result: objec
     words = await desk.words(tap)
     render = _PAGE_BY_CALLBACK.get(str(tap.view.get("callback_id")))
     if isinstance(result, Refusal):
-        page = await render_refusal_page(desk, tap, result.finding)
+        page = await _render_refusal(desk, tap, result.finding)
     elif render and (brief := await read_meeting_brief(desk, tap, str(tap.view.get("private_metadata", "")))):
         page = render(brief, words, words.say(key))
     else:

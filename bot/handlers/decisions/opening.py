@@ -8,8 +8,9 @@ from dataclasses import replace
 from bot.handlers.core.answers import (
     ask_about_matters,
     ask_about_spending,
-    make_modal_handler,
+    open_decision_modal,
     read_matter_answers,
+    render_refusal_page,
     respond_to_form,
 )
 from bot.handlers.core.context import Answer, HandlerContext
@@ -29,6 +30,7 @@ from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_m
 from bot.services.decisions.opening import WithdrawDecision, check_opening, open_decision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.read_models.register import BodiesQuery, BriefQuery, bodies_to_open_in, brief
+from bot.services.record.withdrawals import WithdrawalQuery, check_can_withdraw
 from bot.services.votes.seconding import ToBeSeconded
 from bot.text import person
 from bot.views.components import pages
@@ -225,6 +227,15 @@ async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     return await _ask_further(desk, tap, result) or await respond_to_form(desk, tap, result, done)
 
 
+async def ask_withdrawal(desk: HandlerContext, tap: Interaction) -> Answer:
+    finding = await desk.read(check_can_withdraw, WithdrawalQuery(act=tap.act, decision=tap.value, channel=tap.channel))
+    if finding is None:
+        await open_decision_modal(desk, tap, decision_forms.withdraw)
+    else:
+        await desk.open_modal(tap, await render_refusal_page(desk, tap, finding))
+    return None
+
+
 async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
     command = WithdrawDecision(act=tap.act, decision=tap.value, reason=tap.entered("reason"))
     return await respond_to_form(desk, tap, await desk.run(withdraw_decision, command), "decision-withdrawn-done")
@@ -242,8 +253,6 @@ async def answer_about_matter(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(answer_matter_question, command)
     return None
 
-
-ask_withdrawal = make_modal_handler(decision_forms.withdraw)
 
 ACTIONS = {
     "decision.open": start,

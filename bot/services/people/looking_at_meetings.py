@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.terms.parts import Terms
 from bot.services.common.looking import get_viewer_roles
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_unknown
@@ -12,6 +13,7 @@ from bot.services.common.roles import Role
 from bot.services.common.visibility import BODY_ROLES
 from bot.services.people.at_meeting import load_meeting, roles_at
 from bot.services.people.covered_business import map_meeting_deputies
+from bot.services.people.meeting_facts import MeetingQuery
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -52,3 +54,10 @@ def why_not(tx: Transaction, query: MayQuery) -> Finding | None:
     if meeting is None:
         return refuse_unknown("no-such-meeting-here").finding
     return check_role(query.to, roles_at(tx, meeting, query.act.person), meeting.terms, presiding=meeting.chair_seat)
+
+
+def read_known_terms(tx: Transaction, query: MeetingQuery) -> Terms | None:
+    """Return a meeting's terms to anyone who has ever had a role in its body, so that a refusal can use their words."""
+    meeting = load_meeting(tx, query.meeting, lock=False)
+    posts = tx.appointments(meeting.body.id) if meeting else ()
+    return meeting.terms if meeting and any(post.person == query.act.person for post in posts) else None

@@ -2,17 +2,39 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.services.common.looking import find_visible_decision
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.roles import Role
+from bot.services.people.on_decision import offices
 from bot.services.people.seats import seated_under
+from bot.services.record.rules_input import load_facts
+from storage.facts import Act
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from bot.services.record.facts import DecisionFacts
     from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WithdrawalQuery:
+    act: Act
+    decision: str
+    channel: str = ""
+
+
+def check_can_withdraw(tx: Transaction, query: WithdrawalQuery) -> Finding | None:
+    """Return why the user may not withdraw a vote that they can see, before they fill in the form."""
+    person = query.act.person
+    decision = find_visible_decision(tx, query.decision, person, query.channel)
+    if decision is None:
+        return None
+    terms = tx.terms_on(decision)
+    return check_withdrawal(tx, load_facts(tx, decision), terms, person, offices(tx, decision, terms, person))
 
 
 def check_withdrawal(
