@@ -53,7 +53,7 @@ class Mandate:
     meeting: str | None = None
     begins_at: datetime | None = None
     ends_at: datetime | None = None
-    """The exclusive end of the period. A mandate with neither a meeting nor a period is standing."""
+    """The exclusive end of the period. A period that has only `begins_at` lasts until the member is back."""
     state: OfferState = OfferState.OFFERED
     answered_at: datetime | None = None
     ended_at: datetime | None = None
@@ -62,6 +62,24 @@ class Mandate:
     return_asked_at: datetime | None = None
     """When the member, back at the meeting, asked the chair's permission to take over again."""
     return_agreed_by: str | None = None
+    only_when_away: bool = False
+    """This only names the deputy, and covers nothing. Each absence has a mandate of its own."""
+    presumed: bool = False
+    """The deputy was already named, so this cover took effect without an answer. They can still decline it."""
+    change_offered: bool = False
+    """The member has been asked whether this standing deputy should act only when they are away."""
+    recorded_by: str | None = None
+    """The officer who recorded the absence for the member."""
+
+    @property
+    def is_for_absence(self) -> bool:
+        """Whether it covers a meeting or a period. Neither a named nor a standing deputy implies an absence."""
+        return bool(self.meeting or self.begins_at or self.ends_at)
+
+    @property
+    def is_standing(self) -> bool:
+        """Whether the deputy may vote at any time, even if the member is not away."""
+        return not (self.is_for_absence or self.only_when_away)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

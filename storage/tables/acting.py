@@ -9,7 +9,7 @@ from sqlalchemy import Index, UniqueConstraint
 from bot.rules.facts.record import Choice
 from storage.columns import Instant, Words
 from storage.facts.acting import MandateKind, OfferState
-from storage.tables.base import Row, column, holds, number, owned, where
+from storage.tables.base import Row, column, flag, holds, number, owned, where
 
 
 class Mandates(Row, table=True):
@@ -35,6 +35,10 @@ class Mandates(Row, table=True):
     why: str
     return_asked_at: datetime | None = column(Instant(), nullable=True)
     return_agreed_by: str | None
+    only_when_away: bool = flag(default=False)
+    presumed: bool = flag(default=False)
+    change_offered: bool = flag(default=False)
+    recorded_by: str | None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("bodies", "body"),
