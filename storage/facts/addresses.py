@@ -32,6 +32,10 @@ class Address:
     ended_at: datetime | None = None
     sponsors: str | None = None
     """The space-separated IDs of who entered it, who entered them, and so on. None once a second person approves."""
+    check_from: datetime | None = None
+    """Since when a deputy needs that approval for confidential business: its entry, or the upgrade if that is later."""
+    refused_by: str | None = None
+    """The officer who last declined to confirm it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

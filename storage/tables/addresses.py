@@ -24,6 +24,8 @@ class Addresses(Row, table=True):
     failing: bool = flag(default=False)
     ended_at: datetime | None = column(Instant(), nullable=True)
     sponsors: str | None = None
+    check_from: datetime | None = column(Instant(), nullable=True)
+    refused_by: str | None = None
     __table_args__ = (
         where("ended_at IS NULL", "uq_addresses_of_a_person", "team", "person", unique=True),
         where("ended_at IS NULL", "uq_addresses_of_an_email", "team", "email", unique=True),
