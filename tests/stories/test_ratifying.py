@@ -6,7 +6,9 @@ from datetime import timedelta
 
 import pytest
 
+from bot.views.components.blocks import button
 from tests.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
+from tests.stories.meetings.running import console
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 LEAD = "U0LEAD"
@@ -92,3 +94,20 @@ async def test_the_secretarys_full_list_asks_for_the_outcome_once(workspace):
     await workspace.slack.command("U0SECRETARY", CHANNEL, "/quorate todo")
     tasks = str((await workspace.shown_privately("U0SECRETARY", "Your tasks"))["blocks"])
     assert (tasks.count(QUESTION), tasks.count("For ratification on 17 Dec")) == (1, 0)
+
+
+@pytest.mark.parametrize(("form", "reply"), [("current", "No"), ("earlier", "Yes")])
+async def test_eight_in_favour_are_not_recorded_until_the_chair_says_whether_they_voted(workspace, form, reply):
+    screen, suffix = console(workspace), f".{workspace.decision.id}" if form == "current" else ""
+    await workspace.answer(LEAD, QUESTION, "ratification.record")
+    if form == "current":
+        await screen.submit(present=PRESENT[:8], **{f"outcome{suffix}": "votes"})
+    else:
+        screen.show_earlier_page(button("ratification.ratified", "Ratified", workspace.decision.id))
+        await screen.press("ratification.ratified")
+        await screen.choose("present", PRESENT[:8])
+    assert "Everyone present is in favour, but a vote needs 9. Was this agreed by consensus?" in await screen.submit()
+    assert await read_ratification(workspace) is None
+    await screen.submit(**{f"was_consensus{suffix}": reply})
+    answer = await read_ratification(workspace)
+    assert (answer.ratified, answer.vote.voted, len(answer.vote.present)) == (reply == "Yes", reply == "No", 8)

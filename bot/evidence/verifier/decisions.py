@@ -220,11 +220,17 @@ def at_meeting(terms: Terms, record: Any, kind: str, vote: Any) -> Any:
         "ballots": [{**ballot, "cast_at": None} for ballot in ballots],
         "objections": None,
     }
-    counted = Count(terms, motion).lodged
+    # Releases up to 0.2.0 took a unanimous count for a consensus, and their answers lack `needs_majority`.
+    return motion if vote.get("needs_majority") or len(ballots) < len(voters) else as_agreed(terms, motion)
+
+
+def as_agreed(terms: Terms, motion: Any) -> Any:
+    """Return a record as a consensus if all its ballots are in favour and no proxy is against."""
+    ballots, counted = motion["ballots"], Count(terms, motion).lodged
     proxy_against = any(
         proxy["instruction"] == "against" and proxy["grantor"] in counted for proxy in motion["proxies"]
     )
-    if proxy_against or len(ballots) < len(voters) or any(ballot["choice"] != "for" for ballot in ballots):
+    if proxy_against or any(ballot["choice"] != "for" for ballot in ballots):
         return motion
     return {**motion, "ballots": [] if terms.form.get("consensus") else motion["ballots"], "objections": []}
 

@@ -27,8 +27,10 @@ from bot.services.meetings.ratification_outcomes import (
 )
 from bot.services.people import meeting_facts
 from bot.services.read_models import meeting as meetings
+from bot.services.votes.show_of_hands import CONSENSUS_FIELD
 from bot.views.components import pages
 from bot.views.components.fields import asked_how
+from bot.views.meetings.consensus_question import add_to_ratification_form, read_reply
 from bot.views.votes import decision_forms, outcome_form
 from storage.facts import SittingState
 
@@ -48,19 +50,25 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def record(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Record whether a meeting ratified a decision, from the submitted form."""
+    """Record whether a meeting ratified a decision, from a form that does not say whether it voted."""
+    is_ratified = tap.name == "ratification.ratified"
     command = Ratify(
         act=tap.act,
         decision=tap.value,
-        ratified=tap.name == "ratification.ratified",
+        ratified=is_ratified,
         note=tap.entered("note"),
         present=read_seats(tap, "present"),
         against=read_seats(tap, "against"),
         abstained=read_seats(tap, "abstained"),
         declared=tap.entered("declared"),
         proxy_votes=read_proxy_votes(tap),
+        consensus=read_reply(tap.entered(CONSENSUS_FIELD)) if is_ratified else None,
     )
     result = await desk.run(ratify, command)
+    if isinstance(result, FieldErrors):
+        asking = add_to_ratification_form(tap.view, result.errors, await desk.words(tap))
+        if asking is not None:
+            return {"response_action": "update", "view": asking}
     if not isinstance(result, Ratified):
         return await respond_to_form(desk, tap, result, "")
     key, answer = f"ratification-{'waits' if result.waits else 'recorded'}-done", "yes" if result.ratified else "no"
@@ -123,6 +131,8 @@ async def save_outcomes(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, Refusal):
         return {"response_action": "update", "view": pages.refusal(result.finding, pending.terms, words)}
     if isinstance(result, FieldErrors):
+        if (asking := add_to_ratification_form(tap.view, result.errors, words)) is not None:
+            return {"response_action": "update", "view": asking}
         errors = outcome_form.describe_errors(result.errors, pending, fields, words)
         return {"response_action": "errors", "errors": errors}
     return await desk.confirm(tap, outcome_form.render_confirmation(result, words))
@@ -152,6 +162,7 @@ def _read_outcome(tap: Interaction, decision: str, fields: Sequence[str]) -> Ite
         against=read_seats(tap, name_field("against", decision)),
         abstained=read_seats(tap, name_field("abstained", decision)),
         proxy_votes=tuple((name[len(prefix) : -len(suffix)], Choice(tap.entered(name))) for name in proxies),
+        consensus=read_reply(tap.entered(name_field(CONSENSUS_FIELD, decision))),
     )
 
 

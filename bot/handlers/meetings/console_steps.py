@@ -43,7 +43,13 @@ from bot.services.meetings.tabling import AGREED, VOTE, PutDecision, put_decisio
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
-from bot.services.votes.show_of_hands import RecordHands, allows_show_of_hands, check_answers, resolve_answers
+from bot.services.votes.show_of_hands import (
+    CONSENSUS_FIELD,
+    RecordHands,
+    allows_show_of_hands,
+    check_answers,
+    resolve_answers,
+)
 from bot.text import body_words, own, plainly
 from bot.views.components import form
 from bot.views.console import forms, motions
@@ -51,6 +57,7 @@ from bot.views.console.business import PRESENT, WELCOME, list_ticked
 from bot.views.console.parts import get_item, get_motion
 from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_step
 from bot.views.decisions.money import MONEY
+from bot.views.meetings.consensus_question import read_reply, render_questions
 from bot.views.minutes import drafted
 from bot.views.votes.decision_forms import describe_proxies_against, field_errors
 from bot.views.votes.refused import knowing
@@ -161,10 +168,11 @@ def _show_errors(tap: Interaction, errors: Mapping[str, str], *, has_saved_notes
 def _show_field_errors(
     tap: Interaction, console: Console, result: FieldErrors, words: Words, *, has_saved_notes: bool
 ) -> Answer:
-    """Show each error on its field. A motion gains the fields that it lacks, above the notes."""
+    """Show each error on its field. The step gains the fields that it lacks, above the notes."""
     words, terms = knowing(words, console.meeting), console.meeting.terms
     lacking = {name: finding for name, finding in result.errors.items() if name not in tap.all_entered}
     added = list(motions.ask_further(console, lacking, words)) if console.step.stage is Stage.MOTION else []
+    added += render_questions(lacking, words, is_ratification=console.step.stage is Stage.RATIFICATION)
     names = {block.get("block_id") for block in added}
     others = {name: finding for name, finding in result.errors.items() if name not in names}
     errors = field_errors(others, tap.view, words, terms)
@@ -279,6 +287,7 @@ def _plan_ratification(console: Console, tap: Interaction, words: Words) -> Plan
         return None  # It was submitted before the names on each side could be rendered.
     for field, finding in check_answers(listed, entered, resolve_answers(listed.hands, entered)).items():
         return Mistake(field, words.field_error(finding, asked.terms))
+    command = replace(command, consensus=read_reply(tap.entered(CONSENSUS_FIELD)))
     return Call(ratify, add_hands(command, asked, entered))
 
 
@@ -329,7 +338,9 @@ def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:
     entered = read_entered(tap).hands
     if entered.most and not entered.names_shown:
         return None  # It was submitted before the names on each side could be rendered.
-    return Call(commands.record_hands, RecordHands(act=tap.act, decision=console.step.decision, entered=entered))
+    reply = read_reply(tap.entered(CONSENSUS_FIELD))
+    command = RecordHands(act=tap.act, decision=console.step.decision, entered=entered, consensus=reply)
+    return Call(commands.record_hands, command)
 
 
 def _plan_vote(console: Console, tap: Interaction, _words: Words) -> Plan:

@@ -113,6 +113,7 @@ CODES: Mapping[str, str] = {
     "recusals": "These seats were recused, and left out of the attendance, the votes and the base. facts: seats, count",
     "ruling-missing": "These seats' interests have no ruling, which does not affect the result. facts: seats",
     "ruling-needed": "These seats' interests have no ruling, and the result depends on one. facts: seats",
+    "unanimous-but-short": "All are in favour, but too few for a vote. facts: needed (0 if it is not one number)",
     "vote-ratifies": "A refusal to ratify was reported with votes that carry the ratification. facts: none",
     "many-recused": "More than a third of the members in post are recused. facts: recused, in_post",
     "alternates-acting": "These seats were represented by an alternate. facts: seats",

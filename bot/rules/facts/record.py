@@ -219,6 +219,12 @@ class MeetingVote:
     """A vote was taken. This is False for a consensus, and for a refusal that was recorded without a count."""
     not_voting: tuple[str, ...] = ()
     """The present seats that did not vote."""
+    needs_majority: bool = False
+    """The votes were counted, so they are not a consensus even if all are in favour.
+
+    Releases up to 0.2.0 took such a count for a consensus, and their answers lack this mark. The decision's edition
+    cannot tell them apart, because a decision that opened before an upgrade can be ratified after it.
+    """
 
     @property
     def barred(self) -> tuple[str, ...]:

@@ -9,6 +9,7 @@ from bot.rules.decision.franchise import build_roll, find_proxies_against
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide, enumerate_rulings
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import EDITION, Alternate, Ballot, Capacity, Channel, Choice, MeetingVote, Record
+from bot.rules.forecast.unanimous import find_consensus_question
 from bot.rules.terms.parts import Terms
 
 RULING_NEEDED = "ruling-needed"
@@ -25,7 +26,7 @@ def ratified_there(
 ) -> Finding:
     """Check that a meeting's recorded answer to a ratification is valid.
 
-    The meeting must be quorate, even to refuse. If it `ratified`, everyone must have agreed or the vote must carry
+    The meeting must be quorate, even to refuse. If it `ratified`, there must be a consensus or the vote must carry
     under this class. If rulings are missing, return the answer that holds however they go, or else a finding that waits
     for them. `opened_as` and `edition` come from the decision's record.
     """
@@ -37,6 +38,14 @@ def ratified_there(
     if len({answer.met for answer in answers}) == 1:
         return answers[0]
     return not_met(RULING_NEEDED, terms.conflicts, seats=vote.in_doubt)
+
+
+def find_ratification_question(
+    terms: Terms, decision_class: str, vote: MeetingVote, *, opened_as: str = "", edition: int = EDITION
+) -> Finding | None:
+    """Return what `find_consensus_question` says of a show of hands on a ratification."""
+    record = replace(_build_record(decision_class, vote), opened_as=opened_as, edition=edition)
+    return find_consensus_question(terms, _as_agreed(terms, record, replace(vote, needs_majority=True)))
 
 
 def count_proxy_votes(terms: Terms, vote: MeetingVote) -> dict[str, Choice | None]:
@@ -79,13 +88,13 @@ def _build_record(decision_class: str, vote: MeetingVote) -> Record:
 
 
 def _as_agreed(terms: Terms, record: Record, vote: MeetingVote) -> Record:
-    """Return the record as a consensus if all who may vote agreed, no proxy is against, and the terms allow one."""
+    """Return an uncounted answer as a consensus if all voters agreed, no proxy is against, and the terms allow one."""
     cleared = {alternate.seat for alternate in record.alternates if alternate.cleared}
     voteless = {alternate.seat for alternate in record.alternates if alternate.recused or alternate.attends}
     voters = terms.voters - (record.recused - cleared) - voteless
     ballots = tuple(ballot for ballot in record.ballots if ballot.seat in voters)
     agreed = all(ballot.choice is Choice.FOR for ballot in ballots) and not find_proxies_against(terms, record)
-    agreed = agreed and voters.isdisjoint(vote.not_voting)
+    agreed = agreed and voters.isdisjoint(vote.not_voting) and not vote.needs_majority
     voted = not agreed or terms.consensus is None
     return replace(record, ballots=ballots if voted else (), objections=frozenset() if agreed else None)
 

@@ -21,9 +21,9 @@ from bot.services.common.fields import (
     clean_text,
     parse_deadline,
 )
-from bot.services.decisions.amounts import MONEY, Before, class_and_amount, garbled, pounds_named
+from bot.services.decisions.amounts import MONEY, NONE, Before, class_and_amount, garbled, pounds_named
 from bot.services.decisions.funding import budget_named, sum_written
-from bot.services.decisions.proposal import Draft
+from bot.services.decisions.proposal import Draft, OpenDecision
 from bot.services.decisions.reopening import find_reopened
 from bot.services.decisions.replaced_spending import check_spending_kept
 from bot.services.people.clocks import clocks_of
@@ -34,8 +34,7 @@ from bot.terms.bank_holidays import bank_holidays
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
-    from bot.services.decisions.proposal import OpenDecision
-    from storage.facts import Body
+    from storage.facts import AgendaItem, Body, Decision
     from storage.transaction import Transaction
 
 FARTHEST_DAYS = 366
@@ -154,6 +153,29 @@ def _collect_earlier_text(tx: Transaction, body: Body, form: OpenDecision) -> Be
         return Before(words=form.under, said_of=ref)
     earlier_sum = sum_written(earlier.amount_pence)
     return Before(words=f"{form.under}\n{earlier_sum}\n{earlier.title}\n{earlier.text}", said_of=ref)
+
+
+def has_doubtful_cost(tx: Transaction, body: Body, motion: Decision, item: AgendaItem) -> bool:
+    """Return whether an open motion may hide spending, so that it could not have been put as a consensus."""
+    terms = tx.terms_on(motion)
+    if terms.decision_class(motion.judged_as).financial:
+        return False
+    form = OpenDecision(
+        act=tx.act,
+        body=motion.body,
+        title=motion.title,
+        text=motion.text,
+        decision_class=motion.judged_as,
+        channel=Channel.MEETING,
+        under=f"{item.title}\n{item.words}",
+        after=motion.again_of or "",
+        matter=motion.matter,
+        money=NONE,
+        agreed=True,
+    )
+    errors: dict[str, Finding] = {}
+    class_and_amount(terms, form, _collect_earlier_text(tx, body, form), errors)
+    return "consensus" in errors
 
 
 def permitted(

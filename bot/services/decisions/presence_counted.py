@@ -14,7 +14,7 @@ from bot.services.record.disputes import matters
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import asked_at
 from bot.services.record.rules_input import load_facts
-from storage.facts import DecisionState
+from storage.facts import DecisionState, StepKind
 from storage.facts.around_meetings import Denial, Denies
 
 if TYPE_CHECKING:
@@ -132,9 +132,10 @@ def _list_counted(tx: Transaction, facts: DecisionFacts) -> Iterator[Counted]:
         return
     build = partial(Counted, meeting=meeting.id, held_at=meeting.held_at.isoformat())
     no_hand = _find_without_hand(tx, facts)
+    agreed_by = next((step.person for step in facts.steps if step.kind is StepKind.AGREED), decision.opened_by)
     for seat, person in room.there.items():
         if room.agreed:
-            yield build(seat=seat, person=person, by=decision.opened_by, how=Counts.AGREED)
+            yield build(seat=seat, person=person, by=agreed_by, how=Counts.AGREED)
         elif (by := no_hand.get(seat) or room.vouched.get(seat)) and person not in voted:
             how = Counts.PROXIED if seat in facts.presence_unsure else Counts.SILENT
             yield build(seat=seat, person=person, by=by, how=how)

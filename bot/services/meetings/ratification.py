@@ -31,6 +31,7 @@ from bot.services.record.ratification_meetings import days, find_acting_chair, m
 from bot.services.record.ratification_roll import asked_at, cast_free_proxies
 from bot.services.record.ratification_votes import (
     EVERYBODY,
+    find_question,
     find_ratification_item,
     hangs,
     judged_there,
@@ -40,6 +41,7 @@ from bot.services.record.ratification_votes import (
 )
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
+from bot.services.votes.show_of_hands import CONSENSUS_FIELD, ConsensusReply
 from storage.facts import Act, DecisionState, Ratification, SittingState
 from storage.queries.inbox import service_result
 
@@ -85,6 +87,8 @@ class Ratify:
     not_voting: tuple[str, ...] = ()
     unused_proxies: tuple[str, ...] = ()
     """The seats whose free proxy was not cast."""
+    consensus: ConsensusReply | None = None
+    """As for `RecordHands`. If the question applies, its answer takes the place of `ratified` and `voted`."""
 
 
 @service_result
@@ -197,6 +201,10 @@ def check_answer(tx: Transaction, command: Ratify) -> Checked | Refusal | FieldE
     note = clean_text(command.note, lines=True)
     if (note_error := check_words(note, name="note", limit=REASON_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"note": note_error})
+    if (question := _find_consensus_question(tx, facts, meeting, command)) is not None:
+        if command.consensus is ConsensusReply.UNANSWERED:
+            return FieldErrors(errors={CONSENSUS_FIELD: question})
+        command = _apply_consensus_reply(command)
     vote = build_meeting_vote(tx, facts, meeting, command)
     vote = declarations_first(tx, meeting, command.declared, vote)
     if isinstance(vote, FieldErrors):
@@ -216,6 +224,20 @@ def check_answer(tx: Transaction, command: Ratify) -> Checked | Refusal | FieldE
         decision=decision, asked=find_as_reported(tx, facts, meeting, command), answer=answer, reported=command.present
     )
     return _check_denials(tx, decision, answer) or checked
+
+
+def _find_consensus_question(tx: Transaction, facts: DecisionFacts, meeting: Meeting, said: Ratify) -> Finding | None:
+    """A disputed decision can only be refused, so there is nothing to ask about it."""
+    if said.consensus is None or disputed(tx, facts, "ratification") is not None:
+        return None
+    vote = _enter_votes(find_as_reported(tx, facts, meeting, said), said)
+    return None if _list_unclear(vote) else find_question(tx, facts.decision, vote)
+
+
+def _apply_consensus_reply(command: Ratify) -> Ratify:
+    if command.consensus is ConsensusReply.YES:
+        return replace(command, ratified=True, voted=False, against=(), abstained=(), not_voting=())
+    return replace(command, ratified=False, voted=True)
 
 
 def store_answer(tx: Transaction, checked: Checked) -> Ratified:
@@ -355,18 +377,25 @@ def build_meeting_vote(
     An answer that depends on a missing ruling is accepted.
     """
     asked = find_as_reported(tx, facts, meeting, said)
-    vote = replace(asked.vote, against=said.against, abstained=said.abstained, not_voting=said.not_voting)
-    listed = [*{*said.against}, *{*said.abstained}, *{*said.not_voting}]
-    unclear = {seat for seat in listed if seat not in vote.counted or listed.count(seat) > 1}
-    if unclear:
-        finding = not_met(asked.terms, "vote-unclear", "ratification", seats=tuple(sorted(unclear)))
+    vote = _enter_votes(asked, said)
+    if unclear := _list_unclear(vote):
+        finding = not_met(asked.terms, "vote-unclear", "ratification", seats=unclear)
         return FieldErrors(errors={"against": finding})
-    if said.ratified or said.voted:
-        vote = cast_free_proxies(vote, dict(said.proxy_votes), said.unused_proxies)
-    uncounted, vote = vote, replace(vote, voted=said.voted)
+    uncounted, vote = vote, replace(vote, voted=said.voted, needs_majority=said.voted)
     checks = (("present", uncounted, False), ("against" if said.ratified else "outcome", vote, said.ratified))
     for field, judged, ratified in checks:
         finding = judged_there(tx, facts.decision, judged, ratified=ratified)
         if not finding.met and finding.code != RULING_NEEDED:
             return FieldErrors(errors={field: finding})
     return vote
+
+
+def _enter_votes(asked: MeetingAsked, said: Ratify) -> MeetingVote:
+    vote = replace(asked.vote, against=said.against, abstained=said.abstained, not_voting=said.not_voting)
+    return cast_free_proxies(vote, dict(said.proxy_votes), said.unused_proxies) if said.ratified or said.voted else vote
+
+
+def _list_unclear(vote: MeetingVote) -> tuple[str, ...]:
+    """List the seats that have two answers, or an answer although they are not counted."""
+    listed = [*{*vote.against}, *{*vote.abstained}, *{*vote.not_voting}]
+    return tuple(sorted({seat for seat in listed if seat not in vote.counted or listed.count(seat) > 1}))

@@ -6,9 +6,9 @@ from dataclasses import astuple, replace
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.facts.record import Capacity, Choice
 from bot.rules.forecast.ratified import count_proxy_votes
+from bot.services.record.ratification_votes import list_free_proxies
 from bot.services.votes.show_of_hands import NO_VOTE, Hand, ShowOfHands, Voter, resolve_answers
 
 if TYPE_CHECKING:
@@ -63,11 +63,8 @@ def _list_voters(asked: MeetingAsked) -> Iterator[Voter]:
         if seat in people and seat in asked.terms.voters and seat not in voteless:
             capacity = Capacity.ALTERNATE if seat in vote.acting else Capacity.SELF
             yield Voter(seat=seat, person=people[seat], capacity=capacity)
-    present = people.keys() & vote.counted
-    for proxy in vote.proxies:
-        is_absent = proxy.grantor in people and proxy.grantor not in vote.present
-        if proxy.instruction is None and is_absent and can_cast_free_proxy(proxy.holder, present, vote.acting):
-            yield Voter(seat=proxy.grantor, person=people[proxy.holder], proxy=proxy.grantor)
+    for proxy in list_free_proxies(asked, vote.present):
+        yield Voter(seat=proxy.grantor, person=people[proxy.holder], proxy=proxy.grantor)
 
 
 def _group_voters(asked: MeetingAsked, voters: tuple[Voter, ...]) -> tuple[Hand, ...]:

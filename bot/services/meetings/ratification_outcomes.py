@@ -36,6 +36,7 @@ from bot.services.record.ratification_meetings import may_be_asked, meeting_sinc
 from bot.services.record.ratification_roll import asked_at
 from bot.services.record.ratification_votes import find_ratification_item
 from bot.services.record.rules_input import load_facts
+from bot.services.votes.show_of_hands import ConsensusReply
 from storage.facts import Act, ItemKind, ItemState
 from storage.queries.inbox import service_result
 
@@ -102,6 +103,7 @@ class ItemOutcome:
     against: tuple[str, ...] = ()
     abstained: tuple[str, ...] = ()
     proxy_votes: tuple[tuple[str, Choice], ...] = ()
+    consensus: ConsensusReply | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -237,7 +239,9 @@ def _check_outcome(
     ratify = replace(ratify, ratified=outcome.answer is not Answer.REFUSED, proxy_votes=outcome.proxy_votes)
     is_counted_refusal = outcome.answer is Answer.REFUSED and (outcome.against or outcome.abstained)
     if outcome.answer is Answer.VOTES or is_counted_refusal:
-        ratify = replace(ratify, voted=True, against=outcome.against, abstained=outcome.abstained)
+        ratify = replace(
+            ratify, voted=True, against=outcome.against, abstained=outcome.abstained, consensus=outcome.consensus
+        )
     checked = check_answer(tx, ratify)
     if outcome.answer is Answer.CONSENSUS and isinstance(checked, Checked) and checked.answer.vote is not None:
         proxies = count_proxy_votes(checked.asked.terms, checked.answer.vote)

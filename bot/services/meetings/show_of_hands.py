@@ -8,10 +8,18 @@ from typing import TYPE_CHECKING
 from bot.services.decisions.closing import Closed
 from bot.services.meetings.closing_checks import just_taken_back, money_taken_back
 from bot.services.meetings.ending_votes import CloseVote, close_vote
+from bot.services.meetings.hands_as_consensus import resolve_consensus
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.rules_input import load_facts
-from bot.services.votes.show_of_hands import HandsRecorded, RecordHands, store_hands
+from bot.services.votes.show_of_hands import (
+    CheckedHands,
+    ConsensusReply,
+    HandsRecorded,
+    RecordHands,
+    check_hands,
+    store_hands,
+)
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
@@ -25,6 +33,11 @@ def record_show_of_hands(tx: Transaction, command: RecordHands) -> HandsRecorded
     After a refusal, show the list again from `find_show_of_hands`, because it may have changed. The vote stays open if
     the secretary records it, or if the person in the chair must first ask about a vote that was not listed or a cost.
     """
+    if command.consensus in (ConsensusReply.UNANSWERED, ConsensusReply.YES):
+        hands = check_hands(tx, command)
+        result = resolve_consensus(tx, hands, command.consensus) if isinstance(hands, CheckedHands) else hands
+        if result is not None:
+            return result
     recorded = store_hands(tx, command)
     if not isinstance(recorded, HandsRecorded) or not _can_close(tx, recorded):
         return recorded

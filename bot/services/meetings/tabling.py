@@ -146,7 +146,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     if (error := error or _check_all_heard(tx, roll, command.declared, agreed=agreed)) is not None:
         return error
     after = choose_replaced(tx, item, draft.text, command.replaces)
-    finding = _check_may_put(tx, meeting, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
+    finding = check_may_put(tx, meeting, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
     finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
     finding = finding or inquorate(tx, meeting, item, draft.decision_class)
     earlier = find_reopened(tx, item.body, draft.text, after)
@@ -245,12 +245,12 @@ def _check_not_ruled_out(tx: Transaction, roll: MeetingRoll, item: AgendaItem, d
     if tx.act.person not in ruled_out:
         return None
     others = {meeting.presider or "", *tx.officers(meeting.body.id, SECRETARIAT)} - ruled_out - {""}
-    if any(_check_may_put(tx, meeting, draft, person) is None for person in others):
+    if any(check_may_put(tx, meeting, draft, person) is None for person in others):
         return not_met(meeting.terms, "recorder-ruled-out", "conflicts")
     return None
 
 
-def _check_may_put(tx: Transaction, meeting: MeetingFacts, draft: Draft, person: str) -> Finding | None:
+def check_may_put(tx: Transaction, meeting: MeetingFacts, draft: Draft | Decision, person: str) -> Finding | None:
     """Return why the terms do not let this person put the motion after seeking consensus, or None if they do."""
     finding = first_met(
         [

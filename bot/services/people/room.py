@@ -9,7 +9,7 @@ from bot.rules.facts.record import Channel
 from bot.services.common.permissions import not_met
 from bot.services.people.came import begun_for
 from bot.services.people.meeting_hours import dispersed, long_past
-from storage.facts import PresenceState
+from storage.facts import PresenceState, StepKind, Tabled
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -62,6 +62,13 @@ class Room:
         return self.sent.intersection(holders)
 
 
+def is_agreed(tx: Transaction, motion: Decision, tabled: Tabled) -> bool:
+    """Return whether a motion was agreed by consensus: when it was put, or in place of its show of hands."""
+    if tabled.agreed or motion.closed_at is None:
+        return tabled.agreed
+    return any(step.kind is StepKind.AGREED for step in tx.steps(motion.id))
+
+
 def room_of(tx: Transaction, decision: Decision, *, without: frozenset[str] = frozenset()) -> Room | None:
     """Return the attendance for a motion at a meeting, ignoring the people in `without`. None for other decisions."""
     if decision.channel is not Channel.MEETING:
@@ -82,7 +89,7 @@ def room_of(tx: Transaction, decision: Decision, *, without: frozenset[str] = fr
         had_quorum=decision.judged_as in begun_for(tx, terms, tabled.meeting, holders, decision.closed_at),
         meeting=tabled.meeting,
         there={seat: row.person for seat, row in there.items()},
-        agreed=tabled.agreed,
+        agreed=is_agreed(tx, decision, tabled),
         presiding=tabled.presiding if hand_over is None else hand_over.seat,
         item=tabled.item,
         sent=frozenset(seat for seat, row in there.items() if row.state is PresenceState.ACTING),

@@ -12,6 +12,7 @@ from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import DECIDED
 from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.meetings.quorum import out_of_reach_now, quorum_on, quorum_on_item
+from bot.services.people.room import is_agreed
 from bot.services.record.awaited_rulings import answered
 from bot.services.record.budgets import funding_of
 from bot.services.record.dispute_stage import dispute_before
@@ -218,7 +219,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         decision=with_cost(tx, decision),
         spending=_find_status(tx, decision, meeting.meeting.id),
         item=tabled.item,
-        agreed=tabled.agreed,
+        agreed=is_agreed(tx, decision, tabled),
         looked_at=tabled.looked_at or "",
         supported_by=tuple(tabled.supported_by.split(",")) if tabled.supported_by else (),
         voted=_count_votes(tx, decision),

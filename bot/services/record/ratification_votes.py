@@ -5,15 +5,16 @@ from __future__ import annotations
 from dataclasses import asdict, dataclass, field
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.money import find_current_class
 from bot.rules.facts.findings import Finding
-from bot.rules.facts.record import MeetingVote
-from bot.rules.forecast.ratified import RULING_NEEDED, ratified_there
+from bot.rules.facts.record import MeetingVote, Proxy
+from bot.rules.forecast.ratified import RULING_NEEDED, find_ratification_question, ratified_there
 from bot.services.common.permissions import not_met
 from storage.facts import ItemKind, PresenceState
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Collection, Mapping
 
     from bot.rules.terms.parts import Terms
     from bot.services.record.facts import DecisionFacts
@@ -48,6 +49,19 @@ class MeetingAsked:
     """Those of them who did, by seat."""
 
 
+def list_free_proxies(asked: MeetingAsked, present: Collection[str] | None) -> list[Proxy]:
+    """List the free proxies that can be cast if these seats are present. With None, list all that might be."""
+    seats = asked.people.keys()
+    holders, absent = (seats, seats) if present is None else (seats & present, seats - present)
+    return [
+        proxy
+        for proxy in asked.vote.proxies
+        if proxy.instruction is None
+        and proxy.grantor in absent
+        and can_cast_free_proxy(proxy.holder, holders, asked.vote.acting)
+    ]
+
+
 def said_present(tx: Transaction, asked: MeetingAsked, said: tuple[str, ...]) -> tuple[str, ...]:
     """Return the seats that the recorder says were present. `EVERYBODY` means all who sent no apologies."""
     if EVERYBODY not in said:
@@ -61,13 +75,24 @@ def judged_there(tx: Transaction, decision: Decision, vote: MeetingVote, *, rati
 
     If a member said that the decision involves spending, both the spending class and its original class apply.
     """
+    terms, judged, own_class = _find_rules(tx, decision, vote)
+    return ratified_there(terms, judged, vote, ratified=ratified, opened_as=own_class, edition=decision.edition)
+
+
+def find_question(tx: Transaction, decision: Decision, vote: MeetingVote) -> Finding | None:
+    """Return a finding if the recorder of this vote must be asked whether it was a consensus."""
+    terms, judged, own_class = _find_rules(tx, decision, vote)
+    return find_ratification_question(terms, judged, vote, opened_as=own_class, edition=decision.edition)
+
+
+def _find_rules(tx: Transaction, decision: Decision, vote: MeetingVote) -> tuple[Terms, str, str]:
+    """Return the meeting's terms, the class that judges the decision, and its original class if that differs."""
     own = tx.terms_on(decision)
     terms = tx.terms(vote.terms) if vote.terms else own
     judged, opened = (
         find_current_class(terms, own.decision_class(name)).id for name in (decision.judged_as, decision.decision_class)
     )
-    own_class = "" if opened == judged else opened
-    return ratified_there(terms, judged, vote, ratified=ratified, opened_as=own_class, edition=decision.edition)
+    return terms, judged, "" if opened == judged else opened
 
 
 def too_few(tx: Transaction, facts: DecisionFacts, asked: MeetingAsked) -> Finding | None:
@@ -86,7 +111,7 @@ def on_record(vote: MeetingVote | None) -> dict[str, object] | None:
     if vote is None:
         return None
     data = {name: list(value) if isinstance(value, tuple) else value for name, value in asdict(vote).items()}
-    for late in ("unruled", "terms", "stands_in", "proxies", "alternates", "voted", "not_voting"):
+    for late in ("unruled", "terms", "stands_in", "proxies", "alternates", "voted", "not_voting", "needs_majority"):
         if not data[late]:
             del data[late]  # Earlier releases logged answers without this field.
     return data

@@ -9,6 +9,7 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.services.common.batch_reads import read_decisions
 from bot.services.common.redaction import redact
 from bot.services.people.confidence import decision_told
+from bot.services.people.room import is_agreed
 from bot.services.record.disputes import dispute_on, list_successors
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
@@ -102,7 +103,7 @@ def _build_full_line(tx: Transaction, decision: Decision) -> DecisionLine:
         outcome=_find_outcome(tx, decision),
         dispute=dispute_on(tx, decision),
         meeting=tabled.meeting if tabled is not None else "",
-        agreed=tabled is not None and tabled.agreed,
+        agreed=tabled is not None and is_agreed(tx, decision, tabled),
         again=again[0].ref if again else "",
         signature=tx.signature(decision.id),
         ratification=tx.ratification(decision.id),

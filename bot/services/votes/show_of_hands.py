@@ -8,13 +8,14 @@ Nothing is counted here: the votes are ordinary ballots and proxy votes, and the
 from __future__ import annotations
 
 from dataclasses import astuple, dataclass, field, replace
+from enum import StrEnum
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT, needs_reason
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Capacity, Choice
+from bot.rules.facts.record import Capacity, Choice, Record
 from bot.services.alternates.offers import refresh_cover_messages
 from bot.services.common.fields import FieldErrors
 from bot.services.common.messages import refresh_card, refresh_notification
@@ -51,6 +52,15 @@ MAX_HANDS = 100
 """The most options that a Slack select can hold."""
 MAX_PROXIES = 50
 """Each free proxy has a field of its own, and a modal holds 100 blocks."""
+CONSENSUS_FIELD = "was_consensus"
+
+
+class ConsensusReply(StrEnum):
+    """The answer to "Everyone present is in favour, but a vote needs 9. Was this agreed by consensus?"."""
+
+    UNANSWERED = "unanswered"
+    YES = "by-consensus"
+    NO = "by-vote"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -124,6 +134,18 @@ class RecordHands:
     act: Act
     decision: str
     entered: HandsEntered
+    consensus: ConsensusReply | None = None
+    """If it is unanswered and must be asked, the question is returned as a field error. With None it is not asked."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CheckedHands:
+    """A show of hands that is in order and ready to store. Its meeting and decision are locked."""
+
+    meeting: MeetingFacts
+    decision: Decision
+    votes: Mapping[Voter, Choice]
+    not_voting: tuple[str, ...]
 
 
 @service_result
@@ -177,6 +199,20 @@ def resolve_answers(hands: Sequence[Hand], entered: HandsEntered) -> dict[str, t
 
 def store_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusal | FieldErrors:
     """Store a vote for everyone on the list and queue their receipts, or store none. The vote stays open."""
+    hands = check_hands(tx, command)
+    if not isinstance(hands, CheckedHands):
+        return hands
+    decision = hands.decision
+    votes = [_store_vote(tx, decision, voter, choice) for voter, choice in hands.votes.items()]
+    data = {"ballots": votes, "not_voting": list(hands.not_voting)}
+    tx.log(decision.body, "slack:hands:recorded", data, decision=decision.id)
+    refresh_card(tx, decision)
+    call_vote_if_opposed(tx, decision)
+    return HandsRecorded(decision=decision.id, ref=decision.ref, votes=len(votes), not_voting=hands.not_voting)
+
+
+def check_hands(tx: Transaction, command: RecordHands) -> CheckedHands | Refusal | FieldErrors:
+    """Check what was entered against the current list, without storing it."""
     tabled = tx.tabled(command.decision)
     meeting = load_meeting(tx, tabled.meeting) if tabled else None
     decision = tx.lock_decision(command.decision, exclusive=True)
@@ -192,13 +228,9 @@ def store_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusa
         return FieldErrors(errors=errors)
 
     voters = [(voter, answers[hand.key][0]) for hand in listed.hands for voter in hand.voters]
-    votes = [_store_vote(tx, decision, voter, Choice(answer)) for voter, answer in voters if answer != NO_VOTE]
+    votes = {voter: Choice(answer) for voter, answer in voters if answer != NO_VOTE}
     not_voting = tuple(voter.seat for voter, answer in voters if answer == NO_VOTE)
-    data = {"ballots": votes, "not_voting": list(not_voting)}
-    tx.log(decision.body, "slack:hands:recorded", data, decision=decision.id)
-    refresh_card(tx, decision)
-    call_vote_if_opposed(tx, decision)
-    return HandsRecorded(decision=decision.id, ref=decision.ref, votes=len(votes), not_voting=not_voting)
+    return CheckedHands(meeting=meeting, decision=decision, votes=votes, not_voting=not_voting)
 
 
 def _build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> ShowOfHands | Finding:
@@ -264,12 +296,16 @@ def _list_voters(tx: Transaction, terms: Terms, facts: DecisionFacts) -> Iterato
 
 def _keep_countable(terms: Terms, facts: DecisionFacts, voters: Sequence[Voter]) -> list[Voter]:
     """Ask the rules whose vote would count, so that a deputy or proxy over the terms' limit is not listed."""
-    decision = facts.decision
-    trial = [_build_vote(decision, voter, Choice.FOR, voter.seat) for voter in voters]
+    refused = build_roll(terms, build_trial_record(facts, dict.fromkeys(voters, Choice.FOR))).refused
+    return [voter for voter in voters if refused.get(voter.seat) in (None, NOT_THE_LEAD, ORGANISATION_SPLIT)]
+
+
+def build_trial_record(facts: DecisionFacts, votes: Mapping[Voter, Choice]) -> Record:
+    """Return the motion's record as it would be with these votes added."""
+    trial = [_build_vote(facts.decision, voter, choice, voter.seat) for voter, choice in votes.items()]
     ballots = (*facts.ballots, *(vote for vote in trial if isinstance(vote, CastBallotFact)))
     proxy_votes = (*facts.proxy_votes, *(vote for vote in trial if isinstance(vote, ProxyVote)))
-    refused = build_roll(terms, build_record(replace(facts, ballots=ballots, proxy_votes=proxy_votes))).refused
-    return [voter for voter in voters if refused.get(voter.seat) in (None, NOT_THE_LEAD, ORGANISATION_SPLIT)]
+    return build_record(replace(facts, ballots=ballots, proxy_votes=proxy_votes))
 
 
 def _group_voters(terms: Terms, facts: DecisionFacts, voters: Sequence[Voter]) -> tuple[Hand, ...]:

@@ -16,6 +16,24 @@ hands-votes-in = Heb gyfrif y pleidleisiau a fwriwyd eisoes ({ $count }).
 hands-deputy = { $who } ({ $alternate } ar ran { $member })
 hands-proxy = { $who } (procsi ar ran { $member })
 hands-organisation = { $organisation } – { $people }
+hands-consensus =
+    { $needed ->
+        [0] Mae pawb sy’n bresennol o blaid, ond nid yw hynny’n ddigon mewn pleidlais. A gytunwyd ar hyn drwy gonsensws?
+       *[other] Mae pawb sy’n bresennol o blaid, ond mae angen { $needed } mewn pleidlais. A gytunwyd ar hyn drwy gonsensws?
+    }
+    .hint = Ni chaiff dim ei gofnodi nes i chi ateb.
+hands-consensus-yes = Do, drwy gonsensws
+    .gloss =
+        { $kind ->
+            [ratification] Caiff y penderfyniad ei gadarnhau
+           *[motion] Caiff y cynnig ei dderbyn
+        }
+hands-consensus-no = Naddo, pleidlais oedd hi
+    .gloss =
+        { $kind ->
+            [ratification] Mae’r penderfyniad yn methu, a bydd pawb yn cael neges i stopio
+           *[motion] Nid yw’r pleidleisiau hyn yn ddigon i dderbyn y cynnig
+        }
 
 ## Receipts and records
 
@@ -57,4 +75,5 @@ finding-hands-changed = Mae rhywun wedi cyrraedd, gadael, pleidleisio neu gael e
 finding-hands-most = Dewiswch sut pleidleisiodd y rhan fwyaf
 finding-hands-unseen = Gwiriwch yr enwau ar bob ochr, yna cofnodwch y pleidleisiau eto
 finding-hands-proxy = Dewiswch sut pleidleisiodd y procsi hwn
+finding-unanimous-but-short = Nodwch a gytunwyd ar hyn drwy gonsensws. Mae pawb sy’n bresennol o blaid, ond nid yw hynny’n ddigon mewn pleidlais
 finding-hands-twice = Dewiswch bob enw unwaith yn unig

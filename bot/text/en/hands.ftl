@@ -19,6 +19,24 @@ hands-votes-in = { $count ->
 hands-deputy = { $who } ({ $alternate } for { $member })
 hands-proxy = { $who } (proxy for { $member })
 hands-organisation = { $organisation } – { $people }
+hands-consensus =
+    { $needed ->
+        [0] Everyone present is in favour, but that is not enough for a vote. Was this agreed by consensus?
+       *[other] Everyone present is in favour, but a vote needs { $needed }. Was this agreed by consensus?
+    }
+    .hint = Nothing is recorded until you answer.
+hands-consensus-yes = Yes, by consensus
+    .gloss =
+        { $kind ->
+            [ratification] The decision is ratified
+           *[motion] The motion is carried
+        }
+hands-consensus-no = No, it was a vote
+    .gloss =
+        { $kind ->
+            [ratification] The decision falls, and everyone is told to stop
+           *[motion] These votes do not carry the motion
+        }
 
 ## Receipts and records
 
@@ -60,4 +78,5 @@ finding-hands-changed = Someone has arrived, left, voted or been ruled out since
 finding-hands-most = Choose how most voted
 finding-hands-unseen = Check the names on each side, then record the votes again
 finding-hands-proxy = Choose how this proxy voted
+finding-unanimous-but-short = Say whether this was agreed by consensus. Everyone present is in favour, but that is not enough for a vote
 finding-hands-twice = Choose each name only once

@@ -304,7 +304,8 @@ def _describe_ratification(
         tally = count_votes(as_for(terms, decision.judged_as) if decision.judged_as in terms.classes else terms, vote)
         in_favour, against, abstained = tally[Choice.FOR], tally[Choice.AGAINST], tally[Choice.ABSTAIN]
         # A refusal can be recorded without a count, and then no one is listed as against.
-        voted = bool(vote.voted or vote.against or (answer.ratified and (against or abstained)))
+        has_abstention = vote.abstained or (abstained and terms.consensus is None)  # A proxy's prevents no consensus.
+        voted = bool(vote.voted or vote.against or (answer.ratified and (against or has_abstention)))
         if voted:
             label = words.say(
                 "minute-by-vote", result=result, figures=_format_votes(in_favour, against, abstained, words)

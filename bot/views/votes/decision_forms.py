@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_proxy_votes
-from bot.services.record.ratification_votes import EVERYBODY
+from bot.services.record.ratification_votes import EVERYBODY, list_free_proxies
 from bot.text import Words, body_words, holder_of, own, plainly, strong, title_of
 from bot.views.components import fields, form, pages
 from bot.views.components.blocks import Block, context, paragraph, rich, section
@@ -113,17 +113,12 @@ def describe_proxies_against(asked: MeetingAsked, words: Words) -> str:
 def _ask_free_proxies(asked: MeetingAsked, words: Words) -> list[Block]:
     """Ask how each free proxy was cast. The answer is optional if attendance is not known yet."""
     vote, choices = asked.vote, [(choice.value, words.say(f"choice-{choice.value}")) for choice in Choice]
-    absent = asked.people.keys() - (vote.present if asked.noted else ())
-    holders = {*vote.counted} - {*vote.acting} if asked.noted else asked.people.keys()
     blocks = []
-    for proxy in vote.proxies:
-        if proxy.instruction is None and proxy.grantor in absent and proxy.holder in holders:
-            member, holder = (
-                own(asked.names.get(asked.people[seat], ""), 60) for seat in (proxy.grantor, proxy.holder)
-            )
-            label = plainly(words.say("ratify-free-proxy", member=member, holder=holder))
-            field = Field(name=f"{PROXY_FIELD}{proxy.grantor}", label=label, optional=not asked.noted)
-            blocks.append(form.chosen(field, choices))
+    for proxy in list_free_proxies(asked, vote.present if asked.noted else None):
+        member, holder = (own(asked.names.get(asked.people[seat], ""), 60) for seat in (proxy.grantor, proxy.holder))
+        label = plainly(words.say("ratify-free-proxy", member=member, holder=holder))
+        field = Field(name=f"{PROXY_FIELD}{proxy.grantor}", label=label, optional=not asked.noted)
+        blocks.append(form.chosen(field, choices))
     return blocks
 
 

@@ -5,7 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Choice
+from bot.rules.forecast.unanimous import UNANIMOUS_BUT_SHORT
 from bot.services.meetings.ratification_outcomes import Answer, name_field
+from bot.services.record.ratification_votes import list_free_proxies
 from bot.text import Words, body_words, own, plainly, title_of
 from bot.views.components import form
 from bot.views.components.blocks import LABEL, Block, Message, context, note
@@ -133,15 +135,12 @@ def _render_free_proxies(
 ) -> list[Block]:
     """Ask how each free proxy was cast. A holder who agrees can still vote against for the absent member."""
     asked, decision, blocks = item.asked, item.decision.id, []
-    present = set(asked.vote.present if asked.noted else read_present(entered))
-    absent, holders = asked.people.keys() - present, (asked.people.keys() & present) - set(asked.vote.acting)
     choices = [(choice.value, words.say(f"choice-{choice}")) for choice in Choice]
-    for proxy in asked.vote.proxies:
-        if proxy.instruction is None and proxy.grantor in absent and proxy.holder in holders:
-            (_, member), (_, holder) = _list_members(pending, (proxy.grantor, proxy.holder), words)
-            label = plainly(words.say("ratify-free-proxy", member=member, holder=holder))
-            field = Field(name=name_field(f"proxy.{proxy.grantor}", decision), label=label)
-            blocks.append(form.chosen(field, choices, entered=entered.get(field.name, "")))
+    for proxy in list_free_proxies(asked, asked.vote.present if asked.noted else read_present(entered)):
+        (_, member), (_, holder) = _list_members(pending, (proxy.grantor, proxy.holder), words)
+        label = plainly(words.say("ratify-free-proxy", member=member, holder=holder))
+        field = Field(name=name_field(f"proxy.{proxy.grantor}", decision), label=label)
+        blocks.append(form.chosen(field, choices, entered=entered.get(field.name, "")))
     return blocks
 
 
@@ -151,6 +150,8 @@ def describe_errors(
     """Word each error, at its own field or else at the first. Whose proxy is against stays secret."""
     words, described = words.naming(pending.members), {}
     for name, finding in errors.items():
+        if finding.code == UNANIMOUS_BUT_SHORT:  # It is asked once the errors are corrected.
+            continue
         text = words.finding(finding, pending.terms)
         if finding.code == "proxy-against":
             text = words.say("outcome-proxy-against")

@@ -13,12 +13,16 @@ __all__ = ["workspace"]
 
 @pytest.fixture
 async def chair(workspace):
+    return await open_ratification(workspace)
+
+
+async def open_ratification(workspace, *present):
     (workspace.decision,) = await workspace.demo.bot.store.open_decisions()
     for user in ("U0PHARMACY", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MENTALHEALTH", "U0MEDICINES", "U0THIRDSECTOR"):
         await workspace.tap(user, "vote.for")
     await at_start(workspace)
     screen = console(workspace)
-    await screen.start()
+    await screen.start(*present)
     await screen.open_business()
     assert "£12,500" in await screen.go_to("For ratification")
     assert "initial_option" not in screen.field("ratification")["element"]
@@ -66,3 +70,27 @@ async def test_an_outcome_without_a_vote_takes_two_taps_and_records_no_votes(wor
     await chair.submit(ratification=outcome)
     answer = await read_answer(workspace)
     assert (chair.taps, answer.ratified, answer.vote.voted, answer.vote.against) == (2, ratified, False, ())
+
+
+@pytest.mark.parametrize(
+    ("reply", "ratification", "motion"),
+    [
+        ("Yes", "RESOLVED, with no one against: to ratify", "RESOLVED, by consensus: That each"),
+        ("No", "NOT RATIFIED (6 for, 0 against)", "NOT CARRIED (6 for, 0 against; 7 required)"),
+    ],
+)
+async def test_the_same_hands_give_a_ratification_and_a_motion_the_same_result(workspace, reply, ratification, motion):
+    question = "Everyone present is in favour, but a vote needs {}. Was this agreed by consensus?"
+    chair = await open_ratification(workspace, "lead", "gp", "pharmacy", "dental", "optometry", "nursing")
+    await chair.choose("ratification", "Take a vote")
+    assert question.format(9) in await chair.submit(most="For")
+    assert "initial_option" not in chair.field("was_consensus")["element"]
+    assert await read_answer(workspace) is None
+    await chair.submit(was_consensus=reply)
+    await chair.go_to("Winter pressures")
+    await chair.put("That each practice holds one flu clinic.", "hands")
+    assert question.format(7) in await chair.submit(most="For")
+    await chair.submit(was_consensus=reply)
+    minutes = await chair.close_meeting(confirmed="yes")
+    assert ratification in minutes
+    assert motion in minutes
