@@ -212,6 +212,7 @@ blanks:
     clause: "3.2.4"
     kind: number
     confirms: ordinary
+    every_channel: true
     question: "“A majority vote (50% + 1) … (xx representatives).” How many, with no vacancies?"
   - name: three_quarters
     clause: "3.2.4"

@@ -132,6 +132,8 @@ class Terms:
                 if vote == votes[kind]:
                     rule = {"count": "for", "at_least": number, "by": vote["rule"].get("by")}
                     self.classes[name]["vote"] = {**vote, "rule": rule}
+                    if blank.get("every_channel"):
+                        self.classes[name]["vote_by_channel"] = {}
 
     def enough(self, rule: Any) -> int | None:
         """Return the votes in favour that a rule needs when everyone votes, or None if it has no such number."""

@@ -26,7 +26,8 @@ class BlankForm(Said):
 
     `confirms` means that the number follows from the terms and the body only confirms it. It is "members", "quorum", or
     a decision class whose majority at full strength is meant. `while_open` is the result of a rule that depends on the
-    blank until it is filled. An `optional` blank may stay empty.
+    blank until it is filled. An `optional` blank may stay empty. With `every_channel`, a majority that the body changes
+    also replaces the class's `vote_by_channel`.
 
     A `names` blank lists seats, one per line. A `choice` blank asks how to read an ambiguous point, and the first of
     its `answers` applies until the body chooses another.
@@ -41,6 +42,7 @@ class BlankForm(Said):
     optional: bool = False
     answers: tuple[AnswerForm, ...] = ()
     while_open: Literal["undetermined", "not-asked"] = "undetermined"
+    every_channel: bool = False
 
 
 class Reading(Slot):

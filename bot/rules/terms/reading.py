@@ -22,7 +22,7 @@ from bot.rules.terms.blanks import Blank
 from bot.rules.terms.checking import problems_in, said_in
 from bot.rules.terms.choosing import as_chosen, readings_of
 from bot.rules.terms.growing import grown, kind_of, meant, name_problems, names_in
-from bot.rules.terms.parts import Terms
+from bot.rules.terms.parts import DecisionClass, Terms
 from bot.rules.terms.seats import Attendee, Seat
 from bot.rules.terms.supporting import build_supports
 from bot.rules.terms.titles import in_all_languages, with_names
@@ -96,8 +96,7 @@ def _assemble(form: TermsForm, source: bytes, fill: Mapping[str, object], editio
     seats = _build_seats(form, fill)
     ground = _build_ground(form, seats, fill)
     blanks = _blanks(form, ground, fill)
-    own = filling.own_numbers(form, blanks)
-    classes = {kind.id: building.build_class(kind, ground, own.get(kind.id)) for kind in form.classes}
+    classes = _build_classes(form, ground, blanks)
     to_meet, to_decide = (
         None if rule is None else building.build_rule(rule, ground)
         for rule in (form.quorum.to_meet, form.quorum.to_decide)
@@ -211,6 +210,13 @@ def _blanks(form: TermsForm, ground: building.Ground, fill: Mapping[str, object]
     if problems:
         raise TermsError(tuple(problems))
     return tuple(blanks)
+
+
+def _build_classes(form: TermsForm, ground: building.Ground, blanks: tuple[Blank, ...]) -> dict[str, DecisionClass]:
+    own = filling.own_numbers(form, blanks)
+    everywhere = {blank.name for blank in form.blanks if blank.every_channel}
+    classes = {kind.id: building.build_class(kind, ground, own.get(kind.id)) for kind in form.classes}
+    return classes | {name: replace(classes[name], vote_by_channel={}) for name in own if own[name] in everywhere}
 
 
 def _propose_number(form: TermsForm, blank: BlankForm, ground: building.Ground) -> int | None:
