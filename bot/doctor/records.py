@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from bot.delivery.trouble import in_plain_words
 from bot.doctor.cover import check_cover
 from bot.doctor.remark import Remark, trouble
+from bot.doctor.results import check_results
 from bot.doctor.rulings import check_rulings
 from bot.doctor.terms import check_shipped_terms
 from bot.services.web.parts import OwnQuery, list_addresses
@@ -37,6 +38,7 @@ async def read_records(database: str, team: str = "") -> Records:
             *await check_shipped_terms(store, bodies),
             *await check_rulings(store, bodies),
             *await check_cover(store, bodies),
+            *await check_results(store, bodies),
         )
         addresses: list[Address] = []
         for workspace in dict.fromkeys(body.team for body in bodies):
