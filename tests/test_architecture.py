@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import re
 import subprocess
 import sys
 import zoneinfo
@@ -166,6 +167,20 @@ def test_whoever_locks_a_decision_asks_only_then_what_time_it_is():
                 asked = _first_call(function, "now")
                 assert not asked or asked > locked, f"{path.name}: {function.name}"
     assert seen > 20
+
+
+def test_only_the_attendance_modules_and_the_accounts_of_its_history_read_the_raw_list():
+    reads = re.compile(r"tx\.(presences|comings|attendance|attendance_history)\(")
+    assert {_name(path) for path in SOURCES if reads.search(path.read_text(encoding="utf-8"))} == {
+        "bot/services/people/attendance.py",
+        "bot/services/people/came.py",
+        "bot/services/people/room.py",
+        "bot/services/people/stays.py",
+        "bot/services/duties/reading_ahead.py",
+        "bot/services/meetings/seat_returns.py",
+        "bot/services/read_models/meeting.py",
+        "bot/services/read_models/minuted.py",
+    }, "Ask people/attendance.py or people/stays.py, because the list also holds slips and former members' replies."
 
 
 def test_only_the_cover_module_and_the_commands_that_change_cover_read_it_unfiltered():

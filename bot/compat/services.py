@@ -22,6 +22,7 @@ from bot.services.imports.rosters import Roster as CurrentRoster
 from bot.services.minutes.corrections import amended as current_amended
 from bot.services.minutes.corrections import wrong_notes as current_wrong_notes
 from bot.services.people.at_meeting import out_of_phase
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.clocks import when_awake
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.presiding import presiding_over
@@ -34,7 +35,7 @@ from bot.services.record.awaited_rulings import missing_rulings
 from bot.services.record.facts import DecisionFacts as Facts
 from bot.services.record.rules_input import build_alternates
 from bot.services.reminders.next_check import Look as CurrentLook
-from storage.facts import Mandate, OfferState, PresenceState
+from storage.facts import Mandate, OfferState
 from storage.transaction import Transaction
 
 
@@ -102,7 +103,7 @@ def owe_reminders(tx: Transaction, facts: Facts, terms: Terms, slot: str, latest
 
 def nothing_to_take_back(tx: Transaction, house: MeetingFacts, person: str) -> Finding | None:
     """Return why a person cannot withdraw apologies, or None if they can."""
-    apologised = any(p.person == person and p.state is PresenceState.APOLOGIES for p in tx.presences(house.meeting.id))
+    apologised = person in load_attendance_list(tx, house.meeting.id, house.holders).apologies.values()
     missing = None if apologised else not_met(house.terms, "no-apologies-sent", "meeting")
     return out_of_phase(house, Phase.AHEAD) or missing
 

@@ -15,11 +15,12 @@ from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, c
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import load_meeting, members, refresh_panel, refuse_at, tell_at, unfit_at
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.in_body import acting_in
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import redraw_invited
 from bot.services.people.stays import load_attendance
-from storage.facts import Act, ItemKind, ItemState, PresenceState, SittingState
+from storage.facts import Act, ItemKind, ItemState, SittingState
 from storage.facts.around_meetings import NothingDeclared
 from storage.queries.inbox import service_result
 
@@ -30,7 +31,6 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 DAY_BEFORE = timedelta(days=1)
-ABSENT = frozenset({PresenceState.APOLOGIES, PresenceState.LEFT})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,7 +100,7 @@ def answered_seats(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
 def silent_seats(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
     """Return the filled seats that have not answered on declarations, in the terms' order, except known absentees."""
     answered = answered_seats(tx, house)
-    away = {presence.seat for presence in tx.presences(house.meeting.id) if presence.state in ABSENT}
+    away = load_attendance_list(tx, house.meeting.id, house.holders).absent
     order = [seat.id for seat in house.terms.seats]
     return tuple(
         seat for seat in order if house.holders.get(seat) is not None and seat not in answered and seat not in away

@@ -13,6 +13,7 @@ from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_receipt
 from bot.services.common.permissions import not_met
 from bot.services.people.at_meeting import after_votes, load_meeting, named_for, open_at, tell_at
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.came import sent_enough
 from bot.services.people.in_body import may_sit
 from bot.services.people.meeting_hours import dispersed
@@ -160,7 +161,7 @@ def _check_seat_free(tx: Transaction, meeting: MeetingFacts, seat: str, person: 
     if meeting.there.get(seat) == member and not makes_room:
         return not_met(meeting.terms, "member-is-there", "alternates", seat=seat)
     may_have_been = {person, None, *([member] if makes_room else [])}
-    last = next((presence for presence in tx.presences(meeting.meeting.id) if presence.seat == seat), None)
+    last = load_attendance_list(tx, meeting.meeting.id, meeting.holders).get_entry(seat)
     for decision in open_votes:
         before = tx.present_seats(meeting.meeting.id, until=decision.opened_at).get(seat)
         since = last.person if last is not None and last.at >= decision.opened_at else None

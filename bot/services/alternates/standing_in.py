@@ -18,7 +18,8 @@ from bot.services.people.at_meeting import (
     retell_at,
     unfit_at,
 )
-from storage.facts import Act, PresenceState, SittingState
+from bot.services.people.attendance import load_attendance_list
+from storage.facts import Act, SittingState
 from storage.facts.around_meetings import Chairing
 from storage.queries.inbox import service_result
 
@@ -88,8 +89,5 @@ def _check_stand_in(tx: Transaction, meeting: MeetingFacts, seat: str, person: s
         return not_met(meeting.terms, "no-stand-in", "membership")
     if not seat or seat == meeting.terms.chair:
         return not_met(meeting.terms, "stand-in-is-a-member", "stand-in", person=person)
-    away = any(
-        presence.seat == seat and presence.state is PresenceState.APOLOGIES
-        for presence in tx.presences(meeting.meeting.id)
-    )
+    away = seat in load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies
     return not_met(meeting.terms, "stand-in-is-away", "stand-in", person=person) if away else None

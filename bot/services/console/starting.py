@@ -13,6 +13,7 @@ from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.people.at_meeting import load_meeting, named_for
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.chair_order import rank_chairs
 from bot.services.people.room import THERE
 from bot.services.record.roll import list_mandates
@@ -53,9 +54,9 @@ class StartMeeting:
 
 def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[Expected, ...]:
     """List the members in the order of the terms, each followed by their deputy, and then attendees and guests."""
-    states = {presence.seat or presence.person: presence for presence in tx.presences(meeting.meeting.id)}
-    away = {key for key, presence in states.items() if presence.state is PresenceState.APOLOGIES}
-    recorded = {(presence.seat, presence.person) for presence in states.values() if presence.state in THERE}
+    attendance = load_attendance_list(tx, meeting.meeting.id, meeting.holders)
+    away = set(attendance.apologies)
+    recorded = attendance.find_people(*THERE).items()
     deputies = dict.fromkeys(_list_deputies(tx, meeting, away, reader))
     deputised = {seat for seat, person in deputies if person != reader}
     rows: list[tuple[str, str, str, bool]] = []

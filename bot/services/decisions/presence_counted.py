@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.services.common.messages import notify
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.disputes import matters
 from bot.services.record.owing_votes import list_outstanding_votes
@@ -214,7 +215,7 @@ def tell_ratified(tx: Transaction, decision: Decision, meeting: Meeting, answer:
     """
     facts = load_facts(tx, decision)
     kind = tx.terms_on(decision).decision_class(decision.judged_as)
-    checked_in = {presence.person for presence in tx.presences(meeting.id) if presence.recorded_by == presence.person}
+    checked_in = load_attendance_list(tx, meeting.id).self_recorded
     for member in _list_ratifiers(tx, facts, meeting, answer):
         is_receipt = member.how is Counts.RATIFIED and answer.vote is not None and answer.vote.voted
         unheard = is_receipt or (member.person not in checked_in and member.answer == "agreed")

@@ -19,8 +19,9 @@ from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.meetings.standing_down import agreed_to_stand_down
 from bot.services.minutes.copies import copying_of
 from bot.services.people.at_meeting import days_off
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.meeting_hours import TAKEN_DOWN
-from storage.facts import MinutesState, PresenceState, SittingState
+from storage.facts import MinutesState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -156,11 +157,8 @@ def release_for_site(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
 def apologies_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Duty | None:
     """Return the duty of members who sent apologies to name a deputy, give a proxy or share their views."""
     facts = here.house(meeting)
-    away = [
-        presence.seat
-        for presence in here.tx.presences(meeting.id)
-        if presence.state is PresenceState.APOLOGIES and here.holders.get(presence.seat) == presence.person
-    ]
+    apologies = load_attendance_list(here.tx, meeting.id, here.holders).apologies
+    away = [seat for seat in apologies if seat in here.holders]
     open_seats = [seat for seat in away if not _is_covered(here, facts, seat)]
     if not open_seats:
         return None

@@ -11,8 +11,9 @@ from bot.rules.days.local_times import day_of
 from bot.services.common.cover import is_current
 from bot.services.duties.duty import NO_DAY
 from bot.services.meetings.apologies import is_cover_shown
+from bot.services.people.attendance import AttendanceList, load_attendance_list
 from bot.services.people.on_decision import SECRETARIAT
-from storage.facts import DecisionState, ItemKind, ItemState, MandateKind, PresenceState, SittingState
+from storage.facts import DecisionState, ItemKind, ItemState, MandateKind, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator
@@ -27,7 +28,6 @@ MAX_MEETINGS = MAX_OPEN_VOTES = 3
 ABOUT_TO_START = timedelta(hours=1)
 RUNNING = frozenset({"meeting-begin", "meeting-run"})
 """The acts of tasks that only someone who can run a meeting has."""
-_PRESENT_STATES = frozenset({PresenceState.PRESENT, PresenceState.ACTING, PresenceState.ATTENDING})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -131,9 +131,10 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
     result = []
     for index, (meeting, role, has_started) in enumerate(meetings):
         is_now, can_run = index < current, meeting.id in runs or role.is_officer
-        presences = tx.presences(meeting.id) if (not can_run if is_now else role.is_secretary or role.seats) else ()
+        is_needed = not can_run if is_now else role.is_secretary or role.seats
+        attendance = load_attendance_list(tx, meeting.id, tx.holders(meeting.body)) if is_needed else AttendanceList()
         items = tx.items(meeting.id) if role.is_secretary and not is_now else ()
-        is_away = any(entry.seat in role.seats and entry.state is PresenceState.APOLOGIES for entry in presences)
+        is_away = any(seat in attendance.apologies for seat in role.seats)
         mandates = [mandate for mandate in tx.mandates_of(tx.act.person) if mandate.given_by == tx.act.person]
         mandates = [mandate for mandate in mandates if mandate.body == meeting.body]
         cover = (
@@ -146,10 +147,10 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
                 is_now=is_now,
                 has_started=has_started,
                 can_run=can_run,
-                is_present=any(entry.person == tx.act.person and entry.state in _PRESENT_STATES for entry in presences),
+                is_present=tx.act.person in attendance.present.values(),
                 is_away=is_away,
                 cover=tuple(cover),
-                apologies=sum(entry.state is PresenceState.APOLOGIES for entry in presences),
+                apologies=len(attendance.apologies),
                 to_ratify=sum(
                     item.kind is ItemKind.RATIFICATION and item.state is ItemState.ACCEPTED for item in items
                 ),

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Unpack
 
 from bot.services.duties.body_that_day import on_decision
 from bot.services.duties.duty import NO_DAY
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.presiding import presider, presiding_over
 from bot.services.people.seats import seated_under
 from bot.services.record.awaited_rulings import to_rule
@@ -59,7 +60,7 @@ def _list_involved(tx: Transaction, terms: Terms, decision: Decision) -> Iterato
     yield from (nomination.person for nomination in tx.nominations(decision=decision.id))
     yield from (proxy.holder_person for proxy in tx.proxies(decision.id))
     if (tabled := tx.tabled(decision.id)) is not None:
-        yield from (presence.person for presence in tx.presences(tabled.meeting))
+        yield from load_attendance_list(tx, tabled.meeting).listed.values()
     yield from (
         presiding_over(tx, decision, terms, conflict).person
         for conflict in tx.conflicts(decision.id)

@@ -20,7 +20,8 @@ from bot.services.people.confidence import is_item_hidden
 from bot.services.people.missed import missed_by
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import owe_alternates
-from storage.facts import AppointmentState, MandateKind, PlaceKind, PresenceState
+from bot.services.people.stays import find_attenders
+from storage.facts import AppointmentState, MandateKind, PlaceKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -32,7 +33,6 @@ if TYPE_CHECKING:
 LONG = 3
 """The number of months without a meeting after which the Chair is prompted to call one."""
 
-THERE = frozenset({PresenceState.PRESENT, PresenceState.ACTING, PresenceState.ATTENDING, PresenceState.LEFT})
 ASK_AFTER = "member-absent"
 TAKEN_UP = "member-taken-up"
 
@@ -249,13 +249,7 @@ def _list_attendee_absences(here: BodyThatDay) -> Iterator[Duty]:
     recent = here.held[-form.due.meetings_missed :]
     if len(recent) < form.due.meetings_missed:
         return
-    attended = {
-        who
-        for meeting in recent
-        for seat, person, state in here.tx.attendance(meeting.id)
-        if state in THERE
-        for who in (seat, person)
-    }
+    attended = {who for meeting in recent for attender in find_attenders(here.tx, meeting.id) for who in attender}
     last = recent[-1]
     for place, person in here.tx.attendees(here.body.id).items():
         key = f"{place}:{last.id}"

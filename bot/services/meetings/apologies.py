@@ -20,11 +20,12 @@ from bot.services.people.at_meeting import (
     tell_at,
     unfit_at,
 )
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.looking_at_meetings import presides_or_will
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import refresh_chair_warning
 from bot.services.people.on_decision import SECRETARIAT
-from storage.facts import Act, MandateKind, OfferState, PresenceState, SittingState
+from storage.facts import Act, MandateKind, OfferState, SittingState
 from storage.facts.around_meetings import ViewShared
 from storage.queries.inbox import service_result
 
@@ -118,10 +119,7 @@ def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> 
 
 def sent_apologies(tx: Transaction, house: MeetingFacts, person: str) -> bool:
     """Return whether the person has sent apologies for the meeting."""
-    return any(
-        presence.person == person and presence.state is PresenceState.APOLOGIES
-        for presence in tx.presences(house.meeting.id)
-    )
+    return person in load_attendance_list(tx, house.meeting.id, house.holders).apologies.values()
 
 
 def welcome_back(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> None:
@@ -141,7 +139,7 @@ def _find_officers_to_warn(tx: Transaction, meeting: MeetingFacts, chair: str) -
 
 def chair_is_covered(tx: Transaction, house: MeetingFacts) -> bool:
     """Return whether someone who may chair, or was named to, has not sent apologies or has a confirmed alternate."""
-    away = {presence.seat for presence in tx.presences(house.meeting.id) if presence.state is PresenceState.APOLOGIES}
+    away = load_attendance_list(tx, house.meeting.id, house.holders).apologies
     eligible = [seat for seat in (*house.terms.may_preside, house.stand_in) if house.holders.get(seat) is not None]
     return any(seat not in away or arranged(tx, house, seat).accepted for seat in eligible)
 
@@ -180,10 +178,7 @@ def share_view(tx: Transaction, command: ShareView) -> ViewGiven | Refusal | Fie
 
     if chair is not None and chair != person:
         tell_at(tx, "view-given", meeting, chair, view.id, view=view.id)
-    if any(
-        presence.seat == seat and presence.state is PresenceState.APOLOGIES
-        for presence in tx.presences(meeting.meeting.id)
-    ):
+    if seat in load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies:
         retell_at(tx, "absent-asked", meeting, person, seat=seat)
     if meeting.sitting.state is SittingState.SITTING:
         refresh_panel(tx, meeting)

@@ -29,6 +29,7 @@ from bot.services.people.at_meeting import (
     refuse_at,
     unfit_at,
 )
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.meeting_notices import redraw_invited
@@ -238,7 +239,7 @@ def _check_chair_idle(tx: Transaction, meeting: MeetingFacts) -> Finding | None:
     if not open_votes or person is None or person == tx.act.person:
         return None
     voted = [ballot.cast_at for vote in open_votes for ballot in tx.ballots(vote.id) if ballot.cast_by == person]
-    noted = [presence.at for presence in tx.presences(meeting.meeting.id) if presence.recorded_by == person]
+    noted = load_attendance_list(tx, meeting.meeting.id).list_times_recorded_by(person)
     idle_at = max([*(vote.opened_at for vote in open_votes), *voted, *noted]) + SILENT
     if tx.now() >= idle_at:
         return None

@@ -13,6 +13,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.attendance import Noted, note, noted
 from bot.services.meetings.running import ItemSettled, SettleItem, not_yet, settle_item
 from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at, unfit_at
+from bot.services.people.attendance import load_attendance_list
 from storage.facts import Act, ItemState, MandateKind, PresenceState
 from storage.facts.around_meetings import NothingDeclared
 from storage.queries.inbox import service_result
@@ -70,12 +71,9 @@ def _list_unrecorded(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[s
 
     People who sent apologies, have left, or have a deputy for this meeting or period are skipped.
     """
-    recorded = {
-        name
-        for presence in tx.presences(meeting.meeting.id)
-        if _is_known(presence.state)
-        for name in (presence.seat, presence.person)
-    }
+    attendance = load_attendance_list(tx, meeting.meeting.id, meeting.holders)
+    known = attendance.present | attendance.absent
+    recorded = {*known, *known.values()}
     cover = list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)
     deputised = {mandate.seat for mandate in cover if mandate.meeting or mandate.ends_at}
     for seat in meeting.terms.seats:
@@ -87,11 +85,6 @@ def _list_unrecorded(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[s
         yield place, who, PresenceState.ATTENDING
     if tx.act.person not in {*recorded, *meeting.holders.values(), *places.values()}:
         yield "", tx.act.person, PresenceState.ATTENDING
-
-
-def _is_known(state: PresenceState) -> bool:
-    """Return whether the state records more than an intention to attend."""
-    return state is not PresenceState.EXPECTED
 
 
 def nobody_declares(tx: Transaction, command: NobodyDeclares) -> NobodyDeclared | Refusal | FieldErrors:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.meetings.attendance import note
 from bot.services.people.at_meeting import change, load_meeting
+from bot.services.people.attendance import load_attendance_list
 from storage.facts import PresenceState
 
 if TYPE_CHECKING:
@@ -48,7 +49,7 @@ def record_reported_attendance(
                 PresenceState.ACTING if seat in asked.deputies else PresenceState.PRESENT,
                 now,
             )
-    absent = {presence.seat for presence in tx.presences(asked.meeting.id) if presence.state is PresenceState.APOLOGIES}
+    absent = load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies
     for seat in vote.recused:
         was_present = seat in reported or (everyone and seat not in absent)
         if was_present and seat not in {*meeting.there, *vote.present} and (holder := meeting.holders.get(seat)):

@@ -36,6 +36,7 @@ from bot.services.people.at_meeting import (
     unfit_at,
     unsettled,
 )
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
@@ -277,7 +278,8 @@ def _complete_items(tx: Transaction, meeting: MeetingFacts, *, taken: bool) -> N
 
 def _record_absentees(tx: Transaction, meeting: MeetingFacts, now: datetime) -> None:
     """Record the members who were expected and did not come, because the membership may change later."""
-    recorded = {name for presence in tx.presences(meeting.meeting.id) for name in (presence.seat, presence.person)}
+    listed = load_attendance_list(tx, meeting.meeting.id, meeting.holders).listed
+    recorded = {*listed, *listed.values()}
     for seat in meeting.terms.seats:
         person = meeting.holders.get(seat.id)
         if person is not None and recorded.isdisjoint((seat.id, person)):

@@ -6,14 +6,13 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.services.people.at_meeting import named_for
-from storage.facts import PresenceState, SittingState
+from bot.services.people.stays import find_attenders
+from storage.facts import SittingState
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts.around_meetings import ViewShared
     from storage.transaction import Transaction
-
-CAME = frozenset({PresenceState.PRESENT, PresenceState.ACTING, PresenceState.LEFT})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,7 +36,7 @@ def absent_partners(tx: Transaction, house: MeetingFacts) -> tuple[AbsentPartner
         return ()
     there = set(house.there)
     if house.sitting.state is SittingState.CLOSED:
-        there |= {presence.seat for presence in tx.presences(house.meeting.id) if presence.state in CAME}
+        there |= {seat for seat, _ in find_attenders(tx, house.meeting.id)}
     views = tx.views_shared(house.meeting.id)
     partners = []
     for organisation in house.terms.organisations:

@@ -86,7 +86,7 @@ def seated_since(tx: Transaction, body: str, zone: ZoneInfo) -> dict[str, date]:
     return {post.place: date.fromisoformat(post.since) if post.since else day_of(post.entered_at, zone) for post in now}
 
 
-_CAME = frozenset({PresenceState.PRESENT, PresenceState.ACTING, PresenceState.LEFT})
+CAME = frozenset({PresenceState.PRESENT, PresenceState.ACTING, PresenceState.LEFT})
 """The final states that mean someone attended. A person marked present by mistake ends with apologies."""
 
 
@@ -106,9 +106,7 @@ def had_quorum(
     """Return whether the meeting was quorate at any moment up to `until`, for the decision class `of`."""
     terms = as_for(terms, of)
     needs = terms.quorum_of(terms.decision_class(of), Channel.MEETING)
-    came = {
-        entry.seat for entry in tx.presences(meeting, until=until) if entry.state in _CAME and entry.seat in holders
-    }
+    came = {entry.seat for entry in tx.presences(meeting, until=until) if entry.state in CAME and entry.seat in holders}
     there: dict[str, PresenceState] = {}
     people: dict[str, str] = {}
     for entry in tx.comings(meeting):

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from bot.services.common.cover import list_current_cover, list_meeting_cover
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.occasion import list_named_deputies
 from bot.services.people.presiding import find_away
-from storage.facts import PresenceState
 from storage.transaction import Transaction
 
 
@@ -27,7 +27,7 @@ def rank_chairs(meeting: MeetingFacts, people: Iterable[tuple[str, str]]) -> lis
 
 def find_absentees(tx: Transaction, meeting: MeetingFacts) -> set[str]:
     """Return the people who have sent apologies for a meeting, or arranged cover for it."""
-    apologies = {row.person for row in tx.presences(meeting.meeting.id) if row.state is PresenceState.APOLOGIES}
+    apologies = set(load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies.values())
     return apologies | find_away(list_meeting_cover(tx, meeting.meeting))
 
 

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from bot.services.common.cover import list_meeting_cover
 from bot.services.people.at_meeting import retell_at
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
-from storage.facts import Mandate, MandateKind, OfferState, PresenceState, SittingState
+from storage.facts import Mandate, MandateKind, OfferState, SittingState
 from storage.transaction import Transaction
 
 KIND = "proxy-holder-away"
@@ -49,10 +50,10 @@ def _find_state(
     has_deputy = any(deputy.seat == proxy.seat and deputy.given_at > proxy.given_at for deputy in deputies)
     if proxy.seat in meeting.there or (has_deputy and not has_begun):
         return COVERED
-    recorded = {entry.state for entry in tx.presences(meeting.meeting.id) if entry.person == proxy.person}
-    if PresenceState.APOLOGIES in recorded:
+    attendance = load_attendance_list(tx, meeting.meeting.id)
+    if proxy.person in attendance.apologies.values():
         return APOLOGIES
-    return ABSENT if has_begun and (is_missed or PresenceState.LEFT in recorded) else EXPECTED
+    return ABSENT if has_begun and (is_missed or proxy.person in attendance.absent.values()) else EXPECTED
 
 
 def _list_sent(tx: Transaction, meeting: MeetingFacts, proxy: Mandate) -> list[str]:

@@ -71,6 +71,14 @@ def load_attendance(tx: Transaction, meeting: str) -> Attendance:
     return build_attendance(entries, _load_business(tx, meeting) if has_endings else Business())
 
 
+def find_attenders(tx: Transaction, meeting: str) -> set[tuple[str, str]]:
+    """Return (seat, person) for everyone who attended any part of a meeting."""
+    history = tx.attendance_history(meeting)
+    if has_departures(history):
+        return {(stay.seat, stay.person) for stay in load_attendance(tx, meeting).stays}
+    return {(seat, person) for seat, person, state in history if state in ARRIVED}
+
+
 def has_departures(entries: Iterable[tuple[str, str, PresenceState]]) -> bool:
     """Return whether anyone left or was replaced. If not, the latest entry for each seat tells the whole story."""
     there: dict[str, str] = {}
@@ -89,8 +97,14 @@ def build_attendance(entries: Iterable[Presence], business: Business) -> Attenda
     there: dict[str, Presence] = {}
     latest: dict[str, Presence] = {}
     ever_arrived: set[str] = set()
+    deputies: set[str] = set()
+    members: dict[str, str] = {}
     for entry in entries:
         place = entry.seat or entry.person
+        if entry.state is PresenceState.ACTING:
+            deputies.add(entry.person)
+        elif entry.person not in deputies:
+            members[place] = entry.person
         arrival, latest[entry.person] = there.get(place), entry
         if arrival is not None and (entry.state not in ARRIVED or entry.person != arrival.person):
             del there[place]
@@ -105,7 +119,9 @@ def build_attendance(entries: Iterable[Presence], business: Business) -> Attenda
     stays += map(_make_stay, there.values())
     came = {stay.person for stay in stays}
     excused = (entry for entry in latest.values() if entry.state is PresenceState.APOLOGIES)
-    apologies = {entry.person: entry.seat for entry in excused if entry.person not in came}
+    # Someone who sent apologies, and was replaced before the meeting, was no longer expected.
+    missing = {*members.values(), *deputies} - came
+    apologies = {entry.person: entry.seat for entry in excused if entry.person in missing}
     return Attendance(stays=tuple(stays), apologies=apologies)
 
 

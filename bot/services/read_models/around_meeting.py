@@ -16,6 +16,7 @@ from bot.services.meetings.moving import why_not_move
 from bot.services.minutes.copies import Copying, copying_of
 from bot.services.minutes.witnessing import CheckWords, check_words
 from bot.services.people.absent_partners import absent_partners
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.confidence import marks_told
 from bot.services.people.unconfirmed_alternates import disavowed, doubted, latest
 from bot.services.record.outcomes import outcome_now
@@ -102,15 +103,9 @@ def around(tx: Transaction, house: MeetingFacts, reader: str | None, then: Meeti
     open_ = house.sitting.state in (SittingState.CALLED, SittingState.SITTING)
     silent = silent_seats(tx, house) if open_ else ()
     mine = set(house.seats_of(reader)) if reader else set()
-    apologies = [
-        presence.seat
-        for presence in tx.presences(house.meeting.id)
-        if presence.state is PresenceState.APOLOGIES and house.holders.get(presence.seat) == presence.person
-    ]
-    expected = (
-        presence.seat for presence in tx.presences(house.meeting.id) if presence.state is PresenceState.EXPECTED
-    )
-    coming = mine.intersection(expected)
+    attendance = load_attendance_list(tx, house.meeting.id, house.holders)
+    apologies = [seat for seat in attendance.apologies if seat in house.holders]
+    coming = mine.intersection(attendance.find_people(PresenceState.EXPECTED))
     return Around(
         moved=tx.movings(house.meeting.id),
         silent=silent,

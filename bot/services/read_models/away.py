@@ -19,6 +19,7 @@ from bot.services.common.permissions import check_timing, not_met
 from bot.services.meetings.absences import DEPUTY, PROXY, VOTE
 from bot.services.meetings.apologies import Absent, arranged, is_cover_shown, sent_apologies
 from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.came import sent_enough
 from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_for, body_asked
@@ -28,7 +29,7 @@ from bot.services.people.on_decision import right_to_vote
 from bot.services.people.presets import rank_committees
 from bot.services.read_models.meeting import meeting_brief, meeting_known_to
 from bot.services.read_models.register import BriefQuery, brief
-from storage.facts import Act, DecisionState, MandateKind, OfferState, PresenceState, SittingState
+from storage.facts import Act, DecisionState, MandateKind, OfferState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -320,12 +321,12 @@ def _add_meeting_options(
 
 def _find_absent(tx: Transaction, facts: MeetingFacts) -> set[str]:
     """Return who has sent apologies, or has asked a deputy to cover the meeting and not since said they will attend."""
-    meeting, replies = facts.meeting, {presence.person: presence.state for presence in tx.presences(facts.meeting.id)}
+    meeting, attendance = facts.meeting, load_attendance_list(tx, facts.meeting.id, facts.holders)
     deputies = list_meeting_cover(tx, meeting, MandateKind.ALTERNATE, with_requests=True)
     covered = {
         mandate.given_by for mandate in deputies if is_cover_shown(mandate, meeting.id, meeting.held_at, is_away=False)
     }
-    return {person for person, state in replies.items() if state is PresenceState.APOLOGIES} | covered - replies.keys()
+    return set(attendance.apologies.values()) | covered.difference(attendance.listed.values())
 
 
 def list_items_ahead(meeting: MeetingBrief) -> tuple[ItemBrief, ...]:

@@ -15,6 +15,7 @@ from bot.services.meetings.quorum import out_of_reach, quorum_at
 from bot.services.meetings.replacing import list_replaceable
 from bot.services.meetings.standing_down import agreed_to_stand_down
 from bot.services.people.at_meeting import days_off, load_meeting
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.confidence import decision_told
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
@@ -336,6 +337,8 @@ def as_held(tx: Transaction, house: MeetingFacts) -> MeetingFacts:
 
 def presences_held(tx: Transaction, house: MeetingFacts) -> tuple[Presence, ...]:
     """Return each seat's attendance at the close, using the latest entry if the member denied sending a deputy."""
+    if house.sitting.closed_at is None:
+        return load_attendance_list(tx, house.meeting.id, house.holders).entries
     then, now = tx.presences(house.meeting.id, until=house.sitting.closed_at), tx.presences(house.meeting.id)
     strangers = not_sent(tx.sendings(house.meeting.id))
     latest = {row.seat: row for row in now}

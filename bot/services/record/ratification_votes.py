@@ -11,6 +11,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import MeetingVote, Proxy
 from bot.rules.forecast.ratified import RULING_NEEDED, find_ratification_question, ratified_there
 from bot.services.common.permissions import not_met
+from bot.services.people.attendance import load_attendance_list
 from storage.facts import ItemKind, PresenceState
 
 if TYPE_CHECKING:
@@ -66,7 +67,7 @@ def said_present(tx: Transaction, asked: MeetingAsked, said: tuple[str, ...]) ->
     """Return the seats that the recorder says were present. `EVERYBODY` means all who sent no apologies."""
     if EVERYBODY not in said:
         return tuple(seat for seat in asked.people if seat in said)
-    away = {row.seat for row in tx.presences(asked.meeting.id) if row.state is PresenceState.APOLOGIES}
+    away = load_attendance_list(tx, asked.meeting.id, asked.holders).apologies
     return tuple(seat for seat in asked.people if seat not in away)
 
 

@@ -10,9 +10,10 @@ from bot.rules.days.dates import DAY
 from bot.rules.days.hours import morning, working_day
 from bot.services.meetings.apologies import arranged
 from bot.services.people.at_meeting import days_off, load_meeting
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.clocks import when_awake
 from bot.services.people.meeting_notices import day_before, noticed
-from storage.facts import Act, PresenceState, SittingState
+from storage.facts import Act, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -60,8 +61,8 @@ def _queue_reminders(tx: Transaction, meeting: Meeting, morning_before: datetime
         return 0
     if facts.sitting.called_by and facts.sitting.called_at > morning_before:
         return 0
-    apologies = (presence for presence in tx.presences(meeting.id) if presence.state is PresenceState.APOLOGIES)
-    away = {presence.person for presence in apologies if not arranged(tx, facts, presence.seat).awaited}
+    apologies = load_attendance_list(tx, facts.meeting.id, facts.holders).apologies
+    away = {person for seat, person in apologies.items() if not arranged(tx, facts, seat).awaited}
     recipients = [person for person in noticed(tx, facts) if person not in away]
     for person in recipients:
         tx.post(
