@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.services.common.cover import MEMBER_LEFT
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
 from storage.facts import OfferState
@@ -105,7 +106,8 @@ def end_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, why: str)
     holder = (
         () if proxy.state is OfferState.OFFERED else (proxy.holder_person,)
     )  # An unanswered request is updated instead.
-    for person in sorted({*holder, proxy.lodged_by} - {tx.act.person}):
+    giver = () if why == MEMBER_LEFT else (proxy.lodged_by,)
+    for person in sorted({*holder, *giver} - {tx.act.person}):
         notify(tx, "proxy-void", decision, person, proxy.id, data=message_data)
     refresh_proxy_messages(tx, proxy)
     for person in sorted({proxy.holder_person, proxy.lodged_by}):  # The vote passes back to the member.

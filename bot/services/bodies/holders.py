@@ -9,10 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import begins
-from bot.rules.facts.record import Channel
-from bot.services.alternates.mandate_messages import retire_lapsed_requests
-from bot.services.alternates.offers import end_choices_of, end_nomination, nominations_for
-from bot.services.common.messages import refresh_card
+from bot.services.bodies.leavers import end_earlier_cover, end_leavers_cover
 from bot.services.decisions.successors import reseat_interests
 from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import load_meeting
@@ -119,14 +116,13 @@ def enrol(tx: Transaction, place: Place, person: str, term: Term, *, coming: boo
 
 def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
     """End a current appointment immediately, leaving its place vacant."""
+    if why != BY_TERMS:  # New terms end the cover of the seats that they remove, and leave open votes as they were.
+        end_leavers_cover(tx, appointment)
     tx.end_appointment(appointment.id, by=tx.act.person, at=tx.now(), why=why)
     match appointment.kind:
         case PlaceKind.SEAT:
             tx.appoint(appointment.body, appointment.place, None)
             _leave_meeting(tx, appointment)
-            if why != BY_TERMS:
-                _revoke_cover(tx, appointment)
-                retire_lapsed_requests(tx, appointment.body)
         case PlaceKind.ATTENDEE:
             tx.leave_attendance(appointment.body, appointment.place)
         case PlaceKind.OFFICE:
@@ -137,22 +133,6 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
     redraw_for(tx, appointment.body, appointment.person)
     if why not in ("succeeded", BY_TERMS):  # A successor is asked on taking the place.
         forward_body_requests(tx, appointment.body)
-
-
-def _revoke_cover(tx: Transaction, appointment: Appointment) -> None:
-    """End a departing member's deputy nominations on open votes, and the proxy choices they have yet to make.
-
-    Votes already cast stand. The seat's uncast vote passes to the successor, and members who gave a proxy vote for
-    themselves.
-    """
-    for decision in tx.decisions(appointment.body, DecisionState.OPEN, limit=LOOKED_THROUGH):
-        if decision.channel is Channel.MEETING:
-            continue
-        end_choices_of(tx, decision, appointment.person, "holder-left")
-        for nomination in nominations_for(tx, decision, appointment.place):
-            if nomination.nominated_by == appointment.person:
-                end_nomination(tx, decision, nomination, "member-left")
-                refresh_card(tx, decision)
 
 
 def _leave_meeting(tx: Transaction, appointment: Appointment) -> None:
@@ -254,6 +234,7 @@ def _take_place(tx: Transaction, appointment: Appointment) -> None:
     match appointment.kind:
         case PlaceKind.SEAT:
             tx.appoint(appointment.body, appointment.place, appointment.person)
+            end_earlier_cover(tx, appointment)
             for decision in tx.decisions(appointment.body, DecisionState.OPEN, limit=LOOKED_THROUGH):
                 reseat_interests(tx, decision)
         case PlaceKind.ATTENDEE:

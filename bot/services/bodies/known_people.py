@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.letters import beginning
 from bot.services.bodies.channels import person_left
+from bot.services.bodies.leavers import end_closed_accounts_cover
 from bot.services.common.fields import clean_text
 from bot.services.people.addresses import store_person
 from bot.services.people.in_body import bodies_for
@@ -81,6 +82,7 @@ def remember_person(tx: Transaction, command: RememberPerson) -> Remembered:
         tx.rename(person.id, stored.name, tx.now())
     if person.kind is PersonKind.DEACTIVATED:
         person_left(tx, person)
+        end_closed_accounts_cover(tx, person.id)
     return Remembered(person=person.id, changed=True)
 
 

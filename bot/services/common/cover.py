@@ -13,6 +13,8 @@ from storage.transaction import Transaction
 
 ENDED_ON_REQUEST = "ended"
 """The reason stored when a person ends cover. Unlike a change of terms, this also applies to open votes."""
+MEMBER_LEFT, HOLDER_LEFT = "member-left", "holder-left"
+"""The reasons stored when the person who gave cover leaves, and when the person who held it does."""
 MEETING_LENGTH = timedelta(days=1)
 """How long after its start a meeting counts as over, if no one ran it in Quorate."""
 
@@ -67,6 +69,8 @@ def is_current(tx: Transaction, mandate: Mandate) -> bool:
     """Return whether cover is accepted and not over, and its member is in post. It may still lie ahead."""
     if mandate.state is not OfferState.ACCEPTED or tx.holders(mandate.body).get(mandate.seat) != mandate.given_by:
         return False
+    if mandate.left_at is not None:
+        return False
     if mandate.meeting is None:
         return mandate.ends_at is None or tx.now() < mandate.ends_at
     states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(mandate.body)}
@@ -85,6 +89,8 @@ def has_lapsed(tx: Transaction, mandate: Mandate) -> bool:
 
 def is_in_force(mandate: Mandate, at: datetime) -> bool:
     """Return whether a standing nomination, or one for a period, covers a moment. One for a meeting never does."""
+    if mandate.left_at is not None and mandate.left_at <= at:
+        return False
     started = mandate.begins_at is None or mandate.begins_at <= at
     return mandate.meeting is None and started and (mandate.ends_at is None or at < mandate.ends_at)
 

@@ -21,7 +21,7 @@ from bot.services.people.missed import missed_by
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import owe_alternates
 from bot.services.people.stays import find_attenders
-from storage.facts import AppointmentState, MandateKind, PlaceKind
+from storage.facts import ActionPoint, AppointmentState, MandateKind, PlaceKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -51,7 +51,7 @@ def about_people(here: BodyThatDay) -> Iterator[Duty]:
         on = date.fromisoformat(action.due) if action.due else date.max
         name = "action-earlier" if action.earlier else "action"
         fields |= {"name": name, "confidential_item": action.item if is_confidential else ""}
-        yield here.owed("action", action.id, on, (action.owner,), "action", **fields)
+        yield here.owed("action", action.id, on, _list_action_owners(here, action), "action", **fields)
     yield from _list_sub_group_duties(here)
     if not here.aside:
         yield from _list_first_declarations(here)
@@ -59,6 +59,15 @@ def about_people(here: BodyThatDay) -> Iterator[Duty]:
     yield from _list_vacancies(here)
     yield from staying_away(here)
     yield from _list_gap_duty(here)
+
+
+def _list_action_owners(here: BodyThatDay, action: ActionPoint) -> tuple[str, ...]:
+    """Return an action's owner or, if they have left the body since, the first officer who may read it."""
+    ends = [post.ended_at for post in here.tx.appointments(here.body.id) if post.person == action.owner]
+    if None in ends or not any(end and end > action.entered_at for end in ends):
+        return (action.owner,)
+    officers = (*here.presiding, *here.secretariat)
+    return (next((person for person in officers if not is_item_hidden(here.tx, action.item, person)), action.owner),)
 
 
 def _list_sub_group_duties(here: BodyThatDay) -> Iterator[Duty]:

@@ -72,8 +72,8 @@ def list_covered_meetings(tx: Transaction, body: str, deputy: str) -> list[str]:
 
 
 def _is_usable(mandate: Mandate, over_at: datetime | None) -> bool:
-    """Return whether cover was accepted before the business was over, and has not been ended since."""
-    return mandate.ended_at is None and (over_at is None or (mandate.answered_at or mandate.given_at) < over_at)
+    """Return whether cover was accepted before the business was over, and neither person has left since."""
+    return mandate.left_at is None and (over_at is None or (mandate.answered_at or mandate.given_at) < over_at)
 
 
 def _list_nominators(tx: Transaction, decision: Decision, deputy: str, *, at_meeting: bool) -> set[str]:

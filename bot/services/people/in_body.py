@@ -12,7 +12,7 @@ from bot.services.common.roles import Role
 from bot.services.people.covered_business import list_covered_meetings
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import signing_office
-from storage.facts import Act, AppointmentState, DecisionState, MandateKind, OfferState, PersonKind
+from storage.facts import Act, AppointmentState, Decision, DecisionState, MandateKind, OfferState, PersonKind
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -84,7 +84,9 @@ def has_active_part(tx: Transaction, body: str, person: str) -> bool:
         or any(is_current(tx, replace(mandate, state=OfferState.ACCEPTED)) for mandate in offers)
         or any((entry.person, entry.state) == (person, AppointmentState.COMING) for entry in tx.appointments(body))
         or any(
-            nomination.person == person and nomination.state in LIVE_OFFER_STATES
+            nomination.person == person
+            and nomination.state in LIVE_OFFER_STATES
+            and not _has_member_left(tx, decision, nomination.seat)
             for decision in tx.unsettled(body)
             for nomination in tx.nominations(decision=decision.id)
         )
@@ -94,6 +96,12 @@ def has_active_part(tx: Transaction, body: str, person: str) -> bool:
             for invitation in tx.invitations(meeting.id)
         )
     )
+
+
+def _has_member_left(tx: Transaction, decision: Decision, seat: str) -> bool:
+    """Return whether a vote is over, and the member who had this seat in it has left since."""
+    member = tx.holders(decision.body).get(seat) or ""
+    return decision.state is not DecisionState.OPEN and seat not in tx.elector_seats(decision.id, member)
 
 
 def may_sit(person: Person | None) -> bool:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Channel, Choice
 from bot.services.common.messages import notify, refresh_card, refresh_notification, refresh_receipt
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
@@ -15,6 +15,7 @@ from bot.services.common.roles import Role
 from bot.services.people.on_decision import check_period, seat_held
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import check_voter_present
+from bot.services.people.seats import BY_TERMS
 from bot.services.record.periods import still_discussed
 from bot.services.votes.calling import call_vote_if_opposed
 from bot.services.votes.proxies import found_proxy
@@ -125,6 +126,8 @@ def check_proxy_vote(
         return not_met(terms, "proxy-not-accepted", "proxies", seat=proxy.grantor)
     if proxy.state is not OfferState.ACCEPTED:
         return not_met(terms, "offer-ended", "proxies", state=proxy.state.value)
+    if _has_either_left(tx, decision, proxy):
+        return not_met(terms, "offer-ended", "proxies", state="left")
     if proxy.instruction is not None:
         return not_met(terms, "proxy-is-instructed", "proxies", seat=proxy.grantor)
     if tx.live_ballot(decision.id, proxy.grantor) is not None:
@@ -136,3 +139,13 @@ def check_proxy_vote(
     in_order = may_cast(terms, by=proxy.grantor, channel=decision.channel, recused=barred, voted=voted)
     absent = check_voter_present(tx, decision, proxy.holder, person, by_hands=by_hands, proxy_for=proxy.grantor)
     return absent if in_order.met else in_order
+
+
+def _has_either_left(tx: Transaction, decision: Decision, proxy: LodgedProxy) -> bool:
+    """Return whether a proxy's giver or holder has left since it was lodged, even if they have been reappointed."""
+    places = {(proxy.grantor, proxy.lodged_by), (proxy.holder, proxy.holder_person)}
+    return decision.channel is Channel.REMOTE and any(
+        post.ended_at is not None and post.ended_at >= proxy.lodged_at and post.ended_why != BY_TERMS
+        for post in tx.appointments(decision.body)
+        if (post.place, post.person) in places
+    )

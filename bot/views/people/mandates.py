@@ -120,6 +120,9 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         return render_outcome(words.say(key, **_read_facts(data)), _describe_mandate(data, words))
     outcome = words.say(f"mandate-{_get_kind(data)}-ended{side}", **_read_facts(data))
     notes = [words.say("mandate-votes-count")] if _get_kind(data) == "alternate" else []
+    if (cause := text_of(data, "why")) in ("member-left", "holder-left"):
+        notes.insert(0, words.say(f"mandate-ended-{cause}", **_read_facts(data)))
+        notes += [words.say("mandate-proxy-stands")] if _get_kind(data) == "proxy" else []
     if text_of(data, "why") == "replaced":
         notes.append(words.say("mandate-ended-gap" if data.get("leaves_gap") else "mandate-ended-replaced"))
     return render_outcome(outcome, _describe_mandate(data, words), notes)

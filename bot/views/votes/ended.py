@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from storage.facts import Nomination
 
 Data = Mapping[str, object]
+_WHY_UNCOVERED = {"period-over": "alternate-ended-period-over", "holder-left": "alternate-out-left"}
 
 
 def ballot_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
@@ -45,7 +46,7 @@ def alternate_ended(brief: DecisionBrief, data: Data, words: Words) -> Message:
 
 def _render_uncovered(brief: DecisionBrief, offer: Nomination, why: str, words: Words) -> Message:
     lead = words.say("alternate-out", who=by_names(brief, [offer.person], words))
-    parts: list[Part] = [words.say("alternate-ended-period-over" if why == "period-over" else "alternate-out-why")]
+    parts: list[Part] = [words.say(_WHY_UNCOVERED.get(why, "alternate-out-why"))]
     if running(brief) and brief.channel == "meeting":
         parts.append(words.say("alternate-out-meeting", **body_words(brief.terms)))
     elif running(brief):

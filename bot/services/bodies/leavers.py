@@ -1,0 +1,133 @@
+"""End the deputies and proxies that someone gave or held, when they leave a role or their Slack account is closed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from bot.rules.facts.record import Channel
+from bot.services.alternates.applied_mandates import LIMIT
+from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate
+from bot.services.alternates.offers import end_nomination, end_proxy
+from bot.services.common.cover import HOLDER_LEFT, MEETING_LENGTH, MEMBER_LEFT, is_current, lasts
+from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.messages import notify, refresh_card, refresh_receipt
+from storage.facts import (
+    Appointment,
+    AppointmentState,
+    Body,
+    Decision,
+    DecisionState,
+    Mandate,
+    MandateKind,
+    OfferState,
+    PlaceKind,
+)
+from storage.transaction import Transaction
+
+
+def end_leavers_cover(tx: Transaction, post: Appointment) -> None:
+    """End the cover that goes with a role. Call this while the person still has its seat.
+
+    Someone who keeps another role in the body goes on deputising.
+    """
+    others = (other for other in tx.appointments(post.body) if other.person == post.person and other.id != post.id)
+    is_staying = any(other.state is AppointmentState.CURRENT for other in others)
+    seats = {post.place} if post.kind is PlaceKind.SEAT else set()
+    _end_cover(tx, post.body, post.person, seats, as_deputy=not is_staying)
+
+
+def end_closed_accounts_cover(tx: Transaction, person: str) -> None:
+    """End all the cover that someone gave or held, in every body."""
+    own = tx.seats_of(person)
+    bodies = {body for body, _ in own} | {mandate.body for mandate in tx.mandates_of(person)}
+    for body in sorted(bodies | {nomination.body for nomination in tx.open_nominations_of(person)}):
+        _end_cover(tx, body, person, {seat for held_in, seat in own if held_in == body}, as_deputy=True)
+
+
+def end_earlier_cover(tx: Transaction, post: Appointment) -> None:
+    """Stop a reappointment from reviving cover that a release before 0.3.0 left in place."""
+    _end_mandates(tx, post.body, post.person, {post.place}, as_deputy=False)
+
+
+def _end_cover(tx: Transaction, body: str, person: str, seats: set[str], *, as_deputy: bool) -> None:
+    tx.lock_mandates(body)
+    _end_mandates(tx, body, person, seats, as_deputy=as_deputy)
+    for decision in _lock_open_votes(tx, body):
+        _end_proxies(tx, decision, person, seats)
+        _end_nominations(tx, decision, person, seats, as_deputy=as_deputy)
+
+
+def _end_mandates(tx: Transaction, body_id: str, person: str, seats: set[str], *, as_deputy: bool) -> None:
+    for mandate in tx.mandates_of(person):
+        body = tx.body(body_id) if mandate.body == body_id else None
+        if body is None or not is_current(tx, replace(mandate, state=OfferState.ACCEPTED)):
+            continue
+        if mandate.given_by == person and mandate.seat in seats:
+            _end_mandate(tx, body, mandate, MEMBER_LEFT)
+        elif mandate.person == person and (mandate.holder in seats if mandate.kind is MandateKind.PROXY else as_deputy):
+            _end_mandate(tx, body, mandate, HOLDER_LEFT)
+
+
+def _end_mandate(tx: Transaction, body: Body, mandate: Mandate, why: str) -> None:
+    """End cover and tell the other person. If a write-up needs it, it stays accepted, as a period that is over does."""
+    is_accepted = mandate.state is OfferState.ACCEPTED
+    if is_accepted and _awaits_write_up(tx, mandate):
+        tx.update_mandate(mandate.id, left_at=tx.now())
+    else:
+        tx.update_mandate(mandate.id, state=OfferState.ENDED, ended_at=tx.now(), left_at=tx.now(), why=why)
+    tx.log(body.id, f"slack:{mandate.kind.value}:ended", {"mandate": mandate.id, "of_seat": mandate.seat, "why": why})
+    ended = replace(mandate, state=OfferState.ENDED, ended_at=tx.now(), why=why)
+    if is_accepted or why == HOLDER_LEFT:  # Otherwise the request itself says that it has ended.
+        other = mandate.person if why == MEMBER_LEFT else mandate.given_by
+        tell_mandate(tx, "mandate-ended", body, ended, other, why=why, was=mandate.state.value)
+    refresh_mandate_messages(tx, body, ended)
+    for kind, person in (("mandate-offer", mandate.person), ("mandate-answered", mandate.given_by)):
+        if tx.parcel(f"{kind}:{mandate.id}:{person}") is not None:
+            tell_mandate(tx, kind, body, ended, person, anew=True)
+
+
+def _awaits_write_up(tx: Transaction, mandate: Mandate) -> bool:
+    """Return whether cover applied to a meeting that has taken place and has not been closed."""
+    closed = {sitting.meeting for sitting in tx.sittings_at_hand(mandate.body) if sitting.closed_at is not None}
+    return any(
+        mandate.only_when_away or lasts(mandate, meeting.held_at, meeting.id)
+        for meeting in tx.meetings_at_hand(mandate.body)
+        if meeting.id not in closed and mandate.given_at - MEETING_LENGTH < meeting.held_at <= tx.now()
+    )
+
+
+def _lock_open_votes(tx: Transaction, body: str) -> Iterator[Decision]:
+    """Yield the open votes between meetings. At a meeting, attendance decides who votes."""
+    listed = tx.decisions(body, DecisionState.OPEN, limit=LIMIT)
+    for ident in sorted(vote.id for vote in listed if vote.channel is not Channel.MEETING):
+        decision = tx.lock_decision(ident, exclusive=True)
+        if decision is not None and decision.state is DecisionState.OPEN:
+            yield decision
+
+
+def _end_proxies(tx: Transaction, decision: Decision, person: str, seats: set[str]) -> None:
+    """End the proxies that still need something from their holder. An accepted instruction or a cast vote stands."""
+    cast = {vote.proxy for vote in tx.proxy_votes(decision.id)}
+    for proxy in tx.proxies(decision.id):
+        is_uncast = proxy.state is OfferState.ACCEPTED and proxy.instruction is None and proxy.id not in cast
+        is_given = proxy.lodged_by == person and proxy.grantor in seats
+        is_held = proxy.holder_person == person and proxy.holder in seats
+        if (is_uncast or proxy.state is OfferState.OFFERED) and (is_given or is_held):
+            end_proxy(tx, decision, proxy, MEMBER_LEFT if is_given else HOLDER_LEFT)
+            refresh_card(tx, decision)
+
+
+def _end_nominations(tx: Transaction, decision: Decision, person: str, seats: set[str], *, as_deputy: bool) -> None:
+    """End the deputies on one vote. A vote that is cast stands, and a member who loses their deputy is asked again."""
+    for nomination in tx.nominations(decision=decision.id):
+        is_given = nomination.nominated_by == person and nomination.seat in seats
+        if nomination.state not in LIVE_OFFER_STATES or not (is_given or (as_deputy and nomination.person == person)):
+            continue
+        end_nomination(tx, decision, nomination, MEMBER_LEFT if is_given else HOLDER_LEFT)
+        refresh_card(tx, decision)
+        if (ballot := tx.live_ballot(decision.id, nomination.seat)) is not None:
+            refresh_receipt(tx, ballot)
+        elif not is_given:
+            data = {"nomination": nomination.id, "why": HOLDER_LEFT, "seat": nomination.seat}
+            notify(tx, "alternate-ended", decision, nomination.nominated_by, nomination.id, data=data)
