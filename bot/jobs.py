@@ -43,6 +43,7 @@ from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.reminders.tomorrow import TellOfMeetings, tell_of_meetings
 from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.services.votes.calling import CallVote, call_due_vote
+from bot.services.web.deputy_addresses import ReviewAddresses, review_addresses
 from storage.database.failures import FrozenError, NotStoredError
 from storage.facts import Act
 from storage.store import Command, Store
@@ -104,6 +105,13 @@ async def fingerprint_earlier_rows(store: Store) -> None:
         for batch in await store.read(list_batches, backlog):
             await store.run(adopt_batch, batch)
         await store.run(end_backlog, backlog)
+
+
+async def review_address_requests(store: Store) -> None:
+    """Ask officers about the email addresses that await them, such as deputies' addresses after an upgrade."""
+    with contextlib.suppress(NotStoredError):
+        for body in await store.bodies():
+            await _run_step(store, review_addresses, ReviewAddresses(act=_system_act(body.team), body=body.id))
 
 
 async def prepare_homes(store: Store) -> None:

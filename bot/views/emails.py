@@ -59,7 +59,7 @@ IN_FULL = frozenset({
     "activation-request", "confirmation-prompt", "confirmations-missing", "publication-notice", "details-withheld",
     "practice-card", "practice-receipt", "practice-result", "petition", "petition-due", "person-alert",
     "record-restored", "restore-notice", "restore-votes", "restore-redo", "digest", "browser-new", "browser-disowned",
-    "address-ended", "address-given", "address-changed", "short-notice", "rules-left",
+    "address-ended", "address-given", "address-check-news", "address-changed", "short-notice", "rules-left",
 })  # fmt: skip
 """The kinds whose notification text is emailed. Any other kind, including a new one, says only that something waits."""
 NOT_MAILED = frozenset({"refusal", "private-answer", "card-direct", "message-lost"})

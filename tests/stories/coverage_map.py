@@ -21,6 +21,7 @@ _STORIES = {
         /web /link access.own access.people account.link address.agree address.change address.change+ address.own
         address.own+ browser.disown browser.end browser.end-all
     """,
+    "test_officers_check_the_address_of_a_deputy": "address.review address.refuse address.confirm",
     "test_an_agenda_is_edited_on_the_page": """
         agenda.edit agenda.add-items agenda.add-items+ agenda.move-up agenda.move-down agenda.edit-item agenda.edit-item+
         agenda.part-two agenda.part-two+ agenda.part-one agenda.part-one+ agenda.remove agenda.remove+ agenda.send

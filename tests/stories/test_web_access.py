@@ -10,7 +10,8 @@ import pytest
 from bot.slack_simulator.workspace.state import Person
 from tests.databases import sqlite_url
 from tests.outside.phone import HUW, Phone
-from tests.stories.acts import MESSAGES, OPEN, Step, play
+from tests.outside.test_seating import MEMBER, NIA, NIA_EMAIL, name_deputy
+from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.stories.workspace import CHANNEL, open_workspace, shown, text_of
 
 NEW, LAST, ACCOUNT = "huw@bevan.example", "huw@retired.example", "U0HUW"
@@ -52,6 +53,19 @@ async def test_rule_12_and_13_a_member_changes_address_joins_slack_and_leaves_it
     ]
     await play(window, steps)
     assert "Send code" in (await phone.open()).text
+
+
+async def test_officers_check_the_address_of_a_deputy(demo, visit):
+    await name_deputy(demo, NIA, NIA_EMAIL)
+    await demo.told(MEMBER, "An officer must confirm the email address of Nia Puw")
+    secretary = demo.slack.world.people[SECRETARY].real_name
+    steps = [
+        Step(who=secretary, at=HOME, taps="address.review", shows=(NIA_EMAIL,), keeps=True),
+        Step(who=secretary, at=OPEN, taps="address.refuse", shows=("can’t take part in confidential business",)),
+        Step(who=secretary, at=MESSAGES, on=("did not confirm",), taps="address.confirm", sees=("can now read",)),
+    ]
+    await play(await visit(SECRETARY), steps)
+    await demo.emailed(NIA_EMAIL, "confirmed your email address")
 
 
 async def change_own_address(demo, phone: Phone) -> None:

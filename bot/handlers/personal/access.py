@@ -11,7 +11,7 @@ from bot.handlers.core.web_codes import hash_long_code, new_long_code
 from bot.page_links import can_serve_pages, get_home_path
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
-from bot.services.web import address_changes, browsers, slack_accounts
+from bot.services.web import address_changes, browsers, deputy_addresses, slack_accounts
 from bot.services.web.parts import OwnQuery
 from bot.text import person
 from bot.views.components import pages
@@ -92,6 +92,31 @@ async def answer_request(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def review_address(desk: HandlerContext, tap: Interaction) -> Answer:
+    query, words = _read_subject(tap), await desk.words(tap)
+    address = await desk.read(deputy_addresses.read_address_to_check, query)
+    if isinstance(address, Refusal):
+        await desk.open_modal(tap, pages.refusal(address.finding, None, words))
+    else:
+        await desk.open_modal(tap, views.render_check_page(query.body, address, words))
+    return None
+
+
+async def answer_check(desk: HandlerContext, tap: Interaction) -> Answer:
+    subject, confirm = _read_subject(tap), tap.name == "address.confirm"
+    command = deputy_addresses.AnswerAddressCheck(
+        act=tap.act_on_page, body=subject.body, person=subject.person, confirm=confirm
+    )
+    refusal = await desk.run(deputy_addresses.answer_address_check, command)
+    if tap.view.get("type") == "modal":
+        words = await desk.words(tap)
+        done = words.say(f"address-check-{'confirmed' if confirm else 'refused'}.effect", who=person(subject.person))
+        await desk.update_modal(
+            tap, pages.refusal(refusal.finding, None, words) if refusal else pages.receipt(done, words)
+        )
+    return None
+
+
 async def open_own_form(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.open_modal(tap, views.render_own_form(await desk.words(tap)))
     return None
@@ -148,6 +173,9 @@ ACTIONS = {
     "address.change": show_people,
     "address.agree": answer_request,
     "address.decline": answer_request,
+    "address.review": review_address,
+    "address.confirm": answer_check,
+    "address.refuse": answer_check,
     "address.own": open_own_form,
     "account.link": give_link_code,
 }

@@ -23,6 +23,7 @@ from bot.services.common.cover import list_current_cover
 from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.people.address_checks import request_address_checks
 from bot.services.people.at_meeting import days_off
 from bot.services.people.came import sent_enough
 from bot.services.people.in_body import may_sit
@@ -175,6 +176,7 @@ def _offer_mandate(tx: Transaction, body: Body, mandate: Mandate, event: str) ->
     refresh_mandate_messages(tx, body, mandate)
     if list_cut_short(tx, mandate):  # Whichever form they used, the member is warned and can cancel.
         tell_mandate(tx, "cover-requested", body, mandate, mandate.given_by)
+    request_address_checks(tx, body.id)
     return MandateGiven(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, person=mandate.person)
 
 

@@ -16,6 +16,7 @@ from bot.services.common.permissions import check_permission, check_timing, not_
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.interests.suggestions import suggest_to_alternate
+from bot.services.people.address_checks import request_address_checks
 from bot.services.people.in_body import may_sit
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
@@ -110,6 +111,7 @@ def nominate_alternate(tx: Transaction, command: NominateAlternate) -> Alternate
     tx.log(decision.body, "slack:alternate:nominated", data, decision=decision.id)
     notify(tx, "alternate-offer", decision, command.person, nomination.id, data=data)
     refresh_card(tx, decision)
+    request_address_checks(tx, decision.body)
     return AlternateNominated(
         nomination=nomination.id,
         decision=decision.id,

@@ -29,6 +29,7 @@ from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.signature import ask_anew
 from bot.services.meetings.calling import tell_newcomer
+from bot.services.people.address_checks import request_address_checks
 from bot.services.people.in_body import may_sit
 from bot.services.people.parents import parent_here
 from bot.services.people.places import in_charge, places_of, roles_in
@@ -292,6 +293,7 @@ def tell_appointed(tx: Transaction, body: Body, terms: Terms, one: Appointment, 
     notify_channel(tx, "members-changed", body, about, {**data, "ended": False, "by_email": by_email})
     if seated:
         tell_newcomer(tx, body, one.person)
+    request_address_checks(tx, body.id)
 
 
 def tell_ended(tx: Transaction, body: Body, terms: Terms, one: Appointment, since: str) -> None:

@@ -13,6 +13,7 @@ from bot.services.bodies.known_people import NAME_LIMIT
 from bot.services.common.fields import FieldErrors, check_words, clean_text, explain_bad_email
 from bot.services.common.messages import notify_about_body
 from bot.services.common.visibility import Shown, can_see
+from bot.services.people.address_checks import list_confirmers, list_waiting
 from bot.services.people.addresses import add_outside_person
 from bot.services.people.by_email import check_namesake, list_slack_users
 from bot.services.people.in_body import has_part, roles_in
@@ -72,6 +73,8 @@ def run_for_new_person(tx: Transaction, command: ForNewPerson[R]) -> R | FieldEr
     result = command.service(tx, replace(command.command, person=person.id))
     if isinstance(result, Refusal | FieldErrors):
         raise NewPersonRefusedError(result)
+    if list_confirmers(tx, body, person.id) and any(entry.person == person.id for entry in list_waiting(tx, body.id)):
+        return result  # The request to confirm a deputy's address has told them.
     chairs, secretaries = in_charge(tx, body.id, tx.terms(body.terms))
     data = {"body_name": body.name, "by": command.act.person, "person": person.id, "email": email.lower()}
     for officer in sorted((secretaries - {command.act.person}) or (chairs - {command.act.person})):

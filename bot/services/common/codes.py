@@ -427,6 +427,8 @@ CODES: Mapping[str, str] = {
     "member-is-there": "The member is recorded as present, so no one can deputise. Facts: seat.",
     "presides-over-a-vote": "The person is in the chair for an open vote. Facts: seat, begins_at (from when on).",
     "chair-presides": "The Chair is present and presiding, so only they can hand over the chair. Facts: seat.",
+    "address-unconfirmed": "A deputy's email address must be confirmed before they take part in confidential business.",
+    "address-check-by-another": "The officer entered this address, or was entered by the person who did.",
     "not-confirmed": "The alternate can only vote until the member confirms having sent them. Facts: seat.",
     "not-sent": "The member says that they did not send this person. Facts: seat, person.",
     "not-the-member": "Only the member can confirm who deputised for them.",

@@ -14,6 +14,7 @@ from bot.services.decisions.proposals import openers
 from bot.services.duties.duty import COVER_BEGINS, COVER_ENDS
 from bot.services.duties.meetings import LAST
 from bot.services.duties.reading_ahead import find_matter, list_occasion_ids
+from bot.services.people.address_checks import list_confirmers, list_waiting
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.unconfirmed_alternates import doubted
@@ -42,6 +43,7 @@ def on_offers(here: BodyThatDay) -> Iterator[Duty]:
     for meeting in [held for held in here.meetings if _has_begun(here, held)][-LAST:]:
         yield from _list_deputy_checks(here, meeting)
     yield from _list_change_approvals(here)
+    yield from _list_address_checks(here)
     yield from _list_matter_questions(here)
 
 
@@ -66,6 +68,17 @@ def _list_matter_questions(here: BodyThatDay) -> Iterator[Duty]:
             yield here.owed(
                 "same-matter", question.id, here.within(question.typed_at), (owner,), "same-matter", **fields
             )
+
+
+def _list_address_checks(here: BodyThatDay) -> Iterator[Duty]:
+    """Yield the officers' task of confirming a deputy's email address. Its title leaves the address out."""
+    if here.can_skip((*map(here.holders.get, here.terms.may_preside), *here.secretariat)):
+        return
+    for address in list_waiting(here.tx, here.body.id):
+        deputy, since = here.tx.person(address.person), address.check_from or address.entered_at
+        if deputy and (officers := list_confirmers(here.tx, here.body, deputy.id)):
+            fields: DutyFields = {"subject": f"{here.body.id}:{deputy.id}", "title": deputy.name, "since": since}
+            yield here.owed("check-address", deputy.id, here.within(since), officers, "check-address", **fields)
 
 
 def _list_proposal_duties(here: BodyThatDay) -> Iterator[Duty]:

@@ -18,6 +18,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.decisions.casting_vote import review_ties
 from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_back
+from bot.services.people.address_checks import request_address_checks
 from bot.services.people.at_meeting import (
     after_votes,
     change,
@@ -261,6 +262,7 @@ def note_acting(tx: Transaction, command: NoteActing) -> Noted | Refusal:
     vouch(tx, meeting, command.seat, command.person, now)
     note(tx, meeting, command.seat, command.person, PresenceState.ACTING, now)
     take_seat(tx, meeting, command.seat, command.person, now)
+    request_address_checks(tx, meeting.body.id)
     return noted(tx, meeting)
 
 

@@ -6,7 +6,8 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from storage.facts import Act, Person, PersonKind
+from bot.services.common.roles import Role
+from storage.facts import Act, Decision, Person, PersonKind
 from storage.facts.addresses import OUTSIDE_PREFIX, Address
 
 if TYPE_CHECKING:
@@ -48,6 +49,7 @@ def give_address(tx: Transaction, person: str, email: str) -> Address:
         email=email.lower(),
         entered_by=tx.act.person,
         entered_at=tx.now(),
+        check_from=tx.now(),
         both_languages=earlier is None or earlier.both_languages,
         sponsors=" ".join(sorted(_list_behind(tx, tx.act.person))),
     )
@@ -111,3 +113,26 @@ def unlink_account(tx: Transaction, person: str) -> None:
 def read_names(tx: Transaction, query: NamesQuery) -> dict[str, str]:
     """Return the names of the known people among these IDs."""
     return {ident: person.name for ident, person in tx.people(query.people).items()}
+
+
+def find_unconfirmed(tx: Transaction, body: str, person: str) -> Address | None:
+    """Return the address at which a deputy was first entered, if no second person has approved it.
+
+    Changing it or moving to Slack confirms nothing, because anyone who reads that mailbox can. A member or secretary
+    of the body reads its confidential business anyway.
+    """
+    addresses = tx.addresses_ever(person) if person.startswith(OUTSIDE_PREFIX) else ()
+    if not addresses or not all(address.sponsors for address in addresses):
+        return None
+    is_appointed = person in (*tx.holders(body).values(), *tx.officers(body, Role.SECRETARIAT.value))
+    return None if is_appointed else min(addresses, key=lambda address: address.entered_at)
+
+
+def is_unconfirmed_on(tx: Transaction, decision: Decision, deputy: str) -> bool:
+    """Return whether a deputy's address keeps them out of a decision. Votes from before the upgrade are exempt."""
+    address = None if decision.confidential is None else find_unconfirmed(tx, decision.body, deputy)
+    return address is not None and not any(
+        address.check_from is None or nomination.nominated_at < address.check_from
+        for nomination in tx.nominations(decision=decision.id)
+        if nomination.person == deputy
+    )

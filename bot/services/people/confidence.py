@@ -10,6 +10,7 @@ from bot.services.common.redaction import redact
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown, can_see
 from bot.services.matters.interests import MatterInterest, list_interests
+from bot.services.people.addresses import find_unconfirmed, is_unconfirmed_on
 from bot.services.people.covered_business import list_covered_at_meeting, list_covered_on_decision
 from bot.services.people.on_decision import SECRETARIAT, seats_of
 from bot.services.people.seats import signs_for
@@ -71,9 +72,7 @@ def can_read_shared_paper(tx: Transaction, items: Iterable[AgendaItem], person: 
     hidden = [item for item in confidential if item_told(tx, item, person) is not item]
     if not hidden or not person:
         return not hidden
-    members = {
-        member for item in confidential for member in list_covered_at_meeting(tx, item.body, item.meeting, person)
-    }
+    members = {member for item in confidential for member in _list_covered_on_item(tx, item, person)}
     return all(
         _can_deputy_read(tx, item.matter, members) and not _is_excluded_from_item(tx, item, person) for item in hidden
     )
@@ -100,6 +99,8 @@ def _can_read_decision(tx: Transaction, decision: Decision, person: str) -> bool
         return True
     if person == decision.opened_by and _has_own_role(tx, decision.body, person):
         return True
+    if is_unconfirmed_on(tx, decision, person):
+        return False
     return _can_deputy_read(tx, decision.matter, list_covered_on_decision(tx, decision, person))
 
 
@@ -108,7 +109,13 @@ def _can_read_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
         return False
     if privy(tx, item.body, person) or (person == item.proposed_by and _has_own_role(tx, item.body, person)):
         return True
-    return _can_deputy_read(tx, item.matter, list_covered_at_meeting(tx, item.body, item.meeting, person))
+    return _can_deputy_read(tx, item.matter, _list_covered_on_item(tx, item, person))
+
+
+def _list_covered_on_item(tx: Transaction, item: AgendaItem, person: str) -> set[str]:
+    if find_unconfirmed(tx, item.body, person) is not None:
+        return set()
+    return list_covered_at_meeting(tx, item.body, item.meeting, person)
 
 
 def _left_before_close(tx: Transaction, decision: Decision, person: str) -> bool:

@@ -16,6 +16,7 @@ from bot.services.common.cover import ENDED_ON_REQUEST, list_cover_at, list_curr
 from bot.services.common.looking import get_viewer_roles
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Role
+from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.room import room_of
 from bot.services.people.seats import judged_as_of, seated_under, signing_under, sitting_still
 from bot.services.people.unconfirmed_alternates import only_attends, unsent
@@ -267,6 +268,8 @@ def check_alternate_authority(
         return None
     if (expired := check_deputy_period(tx, decision, terms, person)) is not None:
         return expired
+    if (unconfirmed := check_deputy_address(tx, decision, person)) is not None:
+        return unconfirmed
     accepted = (
         nomination for nomination in tx.nominations(decision=decision.id) if nomination.state is OfferState.ACCEPTED
     )
@@ -283,6 +286,12 @@ def check_alternate_authority(
         authority = False
     finding = may_act(terms, seat=right.seat, authority=authority)
     return None if finding.met else finding
+
+
+def check_deputy_address(tx: Transaction, decision: Decision, person: str) -> Finding | None:
+    """Return a `Finding` if a decision is confidential, and no officer has confirmed this deputy's email address."""
+    is_barred = is_unconfirmed_on(tx, decision, person)
+    return Finding(code="address-unconfirmed", met=False, reading="state") if is_barred else None
 
 
 def check_alternate_confirmed(

@@ -14,7 +14,7 @@ from bot.services.decisions.presence_counted import counted_as
 from bot.services.decisions.reminding import may_remind
 from bot.services.people.at_meeting import roles_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.on_decision import check_cover_started, check_deputy_period, offices
+from bot.services.people.on_decision import check_cover_started, check_deputy_address, check_deputy_period, offices
 from bot.services.record.owing_votes import list_asked, unused_proxies
 from bot.services.record.withdrawals import check_free_to_end, check_withdrawal
 from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState
@@ -62,7 +62,7 @@ class ReaderBrief:
     voted_for: str = ""
     """The seat in which the reader cast `my_ballot` as an alternate, if they did."""
     not_yet: Finding | None = None
-    """When the reader starts deputising, if they have no part in the decision until then."""
+    """Why a deputy has no part in the decision yet: their cover lies ahead, or their address is not confirmed."""
     withdraws: bool | None = None
     """Whether the reader may withdraw it now. If None, the Chair and the proposer are taken to."""
     proxies_to_cast: tuple[tuple[str, str], ...] = ()
@@ -98,7 +98,8 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
     decision = facts.decision
     seats = tuple(seat for seat, person in facts.holders.items() if person == reader)
     accepted = (n.seat for n in facts.nominations if n.person == reader and n.state is OfferState.ACCEPTED)
-    acting = tuple(dict.fromkeys(accepted))
+    unconfirmed = check_deputy_address(tx, decision, reader) if reader in facts.unconfirmed else None
+    acting = () if unconfirmed else tuple(dict.fromkeys(accepted))
     roles = offices(tx, decision, terms, reader) | ({Role.PRESIDING} if presiding == reader else set())
     own = next((ballot for ballot in facts.ballots if ballot.cast_by == reader), None)
     is_open = decision.state is DecisionState.OPEN
@@ -124,7 +125,7 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         voted_for=own.seat if own is not None and own.capacity is Capacity.ALTERNATE else "",
         is_former_opener=reader == decision.opened_by and Role.OPENER not in roles,
         has_cover_ended=bool(acting) and check_deputy_period(tx, decision, terms, reader) is not None,
-        not_yet=None if seats or acting else check_cover_started(tx, decision, terms, reader),
+        not_yet=None if seats or acting else unconfirmed or check_cover_started(tx, decision, terms, reader),
         proxies_to_cast=_list_proxies_to_cast(tx, facts, reader) if is_open else (),
     )
 

@@ -92,6 +92,8 @@ class DecisionFacts:
     """True if a vote was called on a proposal that the plan had already agreed."""
     needs_no_vote: bool = False
     """True while an open proposal is going to ratification as agreed in the plan, and no vote has been called."""
+    unconfirmed: frozenset[str] = frozenset()
+    """The deputies who cannot vote until their email address is confirmed. This affects who is asked, not the count."""
 
     @property
     def consenting(self) -> bool:

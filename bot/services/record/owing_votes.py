@@ -71,9 +71,11 @@ def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
     settled |= spoken_for(terms, facts)
     if facts.room is not None:
         there = {} if facts.room.agreed or facts.room.has_dispersed else facts.room.there
-        return tuple((s, p) for s, p in there.items() if s in terms.voters and s not in settled)
+        return tuple(
+            (s, p) for s, p in there.items() if s in terms.voters and s not in settled and p not in facts.unconfirmed
+        )
     settled |= facts.lapses.voteless.keys()
-    alternates = facts.alternates
+    alternates = {seat: person for seat, person in facts.alternates.items() if person not in facts.unconfirmed}
     return tuple(
         (seat, alternates.get(seat, person))
         for seat, person in facts.holders.items()
@@ -89,7 +91,7 @@ def list_outstanding_votes(terms: Terms, facts: DecisionFacts) -> tuple[str, ...
     if facts.room is None or facts.room.agreed:
         return ()
     record = build_record(facts)
-    able = {seat for seat, person in facts.room.there.items() if person not in facts.ruled.people}
+    able = {seat for seat, person in facts.room.there.items() if person not in facts.ruled.people | facts.unconfirmed}
     able -= {alternate.seat for alternate in record.alternates if alternate.attends}
     able |= {proxy.grantor for proxy in list_uncast_proxies(facts) if proxy.grantor not in facts.room.there}
     if terms.ballots.unit == "organisation":
@@ -112,6 +114,7 @@ def list_other_deputies(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, 
         (nomination.seat, nomination.person)
         for nomination in accepted
         if nomination.seat in seats
+        and nomination.person not in facts.unconfirmed
         and nomination.authority is not False
         and nomination.seat not in facts.ruled.barred({nomination.seat: nomination.person}, acting=True)
     )

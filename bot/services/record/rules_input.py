@@ -9,6 +9,7 @@ from bot.rules.decision.missed import exclude_lapsed
 from bot.rules.decision.stages import find_objectors
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
 from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Capacity, Choice, Proxy, Record, Ruling, Weighed
+from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import put_there
 from bot.services.people.missed import lapsed_on
 from bot.services.people.on_decision import doubled_seats, find_urgent_seat, get_seat_holders
@@ -77,8 +78,14 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         needs_no_vote=can_call_vote(terms, decision, steps),
         wants_reasons="against" in (terms.ballots.reasons or ()),
     )
-    facts = _infer_weighing(_mark_second_hand_presence(facts, terms), terms)
+    facts = _mark_unconfirmed(tx, _infer_weighing(_mark_second_hand_presence(facts, terms), terms))
     return replace(facts, denials=tx.denials(decision.id)) if facts.presence_unsure else facts
+
+
+def _mark_unconfirmed(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
+    deputies = {nomination.person for nomination in facts.nominations if facts.decision.closed_at is None}
+    unconfirmed = frozenset(person for person in deputies if is_unconfirmed_on(tx, facts.decision, person))
+    return replace(facts, unconfirmed=unconfirmed) if unconfirmed else facts
 
 
 def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:

@@ -12,6 +12,7 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Capacity, CastingEnd, Choice, Ruling
 from bot.services.common.permissions import not_met
 from bot.services.matters.interests import get_interest_id, list_interests
+from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import days_off
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.presiding import Presider, presider, presides_there
@@ -75,6 +76,8 @@ def _is_ruled_out(tx: Transaction, facts: DecisionFacts, candidate: Presider) ->
     """Return whether a ruling on this vote, or one on its matter since, bars the person or the member they act for."""
     is_deputy = facts.room is not None and candidate.seat in facts.room.sent
     if candidate.seat in facts.ruled.barred({candidate.seat: candidate.person}, acting=is_deputy):
+        return True
+    if is_deputy and is_unconfirmed_on(tx, facts.decision, candidate.person):
         return True
     member = facts.holders.get(candidate.seat) if is_deputy else None
     return any(

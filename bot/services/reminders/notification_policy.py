@@ -73,6 +73,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("browser-new", "browser-disowned"),
     ),
     Told(
+        what="A deputy's email address needs confirming",
+        who="the officers who may confirm it, and the member; then the member and the deputy",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("address-check", "address-check-news"),
+    ),
+    Told(
         what="An email address changes",
         who="those who must agree; then the channel and both addresses",
         when=AT_ONCE,

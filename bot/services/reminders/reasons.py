@@ -27,6 +27,8 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "rules-left": (ACTED, ""),
     **dict.fromkeys(("appointed", "body-joined", "members-changed", "seat-follows"), (ACTED, "membership")),
     "address-entered": (ACTED, ""),
+    "address-check": (OWED, ""),
+    "address-check-news": (ACTED, ""),
     "address-asked": (OWED, "membership"),
     **dict.fromkeys(("address-answered", "address-changed", "address-ended", "address-given"), (ACTED, "membership")),
     **dict.fromkeys(("browser-new", "browser-disowned"), (ACTED, "")),

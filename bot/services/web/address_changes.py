@@ -19,12 +19,14 @@ from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.messages import describe_body, list_members, notify_about_body, notify_channel
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.people.address_checks import announce_answer
 from bot.services.people.addresses import (
     add_outside_person,
     approve_address,
     are_independent,
     end_address,
     end_browsers,
+    find_unconfirmed,
     give_address,
     store_person,
     unlink_account,
@@ -177,9 +179,12 @@ def apply_change(tx: Transaction, change: AddressChange) -> None:
     end_browsers(tx, change.person)  # Someone who has left Slack has no address to end.
     if person is not None and person.kind is not PersonKind.OUTSIDE:
         _leave_slack(tx, person)
-    give_address(tx, change.person, change.email)
+    was_unconfirmed = not change.is_own and find_unconfirmed(tx, change.body, change.person) is not None
+    address = give_address(tx, change.person, change.email)
     if not change.is_own:
         approve_address(tx, change.person)
+    if was_unconfirmed:
+        announce_answer(tx, address, is_confirmed=True)
     announce_change(tx, change.person, old, "own" if change.is_own else "changed", by=change.agreed_by.split())
 
 
@@ -207,6 +212,14 @@ def announce_change(tx: Transaction, person: str, old: Address | None, how: str,
             notify_about_body(tx, "address-ended", body, person, about, data={**own, "address": old.id})
         if how == "changed" and ((waits := what_waits(tx, body, person))["votes"] or body is bodies[0]):
             notify_about_body(tx, "address-given", body, person, f"{about}:{body.id}", data=own | waits)
+
+
+def forward_address_changes(tx: Transaction, body: str) -> None:
+    """Send a body's open requests to anyone who can now approve them and has not been asked."""
+    for listed in tx.address_changes():
+        change = tx.lock_address_change(listed.id) if listed.body == body else None
+        if change and change.ended_at is None and _list_awaited(tx, change).keys() - change.asked.split():
+            _ask_for_approval(tx, change)
 
 
 def close_requests(tx: Transaction, person: str) -> None:

@@ -65,6 +65,7 @@ duty-missed-meetings = Holi am absenoldeb cyson
 duty-member-absent = Holi am absenoldeb cyson aelod
 duty-member-taken-up = Rhoi absenoldeb aelod ar yr agenda
 duty-sub-group-end = Dod ag is-grŵp i ben neu ei ymestyn
+duty-check-address = Cadarnhau cyfeiriad e-bost
 duty-second-person = Cymeradwyo newid i’r aelodaeth
 duty-activate = Cymeradwyo’r rheolau newydd
 duty-activate-new = Cymeradwyo pwyllgor newydd

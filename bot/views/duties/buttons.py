@@ -83,6 +83,7 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "sub-group": (("group.change", "button-group-change"), ("group.end", "button-group-end")),
     "name-alternate": (("acting.name", "duty-alternate"),),
     "second": (("handover.agree", "button-handover-agree"), ("handover.decline", "button-handover-decline")),
+    "check-address": (("address.review", "button-task-review"),),
     "appoint": (("members.appoint", "button-task-appoint"),),
     "action": (("action.done", "button-done"),),
     "call-asked": (("petition.call", "button-set-date"),),

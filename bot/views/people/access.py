@@ -10,6 +10,7 @@ from bot.views.bodies.changes import list_open_votes
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, actions, button, menu, note, row_button, section
 from bot.views.components.message_data import Data, text_of
+from storage.facts.addresses import Address
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -123,6 +124,47 @@ def render_request(_brief: object, data: Data, words: Words) -> Message:
     return note(lines, row) if state in ("asked", "waiting") else note([lines[2], *lines[:2], lines[3]])
 
 
+def render_check(_brief: object, data: Data, words: Words) -> Message:
+    """Ask an officer to confirm a deputy's address, or show the answer. A refused address can still be put right."""
+    state, facts = text_of(data, "state"), _read_check(data)
+    entered = words.say("address-entered", email=own(text_of(data, "email"), MAX_EMAIL), **facts)
+    lines = [words.say(f"address-check-{state}", **facts), entered, words.say(f"address-check-{state}.effect", **facts)]
+    if state == "confirmed":
+        return note(lines)
+    return note(
+        lines, _render_check_buttons(text_of(data, "body"), text_of(data, "person"), words, can_refuse=state == "asked")
+    )
+
+
+def render_check_page(body: str, address: Address, words: Words) -> Block:
+    facts = {"who": person(address.person), "by": person(address.entered_by), "email": own(address.email, MAX_EMAIL)}
+    page = pages.page(
+        words, "own-address", [words.say(f"address-check-asked.{part}", **facts) for part in ("page", "effect")]
+    )
+    return {**page, "blocks": [*page["blocks"], _render_check_buttons(body, address.person, words, can_refuse=True)]}
+
+
+def render_check_news(_brief: object, data: Data, words: Words) -> Message:
+    """Tell a deputy or their member how the check of the address stands."""
+    key, facts = f"address-check-{text_of(data, 'state')}", _read_check(data)
+    return note([words.say(f"{key}.{'deputy' if data.get('is_own') else 'member'}", **facts), facts["body"]])
+
+
+def _read_check(data: Data) -> dict[str, str]:
+    fields = {"who": "person", "by": "by", "officer": "answered_by"}
+    return {name: person(text_of(data, key)) for name, key in fields.items()} | {
+        "body": own(text_of(data, "body_name"), 100)
+    }
+
+
+def _render_check_buttons(body: str, deputy: str, words: Words, *, can_refuse: bool) -> Block:
+    names = ("confirm", "refuse" if can_refuse else "change")
+    return actions(
+        "address",
+        *(button(f"address.{name}", words.say(f"button-address-{name}"), f"{body}:{deputy}") for name in names),
+    )
+
+
 def render_change(_brief: object, data: Data, words: Words) -> Message:
     """Tell a channel how someone's address changed, and who agreed."""
     facts = {"who": person(text_of(data, "person")), "successor": person(text_of(data, "successor"))}
@@ -154,6 +196,8 @@ MESSAGES = {
     "browser-disowned": render_disowned,
     "address-asked": render_request,
     "address-answered": render_request,
+    "address-check": render_check,
+    "address-check-news": render_check_news,
     "address-changed": render_change,
     "address-ended": render_ended,
     "address-given": render_given,

@@ -1,0 +1,143 @@
+"""A deputy at a typed email address has no part in confidential business until another officer confirms it."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.services.alternates.nominations import (
+    AnswerNomination,
+    NominateAlternate,
+    answer_nomination,
+    nominate_alternate,
+)
+from bot.services.duties.owed import owed_by
+from bot.services.meetings.attendance import NoteActing, note_acting
+from bot.services.people.addresses import add_outside_person, give_address
+from bot.services.web.address_changes import (
+    AnswerAddressChange,
+    AskToChangeAddress,
+    answer_address_change,
+    ask_to_change_address,
+)
+from bot.services.web.deputy_addresses import (
+    AnswerAddressCheck,
+    ReviewAddresses,
+    answer_address_check,
+    review_addresses,
+)
+from bot.text import words
+from bot.views.messages import render
+from tests.services.meeting_world import LEAD, gathered, put
+from tests.services.minutes.stored_world import change
+from tests.services.participation.test_leaving import seat_person
+from tests.services.secrecy.months import accepted
+from tests.services.secrecy.test_deputies_and_leavers import (
+    DENTIST,
+    SECRET,
+    cover,
+    make_confidential,
+    reads_item,
+    reads_vote,
+)
+from tests.services.world import OTHER, SECRETARY, Query
+
+
+async def enter(world, by=DENTIST):
+    return await world.do(
+        lambda tx, _: add_outside_person(tx, name="Nia Puw", email="nia@example.org").id, Query, by, request=""
+    )
+
+
+async def check(world, deputy, by=SECRETARY, *, confirm=True):
+    return await world.do(answer_address_check, AnswerAddressCheck, by, body=world.body, person=deputy, confirm=confirm)
+
+
+async def list_task_owners(world):
+    tasks = await world.look(lambda tx: owed_by(tx, tx.body(world.body), tx.now(), tx.now() + timedelta(days=30)))
+    return {owner for task in tasks if task.name == "check-address" for owner in task.owners}
+
+
+async def list_told(world, kind, state):
+    return {message["to"] for message in await world.parcels(kind) if message["data"]["state"] == state}
+
+
+@pytest.mark.parametrize("scope", [{"scope": "period", "last": "2026-12-31"}, {"scope": "standing"}, None])
+async def test_the_member_is_asked_for_a_confidential_vote_until_the_address_is_confirmed(world, scope):
+    deputy, decision = await enter(world), await world.opened(**SECRET)
+    if scope:
+        await cover(world, deputy, **scope)
+        accepted(await world.vote(await world.opened(), deputy))
+    else:
+        asked = await world.do(nominate_alternate, NominateAlternate, DENTIST, decision=decision, person=deputy)
+        accepted(await world.do(answer_nomination, AnswerNomination, deputy, nomination=asked.nomination, accept=True))
+    assert await list_told(world, "address-check", "asked") == await list_task_owners(world) == {LEAD, SECRETARY}
+    assert await list_told(world, "address-check-news", "asked") == {DENTIST}
+    assert not await reads_vote(world, decision, deputy)
+    assert (await world.vote(decision, deputy)).finding.code == "address-unconfirmed"
+    assert [(await world.brief(decision, person)).reader.owes for person in (DENTIST, deputy)] == [True, False]
+    request = next(message for message in await world.parcels("alternate-answered") if message["to"] == deputy)
+    shown = str(render("alternate-answered", await world.brief(decision, deputy), request["data"], (words(),)).blocks)
+    assert ("has not confirmed your email address" in shown, "vote.for" in shown) == (True, False)
+
+    assert await check(world, deputy) is None
+    assert await list_told(world, "address-check-news", "confirmed") == {DENTIST, deputy}
+    assert not await list_task_owners(world)
+    assert await reads_vote(world, decision, deputy)
+    accepted(await world.vote(decision, deputy))
+
+
+async def test_a_deputy_typed_in_at_a_meeting_needs_another_officer(world):
+    meeting, deputy = await gathered(world), await enter(world, LEAD)
+    item = await make_confidential(world, meeting)
+    accepted(await world.do(note_acting, NoteActing, LEAD, meeting=meeting, seat="third-sector", person=deputy))
+    assert await list_told(world, "address-check", "asked") == {SECRETARY}
+    codes = [(await check(world, deputy, by)).finding.code for by in (LEAD, DENTIST, deputy)]
+    assert codes == ["address-check-by-another", "not-in-charge", "not-in-charge"]
+    motion = (await put(world, meeting)).decision
+    assert not await reads_item(world, item, deputy)
+    assert (await world.vote(motion, deputy)).finding.code == "address-unconfirmed"
+    await check(world, deputy)
+    assert await reads_item(world, item, deputy)
+    accepted(await world.vote(motion, deputy))
+
+
+async def test_a_refused_address_stays_out_until_two_officers_correct_it(world):
+    deputy, decision = await enter(world), await world.opened(**SECRET)
+    await cover(world, deputy)
+    await check(world, deputy, confirm=False)
+    assert await list_told(world, "address-check-news", "refused") == {DENTIST, deputy}
+    assert not await list_task_owners(world)
+    await world.do(lambda tx, _: give_address(tx, deputy, "own@example.org").id, Query, deputy, request="")
+    assert not await reads_vote(world, decision, deputy)
+    facts = {"body": world.body, "person": deputy, "email": "right@example.org"}
+    asked = await world.do(ask_to_change_address, AskToChangeAddress, SECRETARY, **facts)
+    await seat_person(world, "lead")
+    await world.do(review_addresses, ReviewAddresses, "", body=world.body)
+    assert await world.do(answer_address_change, AnswerAddressChange, OTHER, change=asked.change, agree=True) is None
+    assert await reads_vote(world, decision, deputy)
+    assert await list_told(world, "address-check-news", "confirmed") == {DENTIST, deputy}
+
+
+async def test_the_request_passes_to_a_new_chair(world):
+    deputy = await enter(world)
+    await cover(world, deputy)
+    await seat_person(world, "lead")
+    assert OTHER in await list_told(world, "address-check", "asked")
+    assert (await check(world, deputy, LEAD)).finding.code == "not-in-charge"
+
+
+async def test_a_deputy_from_before_the_upgrade_finishes_only_the_votes_that_were_open(world):
+    deputy = await enter(world)
+    await cover(world, deputy)
+    await change(world, lambda tx: tx.update_address(tx.address_of(deputy).id, check_from=None))
+    before = await world.opened(**SECRET)
+    world.now += timedelta(minutes=1)
+    await world.do(review_addresses, ReviewAddresses, "", body=world.body)
+    after = await world.opened(title="Parking", text="Repaint the bays.", confidential="A tender")
+    world.now += timedelta(days=1)
+    await world.do(review_addresses, ReviewAddresses, "", body=world.body)
+    assert [await reads_vote(world, decision, deputy) for decision in (before, after)] == [True, False]
+    accepted(await world.vote(before, deputy))
+    assert (await world.vote(after, deputy)).finding.code == "address-unconfirmed"
