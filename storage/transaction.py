@@ -122,6 +122,14 @@ class Transaction(
         """
         outbox.redraw(self._link, self.team, self.now(), decision=decision, to=to, key=key)
 
+    def redraw_status(self, decision: str) -> None:
+        """Queue a re-render of every sent message that says how a decision stands (see `SHOWS_STATUS`)."""
+        outbox.redraw_status(self._link, self.team, self.now(), decision)
+
+    def status_messages(self, decision: str, kind: str) -> list[outbox.StatusMessage]:
+        """Return a decision's messages of one of the kinds in `SHOWS_STATUS`, whether or not they have been sent."""
+        return outbox.list_status_messages(self._link, self.team, decision, kind)
+
     def finish(self, answer: Any) -> None:
         """Write the result to the inbox, then the outbox messages and audit events. Only the store calls this."""
         inbox.store_result(self._link, self.act, answer)

@@ -101,6 +101,7 @@ def describe_news(kind: str, about: Subject, data: Data) -> str:
     if kind in TOLD_AGAIN:
         return message.text
     is_over = kind == "matter-told" and isinstance(about, DecisionBrief) and about.state is not DecisionState.OPEN
+    is_over |= kind == "casting-request" and isinstance(about, DecisionBrief) and about.casting_voter is None
     is_asking = not is_over and any(block["type"] == "actions" for block in message.blocks)
     return re.split(r": |\n", message.text)[0] if is_asking else ""
 

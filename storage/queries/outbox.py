@@ -8,14 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import Table, and_, bindparam, case, literal_column, or_, select, text, update
 
 from storage import tables as t
 from storage.database.connection import DbConnection, Prepared
 from storage.facts import OutboxMessage
-from storage.tables.ledger import ASKING
+from storage.tables.ledger import ASKING, SHOWS_STATUS
 
 TABLE: Table = t.table_of(t.Outbox)
 _INSERT_COLUMNS = ("team", "id", "key", "kind", "body", "to", "decision", "data", "reminder", "ready_at")
@@ -163,6 +163,30 @@ _of_key = (*_sent_or_waiting, TABLE.c.key == bindparam("by_key"))
 _REDRAW_ONE = Prepared(update(TABLE).where(*_of_key).values(REDRAW_VALUES))
 _FIND_LOCATION = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent))
 _DETACH = Prepared(update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent"))
+_shows_status = (TABLE.c.decision == bindparam("by_decision"), text(SHOWS_STATUS))
+_REDRAW_STATUS = Prepared(update(TABLE).where(*_sent_or_waiting, *_shows_status).values(REDRAW_VALUES))
+_SELECT_STATUS = Prepared(
+    select(TABLE.c.key, TABLE.c.to, TABLE.c.data).where(
+        TABLE.c.team == bindparam("by_team"), TABLE.c.kind == bindparam("by_kind"), *_shows_status
+    )
+)
+
+
+class StatusMessage(NamedTuple):
+    """A queued or sent message that says how a decision stands."""
+
+    key: str
+    to: str
+    data: Mapping[str, object]
+
+
+def list_status_messages(link: DbConnection, team: str, decision: str, kind: str) -> list[StatusMessage]:
+    return [StatusMessage(*row) for row in link.rows(_SELECT_STATUS, by_team=team, by_decision=decision, by_kind=kind)]
+
+
+def redraw_status(link: DbConnection, team: str, now: datetime, decision: str) -> None:
+    link.change(_REDRAW_STATUS, by_team=team, by_decision=decision, now=now)
+    link.posted = True
 
 
 def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", to: str = "", key: str = "") -> None:

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.services.common.cover import is_current, is_in_force, list_accepted_cover
 from bot.services.common.outside_copies import copy_outside, list_outside
-from bot.services.common.roles import Role
 from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
@@ -172,9 +171,7 @@ def is_decided_alone(tx: Transaction, decision: Decision) -> bool:
 
 def refresh_result(tx: Transaction, decision: Decision) -> None:
     """Refresh the result after a later event, both in the channel and in the direct messages that reported it."""
-    secretariat = tx.officers(decision.body, Role.SECRETARIAT)
-    for person in {decision.opened_by, *list_members(tx, decision.body), *list_deputies(tx, decision), *secretariat}:
-        tx.redraw(key=f"result-notice:{decision.id}:{person}")
+    tx.redraw_status(decision.id)
     _send_result_outside(tx, decision)
     if is_decided_alone(tx, decision):
         tx.redraw(key=f"result:{decision.id}")  # earlier versions posted one

@@ -25,9 +25,7 @@ def retire(tx: Transaction, facts: DecisionFacts) -> None:
     if not is_crowd(facts.ballots):
         _refresh_receipts(tx, facts)
     redraw_rulings(tx, facts)
-    if decision.confidential is not None:  # Someone who has left since the opening has a private copy too.
-        for elector in facts.electorate:
-            tx.redraw(key=f"matter-told:{decision.id}:{elector.person}")
+    tx.redraw_status(decision.id)
     refresh_cover_messages(tx, decision)
 
 

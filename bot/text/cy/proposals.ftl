@@ -105,7 +105,7 @@ urgent-proposed = ⏳ Mae’r cadeirydd yn bwriadu gweithredu
 urgent-fallen = ❌ Nid yw cam y cadeirydd wedi dod i rym
 urgent-by = Penderfynwr: { $who }
 urgent-why = Pam na allai aros:
-urgent-while = Mae’r aelodau’n dal i bleidleisio ar yr un busnes ({ $ref }).
+urgent-while = Ar y pryd, roedd yr aelodau’n dal i bleidleisio ar yr un busnes ({ $ref }).
 urgent-before = Canlyniad cynharach ar yr un busnes: { $result } ({ $ref }).
 
 ## Earlier business

@@ -106,7 +106,7 @@ urgent-proposed = ⏳ Chair’s action proposed
 urgent-fallen = ❌ Chair’s action not taken
 urgent-by = By { $who }
 urgent-why = Why it couldn’t wait:
-urgent-while = Members are still voting on the same business ({ $ref }).
+urgent-while = At the time, members were still voting on the same business ({ $ref }).
 urgent-before = Earlier result on the same business: { $result } ({ $ref }).
 
 ## Earlier business

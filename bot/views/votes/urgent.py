@@ -47,7 +47,7 @@ def _is_chairs_action(brief: DecisionBrief) -> bool:
 
 
 def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Message:
-    """Announce a chair's action to the channel and to each member. The channel's copy is updated when it is signed."""
+    """Announce a chair's action to the channel and to each member. Every copy is updated when it is signed."""
     heading, title = words.say(choose_urgent_key(_choose_heading(brief), brief.terms)), own(brief.title, TITLE)
     facts = join_facts(get_cost(brief, words), words.say("urgent-by", who=by_name(brief, brief.opened_by)))
     text = own_lines(brief.text, TEXT, words.say("cut-here-closed"))
