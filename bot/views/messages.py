@@ -170,7 +170,7 @@ RENDER: Mapping[str, Render] = {
     "signatory-missing": _require_decision(signing.signatory_missing),
     "signature-given": _require_decision(answers.signature_given),
     "ratification-prompt": _require_decision(ratification.ratification_prompt),
-    "ratification-notice": _require_decision(ratification.render_notice),
+    "ratification-notice": _require_decision(ratification.render_current_notice),
     "ratified": _require_decision(answers.ratified),
     "not-ratified": _require_decision(ratification.render_stop_notice),
     "withdrawn": _require_decision(answers.withdrawn),
@@ -264,7 +264,10 @@ RENDER_DAILY: Mapping[str, Render] = {"digest": lambda brief, _data, words: dige
 
 RENDER_EXPIRED = dict.fromkeys(
     ("reminder", "nudge", "card-direct", "proxy-reminder", "matter-told"), _require_decision(requests.spent)
-) | {"meeting-tomorrow": _require_meeting(tomorrow.render_expired)}
+) | {
+    "meeting-tomorrow": _require_meeting(tomorrow.render_expired),
+    "ratification-notice": _require_decision(ratification.render_expired_notice),
+}
 """Replacements for messages that have been sent and no longer ask anything of their reader."""
 
 

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.hours import morning, working_day
 from bot.services.common.messages import notify
 from bot.services.people.at_meeting import days_off
+from bot.services.record.outdated_notices import NOTICE, find_meeting_change, retire_outdated_notices
 from bot.services.record.ratification_meetings import list_prompted
 from storage.facts import ItemKind, ItemState
 
@@ -44,11 +45,12 @@ def has_notices_due(tx: Transaction, body: str) -> bool:
 
 def send_notices(tx: Transaction, body: str) -> None:
     for decision, person, about, data in list(_list_unsent(tx, body)):
-        notify(tx, "ratification-notice", decision, person, about, data=data)
+        retire_outdated_notices(tx, decision)  # The meeting may have moved under an earlier release.
+        notify(tx, NOTICE, decision, person, about, data=data)
 
 
 def _list_unsent(tx: Transaction, body: str) -> Iterator[tuple[Decision, str, str, dict[str, object]]]:
-    """Yield each notice that is due. A decision gets one, before the first meeting that is to ratify it."""
+    """Yield each notice that is due. A decision gets one, and another only if that meeting is moved or cancelled."""
     for meeting in list_coming_meetings(tx, body):
         agenda = (item for item in tx.items(meeting.id) if item.state not in _UNLISTED)
         for number, item in enumerate(agenda, 1):
@@ -56,8 +58,9 @@ def _list_unsent(tx: Transaction, body: str) -> Iterator[tuple[Decision, str, st
             decision = tx.decision(item.decision) if is_pending else None
             if decision is None or tx.now() < compute_notice_time(tx.terms_on(decision), meeting):
                 continue
-            about = decision.id
+            notices = tx.status_messages(decision.id, NOTICE)
             data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), "item": number}
             for person in list_prompted(tx, decision, meeting):
-                if tx.posted_at(f"ratification-notice:{about}:{person}") is None:
-                    yield decision, person, about, data
+                earlier = [notice for notice in notices if notice.to == person]
+                if all(find_meeting_change(tx, decision, notice) for notice in earlier):
+                    yield decision, person, f"{decision.id}:{len(earlier)}" if earlier else decision.id, data

@@ -22,6 +22,7 @@ from bot.services.people.presiding import in_the_chair
 from bot.services.people.seats import seated_under
 from bot.services.people.short_notice import find_lack_of_consent
 from bot.services.record.outcomes import ended
+from bot.services.record.outdated_notices import retire_outdated_notices
 from bot.services.record.presence_denials import fallen, ratified_since
 from bot.services.record.ratification_roll import asked_at
 from bot.services.record.ratification_votes import too_few
@@ -244,3 +245,4 @@ def name_next_meeting(tx: Transaction, body: str) -> None:
         waits = outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
         if waits and ratified_since(tx, decision) is None:
             refresh_result(tx, decision)
+            retire_outdated_notices(tx, decision)

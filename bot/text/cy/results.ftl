@@ -471,6 +471,10 @@ ratification-waiting = { $count ->
 ratification-short = Ar ôl y dyfarniad, nid yw’r canlyniad a gofnodwyd yn cyfrif. { $why }
 button-not-go-ahead = Ni chafodd ei gynnal
 ratification-waits = Canlyniad wedi’i gofnodi. Mae’n dibynnu ar ddyfarniad ar fuddiant ({ $seats }).
+ratification-changed = { $change ->
+    [cancelled] Mae’r cyfarfod a oedd i gadarnhau hyn wedi’i ganslo.
+   *[moved] Mae’r cyfarfod sydd i gadarnhau hyn wedi symud.
+ }
 ratification-moved = Mae’r cadarnhau wedi symud i gyfarfod diweddarach.
 ratification-not-needed = Nid oes angen cadarnhau hyn mwyach.
 ratification-recorded-done = { $ratified ->

@@ -499,6 +499,10 @@ ratification-waiting = { $count ->
 ratification-short = After the ruling, the recorded outcome does not count. { $why }
 button-not-go-ahead = It didn’t go ahead
 ratification-waits = Outcome recorded. It depends on a ruling on the interest of { $seats }.
+ratification-changed = { $change ->
+    [cancelled] The meeting that was to ratify this has been cancelled.
+   *[moved] The meeting that is to ratify this has moved.
+ }
 ratification-moved = Ratification has moved to a later meeting.
 ratification-not-needed = This no longer needs ratifying.
 ratification-recorded-done = { $ratified ->

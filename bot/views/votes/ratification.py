@@ -19,6 +19,18 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
 
 
+def render_current_notice(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
+    """Render the notice of a ratification, or None if the meeting has changed or has nothing left to answer."""
+    is_overtaken = brief.dispute is not None and brief.dispute.overtaken
+    return None if data.get("change") or brief.ratification or is_overtaken else render_notice(brief, data, words)
+
+
+def render_expired_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Replace a notice that no longer applies. It gives no date for the meeting, which may move again."""
+    lead = _describe_answer(brief, "", words) or words.say("ratification-changed", change=text_of(data, "change"))
+    return compose_about(brief, words, lead, buttons.explain(brief, words), facts=[get_cost(brief, words)])
+
+
 def render_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the Chair, a few days ahead, that a decision is on the agenda for ratification."""
     held_at, meeting = _read_meeting_time(brief, data), text_of(data, "meeting")
