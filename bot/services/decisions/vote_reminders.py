@@ -17,6 +17,7 @@ from bot.services.people.presiding import presiding_over
 from bot.services.record.awaited_rulings import missing_rulings
 from bot.services.record.owing_votes import list_other_deputies, owing, reminder_key, unused_proxies
 from bot.services.record.rules_input import load_facts
+from bot.services.record.urgency import TIME_TO_ACT, compute_last_call, is_short
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
 
@@ -34,6 +35,8 @@ CUTOFF_MINUTES = 15
 MIN_TOLERANCE = timedelta(minutes=30)
 OPENED = "opened"
 """The reminder slot for the requests sent when a vote opens."""
+LAST_CALL = "last-call"
+"""The reminder slot of a vote that is too short for reminders counted in days."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,7 +112,18 @@ def list_opening_requests(tx: Transaction, decision: Decision) -> list[Asked]:
 
 
 def reminder_times(terms: Terms, decision: Decision) -> tuple[tuple[str, datetime], ...]:
-    """Return a decision's reminder slots with their times, earliest first. Days are counted in its time zone.
+    """Return a decision's reminder slots with their times, earliest first.
+
+    A short vote has only its last call. So has one whose reminders would all come before, or just after, it opens.
+    """
+    slots, start = _list_daily_slots(terms, decision), decision.votes_from or decision.opened_at
+    are_too_early = bool(slots) and all(at < start + TIME_TO_ACT for _, at in slots)
+    last_call = compute_last_call(terms, decision) if are_too_early or is_short(terms, decision) else None
+    return slots if last_call is None else ((LAST_CALL, last_call),)
+
+
+def _list_daily_slots(terms: Terms, decision: Decision) -> tuple[tuple[str, datetime], ...]:
+    """Return the reminder slots that the terms set. Days are counted in the decision's time zone.
 
     Each time is moved into working hours, and back to the previous working day if it falls on a day off, unless the
     vote would not be open yet.

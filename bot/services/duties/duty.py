@@ -30,6 +30,8 @@ _OWNERS, _DECLARER, _PENCE = "owners", "declarer", "pence"
 
 COVER_BEGINS, COVER_ENDS, TO_RATIFY = "cover-begins", "cover-ends", "to-ratify"
 """Also stored with a task's words: the period of a request for cover, and how many decisions await a meeting."""
+IS_URGENT = "is-urgent"
+"""Among the words of a task to vote if the vote is urgent."""
 
 NO_DAY = datetime.max.replace(tzinfo=UTC)
 """The deadline of an undated duty, which is never overdue and sends no reminders."""

@@ -6,13 +6,14 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Unpack
 
 from bot.services.duties.body_that_day import on_decision
-from bot.services.duties.duty import NO_DAY
+from bot.services.duties.duty import IS_URGENT, NO_DAY
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.presiding import presider, presiding_over
 from bot.services.people.seats import seated_under
 from bot.services.record.awaited_rulings import to_rule
 from bot.services.record.owing_votes import act_owed, list_other_deputies, owing, unused_proxies
 from bot.services.record.rules_input import load_facts
+from bot.services.record.urgency import is_urgent
 from storage.facts import DecisionState, OfferState
 
 if TYPE_CHECKING:
@@ -78,6 +79,8 @@ def _list_vote_duties(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> 
     on, act = here.last_day(closes), act_owed(terms, facts)
     fields: DutyFields = {**on_decision(decision), "since": decision.opened_at, "due": closes, "subject": decision.id}
     fields |= {"clause": clause, "ladder": _get_ladder(here, terms, facts)}
+    if is_urgent(terms, decision):
+        fields["words"] = {**here.terms.words, IS_URGENT: "yes"}
     deputies = list_other_deputies(terms, facts)
     owners = dict(reversed(deputies)) | dict(owing(terms, facts))  # A deputy owes it if the member is ruled out.
     for seat, person in owners.items():

@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.periods import discussion
 from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.facts.findings import Finding
+from bot.services.record.urgency import is_urgent
+from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -28,6 +30,8 @@ class Periods:
     unopposed: bool = False
     """The time for a veto has passed."""
     sent_above: bool = False
+    is_urgent: bool = False
+    """It is an urgent vote, and is still open."""
 
 
 NO_PERIODS = Periods()
@@ -41,6 +45,7 @@ def periods_of(tx: Transaction, decision: Decision, outcome: Outcome | None, now
         extended=decision.extended_at is not None,
         veto_until=decision.veto_until,
         unopposed=decision.unopposed_at is not None,
+        is_urgent=decision.state is DecisionState.OPEN and is_urgent(tx.terms_on(decision), decision),
         sent_above=above and any(sent.id == decision.id for sent in tx.sent_up(decision.body)),
     )
 

@@ -32,7 +32,7 @@ TABLE: tuple[Told, ...] = (
     Told(
         what="A vote between meetings opens",
         who="everyone who can vote",
-        when=f"{BY_DAY}, and on the last working day before it closes",
+        when=f"{BY_DAY}, and on the last working day before it closes (three working hours before, for a short vote)",
         weight=Weight.ASKS,
         kinds=("reminder", "proxy-reminder", "proxy-ballot", "vote-asked", "rule-changed", "card-direct"),
     ),

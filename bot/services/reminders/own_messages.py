@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from bot.services.decisions.vote_reminders import LAST_CALL
+
 if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import date, datetime
@@ -66,9 +68,10 @@ class RepeatQuery:
 
 
 def is_scheduled_reminder(message: OutboxMessage) -> bool:
-    """Return whether a message is an unsent vote reminder from the terms' schedule, whose slots are named like "1d"."""
+    """Return whether a message is an unsent vote reminder: a last call, or one of the terms' slots such as "1d"."""
     is_reminder = message.kind in {"reminder", "proxy-reminder"} and not message.sent_ts
-    return is_reminder and str(message.data.get("slot", "")).removesuffix("d").isdigit()
+    slot = str(message.data.get("slot", ""))
+    return is_reminder and (slot == LAST_CALL or slot.removesuffix("d").isdigit())
 
 
 def repeats_request(tx: Transaction, query: RepeatQuery) -> bool:

@@ -3,6 +3,10 @@
 ## The card
 
 card-answer-by-text = Ymatebwch erbyn { $moment }
+card-urgent-vote = Brys: pleidleisiwch erbyn { $moment }
+card-urgent-consent = Brys: ymatebwch erbyn { $moment }
+card-urgent-call-vote = Brys: gall unrhyw aelod alw pleidlais cyn { $moment }
+card-urgent-closes = Brys: yn cau { $moment }
 card-being-recorded = Mae pleidleisiau’r cyfarfod yn cael eu cofnodi
 card-respond-now = Ymatebwch nawr
 card-members-present = Ar agor i’r aelodau sy’n bresennol

@@ -3,6 +3,10 @@
 ## The card
 
 card-answer-by-text = Respond by { $moment }
+card-urgent-vote = Urgent: vote by { $moment }
+card-urgent-consent = Urgent: respond by { $moment }
+card-urgent-call-vote = Urgent: any member can call a vote until { $moment }
+card-urgent-closes = Urgent: closes { $moment }
 card-being-recorded = Votes from the meeting are being recorded
 card-respond-now = Respond now
 card-members-present = Open to members present

@@ -76,13 +76,15 @@ def by_when(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
     """Say what to do and by when. With `live`, Slack writes a near deadline as "today" or "tomorrow"."""
     moment = closing_time(brief, words, live=live)
     if brief.needs_no_vote:
-        return words.say("card-call-vote-by", moment=moment)
+        return words.say("card-urgent-call-vote" if brief.periods.is_urgent else "card-call-vote-by", moment=moment)
     if brief.periods.discussed_until:
         return discussed(brief, words)
     if brief.is_being_recorded:
         return words.say("card-being-recorded")
     if brief.closes_at is None:
         return words.say("card-respond-now" if brief.consenting else "task-vote-now")
+    if brief.periods.is_urgent:
+        return words.say("card-urgent-consent" if brief.consenting else "card-urgent-vote", moment=moment)
     return words.say("card-answer-by-text" if brief.consenting else "told-appointed-vote", moment=moment)
 
 

@@ -116,9 +116,8 @@ def _render_show_all(block_id: str, count: int, words: Words) -> Block:
 
 
 def _render_open_vote(vote: DecisionBrief, words: Words) -> Block:
-    closes = (
-        words.say("details-closes", moment=words.live_deadline(vote.closes_at, vote.zone)) if vote.closes_at else ""
-    )
+    deadline = "card-urgent-closes" if vote.periods.is_urgent else "details-closes"
+    closes = words.say(deadline, moment=words.live_deadline(vote.closes_at, vote.zone)) if vote.closes_at else ""
     voted, total = count_turnout(vote)
     has_voted = vote.reader is not None and vote.reader.my_ballot is not None and not vote.consenting
     key = "home-responded" if vote.consenting else "home-voted-with-you" if has_voted else "home-voted"

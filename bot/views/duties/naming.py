@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import ends
-from bot.services.duties.duty import COVER_BEGINS, COVER_ENDS, TO_RATIFY
+from bot.services.duties.duty import COVER_BEGINS, COVER_ENDS, IS_URGENT, TO_RATIFY
 from bot.text import Words, own, person
 from bot.views.components.cover import span
 from bot.views.decisions.layout import join_facts
@@ -86,6 +86,8 @@ def format_due(duty: Duty, words: Words, *, late: bool, earlier: Sequence[Duty] 
         return overdue if plain else f"⚠️ {overdue}"
     is_whole_day = duty.due == ends(duty.on, ZoneInfo(duty.zone))
     deadline = words.due(duty.on) if is_whole_day else words.live_deadline(duty.due, duty.zone)
+    if IS_URGENT in duty.words:
+        return words.say("card-urgent-vote" if duty.name == "vote" else "card-urgent-consent", moment=deadline)
     return words.say(f"task-due-{duty.name}" if duty.name in VOTES else "task-due", deadline=deadline)
 
 

@@ -79,7 +79,7 @@ def _render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool) -> l
         rule = discussion(brief.terms, brief.terms.classes[brief.opened_as or brief.decision_class], brief.channel)
         lines.append(by_when(brief, words) + words.cited(rule.clause if rule else ""))
     at_meeting = "card-being-recorded" if brief.is_being_recorded else "card-members-present"
-    closes = "details-closes" if brief.closes_at else at_meeting
+    closes = "card-urgent-closes" if brief.periods.is_urgent else "details-closes" if brief.closes_at else at_meeting
     first, *rest = [*lines, words.say(closes, moment=closing_time(brief, words))]
     if can_vote(brief) or (changing and can_change_vote(brief)):
         return [section(strong(first), *rest), *render_choices(brief, words)]
