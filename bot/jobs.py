@@ -29,6 +29,7 @@ from bot.services.deadlines.vetoes import EndVeto, end_veto
 from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.closing import CloseDecision, CloseEarly, close_early
 from bot.services.decisions.discussing import BeginVoting, begin_voting
+from bot.services.decisions.quorum_warnings import WarnOfQuorum, warn_of_quorum
 from bot.services.decisions.urgent_signature import AskAgain, ask_again
 from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.duties.home import HomeQuery, prepare_home
@@ -156,6 +157,7 @@ async def _do_due_work(store: Store, act: Act, work: Look) -> bool:
     done += [await _run_step(store, end_veto, EndVeto(act=act, decision=vote)) for vote in work.unopposed]
     done += [await _run_step(store, end_due_tie, EndTie(act=act, decision=vote)) for vote in work.ties]
     done += [await _run_step(store, remind, Remind(act=act, decision=vote)) for vote in work.remind]
+    done += [await _run_step(store, warn_of_quorum, WarnOfQuorum(act=act, decision=vote)) for vote in work.quorums]
     done += [await _run_step(store, ask_again, AskAgain(act=act, decision=vote)) for vote in work.unsigned]
     if work.agendas:
         done.append(await _run_step(store, check_agendas, CheckAgendas(act=act, body=body)))

@@ -49,6 +49,7 @@ IN_FULL = frozenset({
     "conflict-ruled", "ruling-given", "ruled-after-close", "alternate-offer", "alternate-answered", "alternate-ended",
     "proxy-offer", "proxy-answered", "proxy-void", "proxy-ballot", "proxy-reminder", "cover-requested",
     "proxy-holder-away",
+    "quorum-warning",
     "mandate-offer", "mandate-answered", "mandate-ended", "return-asked", "return-noted", "return-answered",
     "alternate-noted", "alternate-confirmed", "meeting-notice", "meeting-moved", "meeting-stood-down",
     "meeting-tomorrow", "meeting-over", "stand-down-asked", "stand-in-named", "chair-absent", "chair-handed",
@@ -168,7 +169,8 @@ def _fit_first_line(text: str, kind: str, about: Subject, words: Words) -> str:
 
 def _say_something_waits(kind: str, about: Subject, words: Words) -> str:
     is_open = isinstance(about, DecisionBrief) and about.state is DecisionState.OPEN
-    is_request = WEIGHT.get(kind) is Weight.ASKS or kind == "not-ratified" or (kind == "matter-told" and is_open)
+    is_request = WEIGHT.get(kind) is Weight.ASKS or kind in {"not-ratified", "quorum-warning"}
+    is_request |= kind == "matter-told" and is_open
     lead = words.say("email-saved" if kind.endswith("receipt") else "email-asks" if is_request else "email-waits")
     if not isinstance(about, DecisionBrief):
         return lead

@@ -47,6 +47,7 @@ from bot.views.votes import (
     practice,
     presence_denied,
     proposals,
+    quorum_warnings,
     ratification,
     receipts,
     recorded_votes,
@@ -163,6 +164,7 @@ RENDER: Mapping[str, Render] = {
     "proxy-answered": _require_decision(answers.proxy_answered),
     "proxy-void": _require_decision(ended.proxy_void),
     "reminder": _require_decision(requests.reminder),
+    "quorum-warning": _require_decision(quorum_warnings.render_warning),
     "result": _require_decision(lambda brief, _data, words: result(brief, words)),
     "result-notice": _require_decision(answers.result_notice),
     "signature-request": _require_decision(signing.signature_request),
@@ -267,6 +269,7 @@ RENDER_EXPIRED = dict.fromkeys(
 ) | {
     "meeting-tomorrow": _require_meeting(tomorrow.render_expired),
     "ratification-notice": _require_decision(ratification.render_expired_notice),
+    "quorum-warning": _require_decision(quorum_warnings.render_expired),
 }
 """Replacements for messages that have been sent and no longer ask anything of their reader."""
 

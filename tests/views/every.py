@@ -175,6 +175,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "statement-receipt": {"statement": "S000000002"},
         "statement-shared": {"statement": "S000000002"},
         "casting-given": {"by": "U0LEAD", "choice": "for"},
+        "quorum-warning": {"can_remind": True},
         "vote-opened": {"by": "U0LEAD"},
         "ratification-notice": {"meeting": "M0", "held_at": "2026-12-10T14:00:00+00:00", "item": 4},
         "not-ratified": {"held_at": "2026-12-10T14:00:00+00:00", "chair": "U0LEAD"},

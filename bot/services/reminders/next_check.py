@@ -20,6 +20,7 @@ from bot.services.deadlines.vetoes import veto_over
 from bot.services.decisions.casting_vote import is_tie_due
 from bot.services.decisions.closing import CloseEarly, may_close_now
 from bot.services.decisions.discussing import voting_due
+from bot.services.decisions.quorum_warnings import needs_quorum_check
 from bot.services.decisions.urgent_signature import due_steps, steps_of
 from bot.services.decisions.vote_reminders import due_slot, reminder_times
 from bot.services.duties.reading_ahead import read_ahead
@@ -32,6 +33,7 @@ from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.checkpoints import check_daily, next_check
 from bot.services.record.ratification_meetings import compute_follow_up_time
+from bot.services.record.urgency import compute_last_call
 from bot.services.reminders.redrawn_digests import told_changes
 from bot.services.reminders.reminders import owed_now, reminders_coming
 from bot.services.reminders.tomorrow import mornings_before
@@ -113,6 +115,8 @@ class Look:
     """Ties whose casting vote has lapsed, or that no one can give."""
     publication: bool = False
     """Tell members that interests of theirs will be published."""
+    quorums: tuple[str, ...] = ()
+    """Votes whose warnings about the quorum may need sending or updating."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -149,6 +153,7 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
         opposed=tuple(decision.id for decision in open_decisions if needs_vote_called(tx, decision)),
         ties=tuple(decision.id for decision in tx.unsettled(body.id) if is_tie_due(tx, decision, now)),
         publication=bool(list_unnotified(tx, body)),
+        quorums=tuple(decision.id for decision in open_decisions if needs_quorum_check(tx, decision)),
         early=early,
         remind=tuple(
             decision.id
@@ -211,13 +216,14 @@ def _list_check_times(
     yield next_check(tx, body.id)
 
 
-def _list_decision_check_times(tx: Transaction, decision: Decision) -> Iterator[datetime]:
+def _list_decision_check_times(tx: Transaction, decision: Decision) -> Iterator[datetime | None]:
     """Yield when an open decision's voting starts, its reminders fall due and it may first close early.
 
     The deadline is not included, because due decisions are found through their own index.
     """
     terms, voting_starts = tx.terms_on(decision), decision.votes_from or decision.opened_at
     yield voting_starts
+    yield compute_last_call(terms, decision)
     yield from (at for _, at in reminder_times(terms, decision))
     early = terms.channels[decision.channel].early_close
     if early is not None:

@@ -37,6 +37,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("reminder", "proxy-reminder", "proxy-ballot", "vote-asked", "rule-changed", "card-direct"),
     ),
     Told(
+        what="A vote may close without a quorum",
+        who="the Chair or the person acting for them, and the channel unless the vote is confidential",
+        when="three working hours before it closes",
+        weight=Weight.ALWAYS,
+        kinds=("quorum-warning",),
+    ),
+    Told(
         what="A confidential decision",
         who="each member, in full; the channel gets only its reference and status",
         when=AT_ONCE,

@@ -56,6 +56,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     **dict.fromkeys(("proxy-offer", "proxy-ballot", "proxy-reminder"), (OWED, "proxies")),
     **dict.fromkeys(("proxy-answered", "proxy-void", "proxy-receipt"), (ACTED, "proxies")),
     **dict.fromkeys(("practice-card", "practice-receipt", "practice-result"), (ACTED, "")),
+    "quorum-warning": (TIME, "opening"),
     "reminder": (OWED, "opening"),
     **dict.fromkeys(("result", "result-notice"), (TIME, "opening")),
     **dict.fromkeys(("signature-request", "signatory-missing"), (OWED, "signature")),

@@ -138,6 +138,10 @@ button-proxy-revoke = Canslo’r procsi
 ## Requests to vote
 
 request-vote = Mae angen eich pleidlais
+warning-closes = Pleidleisio’n cau: { $moment }
+warning-no-quorum = Gall y bleidlais hon gau heb gworwm
+warning-quorate = Mae cworwm ar gyfer y bleidlais hon bellach.
+warning-expired = Nid yw’r rhybudd hwn am y cworwm yn berthnasol mwyach.
 request-response = Mae angen eich ymateb
 request-discussion = Ar agor i’w drafod
 request-plan = Gwariant wedi’i gynllunio

@@ -159,6 +159,10 @@ button-proxy-revoke = Cancel proxy
 ## Requests to vote
 
 request-vote = Your vote is needed
+warning-closes = Voting closes { $moment }
+warning-no-quorum = This vote may close without a quorum
+warning-quorate = This vote is now quorate.
+warning-expired = This warning about the quorum no longer applies.
 request-response = Your response is needed
 request-discussion = Open for discussion
 request-plan = Planned spending

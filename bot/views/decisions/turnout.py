@@ -25,15 +25,18 @@ def render_dots(brief: DecisionBrief) -> str:
     return "●" * voted + "○" * (total - voted) if total <= MAX_DOTS else ""
 
 
-def list_quorum_risks(brief: DecisionBrief, words: Words, *, offices_only: bool = False) -> list[str]:
+def list_quorum_risks(
+    brief: DecisionBrief, words: Words, *, offices_only: bool = False, in_full: bool = False
+) -> list[str]:
     """Say what the quorum lacks, but only if enough votes in favour would not supply it anyway.
 
-    With `offices_only`, list every officer whom it lacks, and nothing else.
+    With `offices_only`, list every officer whom it lacks, and nothing else. With `in_full`, leave nothing out.
     """
     outlook = brief.outlook
     if outlook is None or outlook.quorate is not False:
         return []
-    in_person = 0 if outlook.needed is None or brief.room is not None else outlook.needed - len(by_proxy(brief))
+    needed = None if in_full or brief.room is not None else outlook.needed
+    in_person = 0 if needed is None else needed - len(by_proxy(brief))
     needs_everyone = in_person > 0 and in_person == outlook.base
     stage = "meeting" if brief.room is not None else "consensus" if brief.consenting else "vote"
     offices = [(office, _find_office_state(brief, office)) for office in outlook.missing_offices]
