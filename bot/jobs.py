@@ -87,6 +87,11 @@ async def sweep(store: Store, rest: timedelta = NO_COOLDOWN) -> None:
             await _check_body(store, *body)
 
 
+async def record_heartbeat(store: Store) -> None:
+    """Record that Quorate is running and can store a vote. A gap between heartbeats is downtime."""
+    await store.record_heartbeat()
+
+
 async def clean_up(store: Store) -> None:
     """Delete expired deduplication records, and the contents of old outbox messages."""
     await store.clearing.clear_all(await store.now())
@@ -125,7 +130,10 @@ async def prepare_homes(store: Store) -> None:
 
 
 async def _close_due_votes(store: Store, now: datetime) -> None:
-    for team, decision in await store.due(now):
+    due = await store.due(now)
+    if due:  # A result must know of the downtime that has just ended.
+        await record_heartbeat(store)
+    for team, decision in due:
         await _run_step(store, close_due, CloseDecision(act=_system_act(team), decision=decision))
     for team, practice in await store.practices_over(now):
         await _run_step(store, end_practice, EndPractice(act=_system_act(team), practice=practice))

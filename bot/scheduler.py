@@ -49,6 +49,7 @@ def list_jobs(store: Store, interval: timedelta, sweep: Callable[[timedelta], Aw
         Job("fingerprint-earlier-rows", partial(jobs.fingerprint_earlier_rows, store), _DAILY, is_housekeeping=True),
         Job("review-addresses", partial(jobs.review_address_requests, store), _DAILY, is_housekeeping=True),
         Job("prepare-homes", partial(jobs.prepare_homes, store), timedelta(minutes=1), is_housekeeping=True),
+        Job("heartbeat", partial(jobs.record_heartbeat, store), timedelta(minutes=1), is_housekeeping=True),
     ]
 
 

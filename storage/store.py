@@ -27,6 +27,7 @@ from storage.queries.channels import PRACTICES_OVER
 from storage.queries.claiming import backlog, claim, next_message_at
 from storage.queries.decisions import DECISIONS
 from storage.queries.feeds import feed_of
+from storage.queries.heartbeat import record_heartbeat
 from storage.queries.people import BODIES
 from storage.recent_activity import RecentActivity
 from storage.transaction import Transaction
@@ -145,6 +146,12 @@ class Store:
         if await asyncio.to_thread(is_disk_full, self._engine.database.url):
             raise NotStoredError("the disk is full")
         await self._write(lambda link: link.change(everywhere.PING, at=self._engine.clock(link)), repeatable=True)
+
+    async def record_heartbeat(self) -> None:
+        """Record that a server is running, and add any downtime since the last heartbeat to the open votes."""
+        await self._write(
+            lambda link: record_heartbeat(link, self._engine.clock(link), self._offset()), repeatable=True
+        )
 
     async def now(self) -> datetime:
         """Return the database's time, plus the demo's offset."""

@@ -140,6 +140,7 @@ def test_the_table_holds_all_periodic_work():
         (jobs.fingerprint_earlier_rows, timedelta(days=1), True),
         (jobs.review_address_requests, timedelta(days=1), True),
         (jobs.prepare_homes, timedelta(minutes=1), True),
+        (jobs.record_heartbeat, timedelta(minutes=1), True),
     ]
 
 

@@ -73,7 +73,7 @@ _PUBLIC_FIELDS = {
     "Dispute": "seats stands refused ratifiable again overtaken denials fallen",
     "InDispute": "decision noticed ended",
     "Naming": "body people",
-    "Periods": "discussed_until extended veto_until unopposed sent_above is_urgent",
+    "Periods": "discussed_until extended veto_until unopposed sent_above is_urgent downtime_minutes",
     "ReaderBrief": """
         person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee
         counted reminds corrects voted_at voted_for not_yet is_former_opener has_cover_ended

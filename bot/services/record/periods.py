@@ -32,6 +32,8 @@ class Periods:
     sent_above: bool = False
     is_urgent: bool = False
     """It is an urgent vote, and is still open."""
+    downtime_minutes: int = 0
+    """For a closed vote, how long Quorate was unavailable, if that was much of the time for voting."""
 
 
 NO_PERIODS = Periods()
@@ -46,8 +48,17 @@ def periods_of(tx: Transaction, decision: Decision, outcome: Outcome | None, now
         veto_until=decision.veto_until,
         unopposed=decision.unopposed_at is not None,
         is_urgent=decision.state is DecisionState.OPEN and is_urgent(tx.terms_on(decision), decision),
+        downtime_minutes=_count_downtime_minutes(decision),
         sent_above=above and any(sent.id == decision.id for sent in tx.sent_up(decision.body)),
     )
+
+
+def _count_downtime_minutes(decision: Decision) -> int:
+    """Return a closed vote's downtime if it took at least a quarter of the voting period, or else 0."""
+    if not decision.downtime_seconds or decision.closed_at is None:
+        return 0
+    period = decision.closed_at - (decision.votes_from or decision.opened_at)
+    return decision.downtime_seconds // 60 if decision.downtime_seconds >= period.total_seconds() / 4 else 0
 
 
 def still_discussed(tx: Transaction, terms: Terms, decision: Decision) -> Finding | None:

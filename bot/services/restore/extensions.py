@@ -52,6 +52,8 @@ def extend_deadlines(tx: Transaction, decisions: Iterable[Decision], since: date
     """Move each deadline that has passed since the backup's last event, at `since`, or is too near."""
     for decision in decisions:
         if decision.state is DecisionState.OPEN:
+            if decision.downtime_seconds:  # The time since the backup looks like downtime, and is made up here.
+                tx.update_decision(decision.id, downtime_seconds=None)
             _extend_vote(tx, decision, since)
         else:
             _extend_casting_vote(tx, decision, since)

@@ -23,6 +23,7 @@ outcome-is-vetoed = Rhoddwyd feto
 outcome-is-not-ratified = Heb ei gadarnhau
 outcome-is-disputed = Mae anghydfod am y canlyniad
 outcome-is-replaced = Disodlwyd gan bleidlais ddiweddarach
+result-downtime = Nid oedd modd pleidleisio am o leiaf { $period }, gan nad oedd Quorate ar gael.
 result-not-yet = Nid oes canlyniad.
 result-on-casting-vote = Penderfynwyd ar bleidlais fwrw { Y($chair) }.
 

@@ -23,6 +23,7 @@ outcome-is-vetoed = Vetoed
 outcome-is-not-ratified = Not ratified
 outcome-is-disputed = Result disputed
 outcome-is-replaced = Replaced by a later vote
+result-downtime = No one could vote for at least { $period }, because Quorate was unavailable.
 result-not-yet = There is no result.
 result-on-casting-vote = Decided on the { CAP($chair) }’s casting vote.
 

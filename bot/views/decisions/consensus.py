@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Channel
+from bot.rules.schema.basics import Actor
 from bot.text import Words, holder_of, own, title_of
 from bot.views.components.blocks import Block, actions, asking_first, menu, row_button
 from bot.views.decisions import buttons
@@ -196,16 +197,20 @@ def deadline_words(brief: DecisionBrief, words: Words) -> list[str]:
 def to_open_again(brief: DecisionBrief, words: Words) -> list[Block]:
     """Return the button that reopens a disputed or failed decision, if the reader may do that.
 
-    The reader must be the chair or have started the original vote between meetings.
+    The reader must be the chair or have started the original vote between meetings. After downtime it is offered
+    whatever the result, and also to a secretary who may start votes.
     """
     reader, outcome = brief.reader, brief.outcome
     opened = reader is not None and reader.person.id == brief.opened_by and brief.channel == "remote"
-    opens = brief.terms.channels[Channel.REMOTE].allowed and (opened or (reader is not None and reader.is_chair))
+    rule, was_down = brief.terms.channels[Channel.REMOTE], brief.periods.downtime_minutes and not brief.ratification
+    secretary_may = was_down and Actor.SECRETARIAT in rule.opened_by
+    is_officer = reader is not None and (reader.is_chair or (secretary_may and reader.is_secretariat))
+    opens = rule.allowed and (opened or is_officer)
     if outcome is None or not opens:
         return []
     if brief.dispute is not None and brief.dispute.again:
         return []
-    if not in_dispute(brief) and (outcome.waiting_for or outcome.result not in IN_VAIN):
+    if not (was_down or in_dispute(brief)) and (outcome.waiting_for or outcome.result not in IN_VAIN):
         return []
     return [actions("again", buttons.about(brief, "decision.again", words.say("button-again"), words))]
 

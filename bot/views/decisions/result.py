@@ -43,7 +43,9 @@ def result(brief: DecisionBrief, words: Words) -> Message:
     words, headline = words.naming(brief.held), get_headline(brief, outcome, words)
     row = [buttons.how_decided(brief, words)]
     if brief.withheld:
-        return compose_about(brief, words, headline, kept(brief, words), actions("explain", *row))
+        return compose_about(
+            brief, words, headline, kept(brief, words), describe_downtime(brief, words), actions("explain", *row)
+        )
     further = (*to_next_agenda(brief, words), *to_open_again(brief, words))
     row += [button for block in further for button in block["elements"]]
     has_no_card = brief.room is not None and brief.room.agreed
@@ -53,11 +55,23 @@ def result(brief: DecisionBrief, words: Words) -> Message:
         headline,
         Quote(own_lines(brief.text, TEXT, words.say("cut-here-closed")) if has_no_card else ""),
         *list_notes(brief, outcome, words),
+        describe_downtime(brief, words),
         *NextSteps(brief, outcome, words).list_lines(),
         *([] if is_declined(brief, outcome) else list_completed_steps(brief, words)),
         actions("explain", *row),
         facts=[get_cost(brief, words), describe_figures(brief, outcome, words)],
     )
+
+
+def describe_downtime(brief: DecisionBrief, words: Words) -> str:
+    """Say that no one could vote for much of the time, or return "" if they could."""
+    minutes = brief.periods.downtime_minutes
+    if not minutes:
+        return ""
+    hours = minutes // 60
+    units = (("new-period-calendar", hours // 24), ("length-hours", hours))
+    key, count = next(((key, count) for key, count in units if count > 1), ("length-minutes", minutes))
+    return words.say("result-downtime", period=words.say(key, count=count))
 
 
 def list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]:

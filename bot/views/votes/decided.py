@@ -18,7 +18,7 @@ from bot.views.decisions.layout import MAX_NAME, get_cost, get_first_name, get_t
 from bot.views.decisions.money import money_said
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.presence import did_not_answer, not_there, on_word
-from bot.views.decisions.result import CHOICES, describe_reason, list_reasons, readings, uncounted
+from bot.views.decisions.result import CHOICES, describe_downtime, describe_reason, list_reasons, readings, uncounted
 from bot.views.decisions.same_matter import describe_denied_links
 from bot.views.decisions.status import get_headline
 from bot.views.decisions.tallies import describe_figures, describe_show_of_hands, ratified_how, tally
@@ -78,7 +78,12 @@ def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> lis
         "explained-readings": readings(brief, outcome, words),
     }
     return [
-        section(status, *NextSteps(brief, outcome, words).list_lines(), *describe_denied_links(brief, words)),
+        section(
+            status,
+            describe_downtime(brief, words),
+            *NextSteps(brief, outcome, words).list_lines(),
+            *describe_denied_links(brief, words),
+        ),
         *_render_tests(brief, outcome, words),
         *_render_votes(brief, outcome, words),
         *([section(by_hands)] if by_hands else []),
