@@ -12,6 +12,7 @@ from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.clock import Clock
+from bot.delivery.audiences import Audiences
 from bot.delivery.facts import load_message_data
 from bot.delivery.gate import Gate
 from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
@@ -21,7 +22,7 @@ from bot.delivery.rate_limit import CARD_SECONDS, MAX_IN_FLIGHT, PRIORITY_SECOND
 from bot.delivery.retries import RetryPolicy
 from bot.delivery.sending import Lease, Sender, TooLateError
 from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, Uploads
-from bot.services.bodies.known_people import LanguageQuery, read_recipient
+from bot.services.bodies.audience import Audience
 from bot.services.common.files import FILE
 from bot.services.minutes.copies import LETTER
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
@@ -68,6 +69,7 @@ class Delivery:
     _email_turn: asyncio.Lock = field(default_factory=asyncio.Lock, init=False)
     _emails: set[asyncio.Task[None]] = field(default_factory=set, init=False)
     """The tasks that turned out to be emails. They wait their turn without taking a place from a Slack message."""
+    _audiences: Audiences = field(default_factory=Audiences, init=False)
     _sender: Sender = field(init=False)
     _retries: RetryPolicy = field(init=False)
     _limiter: RateLimiter = field(init=False)
@@ -161,30 +163,23 @@ class Delivery:
         if earlier is not None:  # a clock jump can expire the lease of an attempt that is still in flight
             await asyncio.wait({earlier})
         try:
-            language, is_outside = await self._read_recipient(parcel)
+            audience = await self._audiences.read(self.store, parcel)
             # The Slack client uses the cached links. News of a move must already name the person in the new way.
             await self.store.linked_accounts.load(parcel.team, fresh=parcel.kind == "address-changed")
-            if parcel.kind in (LETTER, TO_OLD_ADDRESS) or is_outside:
-                await self._queue_email(parcel, language, self._make_lease(parcel, until))
+            if parcel.kind in (LETTER, TO_OLD_ADDRESS) or audience.is_outside:
+                await self._queue_email(parcel, audience.language, self._make_lease(parcel, until))
             elif parcel.sent_channel.startswith(EMAILED):  # Its reader has since moved to Slack.
                 if is_first_send(parcel):
-                    await self._render_and_send(replace(parcel, sent_channel="", sent_ts=""), until, language)
+                    await self._render_and_send(replace(parcel, sent_channel="", sent_ts=""), until, audience)
                 else:
                     await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts)
             elif (pause := await self.gate.check_pause(parcel.team)) is not None:
                 later = self.clock.now() + timedelta(seconds=pause[0])
                 await self.store.postpone(parcel, later, pause[1], unsent=True)
             elif not await self._throttle_update(parcel) and not await self._suppress(parcel):
-                await self._render_and_send(parcel, until, language)
+                await self._render_and_send(parcel, until, audience)
         except Exception as error:  # noqa: BLE001  e.g. the database is down; it is retried when the lease expires
             log.warning("parcel left", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
-
-    async def _read_recipient(self, parcel: OutboxMessage) -> tuple[str, bool]:
-        """Return a private message's language, and whether it goes by email."""
-        if parcel.kind == LETTER or parcel.to[0] in "CG":
-            return "", False
-        act = Act(team=parcel.team, person=parcel.to, request="", via="delivery")
-        return await self.store.read(read_recipient, LanguageQuery(act=act))
 
     async def _queue_email(self, parcel: OutboxMessage, language: str, lease: Lease) -> None:
         """Keep an email's lease while it waits for its turn, and until it is sent."""
@@ -230,16 +225,16 @@ class Delivery:
             await self.store.postpone(parcel, self.clock.now() + timedelta(seconds=wait), "makes way", unsent=True)
         return wait > 0
 
-    async def _render_and_send(self, parcel: OutboxMessage, until: float, language: str) -> None:
+    async def _render_and_send(self, parcel: OutboxMessage, until: float, audience: Audience) -> None:
         pace = CARD_SECONDS if CHANNEL_PACE_SECONDS and parcel.sent_ts else CHANNEL_PACE_SECONDS
         if parcel.kind in GUEST_KINDS or parcel.kind == FILE:
             await self._deliver_file_or_guest(parcel, pace, self._make_lease(parcel, until))
             return
         try:
-            about, language = await load_message_data(self.store, parcel, language=language)
+            about, language = await load_message_data(self.store, parcel, language=audience.language)
             if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:
                 about = await self._carry_over_digest(parcel, about)
-            languages = tuple(words.at(self.clock.now()) for words in tongues(language))
+            languages = tuple(words.at(self.clock.now()).for_zones(audience.zones) for words in tongues(language))
             data = {name: value for name, value in parcel.data.items() if name != AFTER_ERASURE}
             message = render(parcel.kind, about, data, languages, again=bool(parcel.sent_ts))
             is_erased = parcel.sent_ts and AFTER_ERASURE in parcel.data

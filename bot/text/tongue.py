@@ -43,6 +43,12 @@ class Tongue:
     """When the screen is rendered. Without it, every date on a screen has its year."""
     is_away: bool = False
     """Whether the reader is using email or the web page, and so has no Slack commands or channel."""
+    reader_zones: frozenset[str] = frozenset()
+    """The time zones of the people who will read this, as far as they are known."""
+
+    def for_zones(self, zones: frozenset[str]) -> Self:
+        """Return the same words for readers in these time zones."""
+        return replace(self, reader_zones=zones)
 
     def away(self) -> Self:
         """Return the same words for email and the web page. They prefer `key.away` and `key.attribute-away`."""
@@ -154,8 +160,9 @@ class Tongue:
         return self.say("day-at-time", day=self.date(moment, zone), time=self._format_exact_time(moment, zone))
 
     def _format_exact_time(self, moment: dt.datetime, zone: str) -> str:
-        local, time = moment.astimezone(ZoneInfo(zone)), self.clock(moment, zone)
-        return time if local.utcoffset() == local.replace(fold=1 - local.fold).utcoffset() else f"{time} {local:%Z}"
+        local = moment.astimezone(ZoneInfo(zone))
+        occurs_once = local.utcoffset() == local.replace(fold=1 - local.fold).utcoffset()
+        return self.clock(moment, zone) if occurs_once else f"{self._format_clock(local)} {local:%Z}"
 
     def live_deadline(self, moment: dt.datetime, zone: str) -> str:
         """Like `deadline`, but within a day of it Slack writes "today" or "tomorrow". For Home and digests."""
@@ -172,8 +179,21 @@ class Tongue:
         return self._format_for_screen(_to_day(day, zone), "pattern-past")
 
     def clock(self, moment: dt.datetime, zone: str) -> str:
-        """Format a time of day for a screen: 5pm, 9:30am or midday. Welsh uses the 24-hour clock."""
-        local = moment.astimezone(ZoneInfo(zone)).time().replace(second=0, microsecond=0)
+        """Format a time of day for a screen: 5pm, 9:30am or midday. Welsh uses the 24-hour clock.
+
+        The zone is named if any reader's clock shows another time, and always in email and on the web page.
+        """
+        local = moment.astimezone(ZoneInfo(zone))
+        differs = any(
+            moment.astimezone(ZoneInfo(other)).utcoffset() != local.utcoffset() for other in self.reader_zones
+        )
+        if not (differs or self.is_away):
+            return self._format_clock(local)
+        name = f"{local:%Z}"  # Some zones have only an offset, such as +04.
+        return f"{self._format_clock(local)} {name if name.isalpha() else f'UTC{name}'}"
+
+    def _format_clock(self, moment: dt.datetime) -> str:
+        local = moment.time().replace(second=0, microsecond=0)
         if self.language == WELSH:
             return f"{local:%H:%M}"
         if local == MIDDAY:

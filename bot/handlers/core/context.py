@@ -21,7 +21,7 @@ from bot.handlers.core.open_homes import OpenHomes
 from bot.handlers.core.vote_rate import VoteRate
 from bot.oauth.accounts import Accounts
 from bot.rules.facts.findings import Refusal
-from bot.services.bodies.known_people import LanguageQuery, language_of
+from bot.services.bodies.audience import Audience, AudienceQuery, read_private_audience
 from bot.services.common.fields import FieldErrors
 from bot.tenant import TEAM
 from bot.text import Words, words
@@ -77,7 +77,7 @@ class HandlerContext:
     open_homes: OpenHomes = field(default_factory=OpenHomes)
     restored_teams: dict[str, bool] = field(default_factory=dict)
     """Whether each workspace has been restored from a backup. That cannot change while Quorate runs."""
-    _languages: dict[tuple[str, str], str] = field(default_factory=dict)
+    _languages: dict[tuple[str, str], Audience] = field(default_factory=dict)
     _changed_at: dict[str, str] = field(default_factory=dict)
     """The time of the latest change in each open form."""
     _background_tasks: set[asyncio.Task[Any]] = field(default_factory=set)
@@ -151,15 +151,20 @@ class HandlerContext:
         return await self.store.read(query, command)
 
     async def words(self, tap: Interaction) -> Words:
-        """Return the message catalogue in the person's language."""
+        """Return the message catalogue for the person's language and time zone."""
         key = (tap.act.team, tap.act.person)
         if key not in self._languages:
-            self._languages[key] = await self.read(language_of, LanguageQuery(act=tap.act))
-        return words(self._languages[key]).at(self.store.estimate_now())
+            self._languages[key] = await self.read(read_private_audience, AudienceQuery(act=tap.act))
+        reader = self._languages[key]
+        return words(reader.language).at(self.store.estimate_now()).for_zones(reader.zones)
 
     def forget_language(self, tap: Interaction) -> None:
         """Drop the cached language after the person changes it."""
-        self._languages.pop((tap.act.team, tap.act.person), None)
+        self.forget_profile(tap.act.team, tap.act.person)
+
+    def forget_profile(self, team: str, person: str) -> None:
+        """Drop a person's cached language and time zone."""
+        self._languages.pop((team, person), None)
 
     async def open_modal(self, tap: Interaction, view: Mapping[str, Any]) -> None:
         """Open a modal. Its trigger expires in three seconds, so this cannot go through the outbox.

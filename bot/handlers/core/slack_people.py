@@ -126,12 +126,17 @@ def _get_retry_delay(error: Exception) -> float:
 
 async def _store_profile(desk: HandlerContext, team: str, profile: Mapping[str, Any]) -> None:
     act = Act(team=team, person="", request="", via="directory")
-    await desk.run(remember_person, RememberPerson(act=act, person=read_person(team, profile)))
+    await _remember(desk, RememberPerson(act=act, person=read_person(team, profile)))
+
+
+async def _remember(desk: HandlerContext, command: RememberPerson) -> None:
+    remembered = await desk.run(remember_person, command)
+    desk.forget_profile(command.act.team, remembered.person)
 
 
 async def on_user_change(desk: HandlerContext, tap: Interaction) -> Answer:
     person = read_person(tap.act.team, tap.event["user"])
-    await desk.run(remember_person, RememberPerson(act=tap.act, person=person))
+    await _remember(desk, RememberPerson(act=tap.act, person=person))
     return None
 
 

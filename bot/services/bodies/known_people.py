@@ -86,12 +86,6 @@ def remember_person(tx: Transaction, command: RememberPerson) -> Remembered:
     return Remembered(person=person.id, changed=True)
 
 
-def read_recipient(tx: Transaction, query: LanguageQuery) -> tuple[str, bool]:
-    """Return the acting person's language, and whether they take part by email."""
-    profile = tx.person(query.act.person)
-    return (ENGLISH, False) if profile is None else (profile.language, profile.kind is PersonKind.OUTSIDE)
-
-
 def language_of(tx: Transaction, query: LanguageQuery) -> str:
     """Return the acting person's language, which defaults to English."""
     profile = tx.person(query.act.person)
