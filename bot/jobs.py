@@ -132,7 +132,8 @@ async def prepare_homes(store: Store) -> None:
 async def _close_due_votes(store: Store, now: datetime) -> None:
     due = await store.due(now)
     if due:  # A result must know of the downtime that has just ended.
-        await record_heartbeat(store)
+        with contextlib.suppress(NotStoredError):  # One locked vote must not keep the others open.
+            await record_heartbeat(store)
     for team, decision in due:
         await _run_step(store, close_due, CloseDecision(act=_system_act(team), decision=decision))
     for team, practice in await store.practices_over(now):
