@@ -51,7 +51,7 @@ from tests.services.secrecy.test_played_twice import ZEBRA
 from tests.services.world import COLLEAGUE, GUEST, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
 from tests.views import every
 
-VOTE = "Vote by Tue 1 Dec, 5pm: Wound clinic at the hub, £12,500"
+VOTE = "Vote by Tue 1 Dec, 5pm GMT: Wound clinic at the hub, £12,500"
 SLACK_ONLY = re.compile(r"(?<!/)/quorate|\bchannel\b|\bHome\b|\bsianel\b|\bthe card\b|<@|<!|<#|&(amp|lt|gt);")
 
 
@@ -92,7 +92,7 @@ async def test_the_welcome_comes_first_in_both_languages_and_says_whom_to_ask(ba
         "choose a language",
     ):
         assert words in text_of(welcome)
-    assert request["Subject"] == "Pleidleisiwch erbyn dydd Mawrth 1… / Vote by Tue 1 Dec, 5pm: Wound clinic…"
+    assert request["Subject"] == "Pleidleisiwch erbyn dydd Mawrth 1… / Vote by Tue 1 Dec, 5pm GMT: Wound…"
     assert request["From"] == f"Cwm Taf North Cluster <{SENDER}>"
     assert (request["Reply-To"], request["X-Auto-Response-Suppress"]) == ("office@cluster.example", "OOF, AutoReply")
     text = text_of(request)
@@ -249,8 +249,8 @@ async def test_rule_10_a_digest_gives_each_deadline_but_only_public_titles(room)
     digest = DigestBrief(person=NIA, day=room.world.now.date(), lines=lines)
     assert emails.write_text("digest", digest, {}, tongues("en")[0].away()).splitlines() == [
         "2 things to do",
-        "A task on your page. Due Tue 1 Dec, 5pm.",
-        "Wound clinic at the hub. Voting closes Tue 1 Dec, 5pm, £12,500.",
+        "A task on your page. Due Tue 1 Dec, 5pm GMT.",
+        "Wound clinic at the hub. Voting closes Tue 1 Dec, 5pm GMT, £12,500.",
     ]
 
 
@@ -286,7 +286,7 @@ async def test_asking_a_deputy_for_a_meeting_sends_one_email_that_names_it(room)
     facts = {"target": f"meeting:{meeting}", "cover": DEPUTY, "person": COLLEAGUE, "authority": True}
     await room.world.do(report_absence, ReportAbsence, NIA, body=room.world.body, **facts)
     (email,) = await room.deliver()
-    assert email["Subject"] == "You’ve sent apologies: Cwm Taf North Cluster, Thu 3 Dec, 2pm"
+    assert email["Subject"] == "You’ve sent apologies: Cwm Taf North Cluster, Thu 3 Dec, 2pm GMT"
     assert f"Person {COLLEAGUE}" in text_of(email)
 
 
@@ -303,7 +303,7 @@ async def test_a_request_has_a_bold_first_line_and_a_labelled_link_and_its_repea
 
 async def test_a_confidential_vote_and_its_result_say_what_they_are(room):
     decision = await room.world.opened(confidential="Staffing")
-    assert await room.subjects() == ["Confidential vote: cluster-2026-1 · Vote by Tue 1 Dec, 5pm"]
+    assert await room.subjects() == ["Confidential vote: cluster-2026-1 · Vote by Tue 1 Dec, 5pm GMT"]
     await room.world.close(decision)
     assert await room.subjects() == ["Result of a confidential vote: cluster-2026-1"]
 
@@ -336,7 +336,7 @@ def test_rule_10_no_kind_of_email_has_a_choice_an_interest_a_view_or_anything_co
                 assert "Zebra" not in (emails.write_text(kind, brief, hidden, words) or ""), kind
     assert written > {"receipt", "conflict-ruling", "statement-shared", "mandate-offer", "item-ruling"}
     assert emails.write_text("matter-told", secret[0], {}, words) == (
-        "Confidential vote: cluster-2026-3 · Vote by Tue 1 Dec 2026, 5pm"
+        "Confidential vote: cluster-2026-3 · Vote by Tue 1 Dec 2026, 5pm GMT"
     )
 
 

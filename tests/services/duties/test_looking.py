@@ -96,8 +96,8 @@ async def test_however_little_comes_a_body_is_looked_at_every_day(world, looks):
 
 
 async def test_the_next_look_is_when_a_reminder_comes_at_the_latest(world):
-    world.now = DEADLINE - timedelta(days=1, minutes=20)
     await world.opened(date="2026-12-01")
+    world.now = DEADLINE - timedelta(days=1, minutes=20)
     await sweep(world.store)
     assert await planned(world) == DEADLINE - DAY
     world.now = DEADLINE - DAY

@@ -60,7 +60,7 @@ def test_what_is_not_decided_is_not_told_as_decided(outcome, said):
 
 def test_members_read_that_they_were_voting_on_the_same_matter():
     text, _ = message("urgent-decided", urgent(), {"before": "cluster-2026-1", "ended": "open"})
-    assert "Members are still voting on the same business (cluster-2026-1)." in text
+    assert "At the time, members were still voting on the same business (cluster-2026-1)." in text
     text, _ = message("urgent-decided", urgent(), {"before": "cluster-2026-1", "ended": "lost"})
     assert "Earlier result on the same business: Not carried (cluster-2026-1)." in text
 

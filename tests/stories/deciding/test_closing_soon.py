@@ -1,0 +1,37 @@
+"""A member abroad reads the deadline's zone, and the buttons on the warnings about a quorum work."""
+
+from datetime import datetime, timedelta
+
+from tests.stories.deciding.talks import workspace
+from tests.stories.workspace import CHANNEL, shown
+
+__all__ = ["workspace"]
+
+HUW, LEAD = "U0DENTAL", "U0LEAD"
+
+
+async def test_the_chair_chases_a_member_abroad_who_votes_from_the_warning(workspace):
+    slack = workspace.slack
+    assert "GMT" not in shown(workspace.card())
+    await workspace.tap(HUW, "decision.needed")
+    assert "GMT" not in str(slack.view(HUW))
+    slack.world.change_person(HUW, tz="America/New_York")
+
+    async def details_name_the_zone():
+        await workspace.tap(HUW, "decision.needed")
+        return "5pm GMT" in str(slack.view(HUW))
+
+    await workspace.until(details_name_the_zone, "the zone in Details")
+    closes = next(at for name, at in (await workspace.moments()).items() if name.endswith(":close"))
+    await workspace.move(to=(datetime.fromisoformat(closes) - timedelta(hours=2)).isoformat())
+    warning = await workspace.said("Voting closes")
+    assert "5pm GMT" in shown(warning)
+    assert "GMT" not in shown(await workspace.told(LEAD, "may close without a quorum"))
+
+    await workspace.answer(LEAD, "may close without a quorum", "vote.remind")
+    await workspace.shown_privately(LEAD, "Reminder sent to", slack.dm_channel(LEAD))
+    await workspace.told(HUW, "5pm GMT")
+    await slack.press(HUW, CHANNEL, warning["ts"], "vote.check")
+    choices = await workspace.shown_privately(HUW, "You haven’t voted.")
+    await slack.press(HUW, CHANNEL, choices["ts"], "vote.for")
+    assert "5pm GMT" in shown(await workspace.card_says("6 of 12 have voted"))
