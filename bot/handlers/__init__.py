@@ -31,6 +31,7 @@ from bot.handlers.bodies import (
 from bot.handlers.core import slack_people, typed_people
 from bot.handlers.core.context import Handler
 from bot.handlers.core.naming import make_choice_handler
+from bot.handlers.core.typed_words import add_word_reading
 from bot.handlers.decisions import casting, choosing, looking_up, opening, practising, proposing, ratifying, signing
 from bot.handlers.meetings import (
     after_votes,
@@ -154,4 +155,5 @@ def merge_tables(name: str, handlers: tuple[ModuleType, ...] = HANDLERS) -> dict
 
 
 ACTIONS, VIEWS, VERBS, EVENTS = (merge_tables(name) for name in ("ACTIONS", "VIEWS", "VERBS", "EVENTS"))
+VERBS = add_word_reading(VERBS)
 ACTIONS["decision.chosen"] = make_choice_handler(VERBS)

@@ -26,6 +26,7 @@ from bot.services.common.fields import FieldErrors
 from bot.tenant import TEAM
 from bot.text import Words, words
 from bot.views.components.blocks import Message
+from bot.views.components.typed_words import keep_words
 from storage.store import Command, Store
 from storage.transaction import Transaction
 
@@ -175,12 +176,15 @@ class HandlerContext:
         if get_meeting_below(tap) or _is_stack_full(tap):
             await self.update_modal(tap, view)
             return
-        shown = mark_origin(tap, view)
+        shown = mark_origin(tap, await self._keep_typed(tap, view))
         await self.call_with_deadline(
             self.client.views_push(trigger_id=tap.trigger, view=shown)
             if tap.view.get("type") == "modal"
             else self.client.views_open(trigger_id=tap.trigger, view=shown)
         )
+
+    async def _keep_typed(self, tap: Interaction, view: Mapping[str, Any]) -> Mapping[str, Any]:
+        return keep_words(view, tap.typed, await self.words(tap)) if tap.typed else view
 
     async def send_ephemeral(self, tap: Interaction, said: str, blocks: Sequence[dict[str, Any]] | None = None) -> None:
         """Show a message to this person alone, in the channel where they acted. Failures are ignored."""
@@ -207,6 +211,7 @@ class HandlerContext:
 
         Return False if the view was not shown: it was superseded, the modal was closed, or Slack was too slow.
         """
+        view = await self._keep_typed(tap, view)
         view_id, shown = str(tap.view["id"]), {**add_suffixes(view, tap.view, tap.marks), **_get_origin_marker(tap)}
         if len(self._changed_at) >= MAX_FORMS:
             self._changed_at.clear()

@@ -10,8 +10,9 @@ from typing import Any
 
 from bot.handlers.core.choices import MARK, strip_suffixes
 from bot.handlers.core.pickers import fold_second_lists
-from bot.rules.parsing.commands import command_typed
+from bot.rules.parsing.commands import command_typed, find_cancelling_command
 from bot.views.components.blocks import MENU
+from bot.views.components.typed_words import split_words
 from storage.facts import Act
 
 Payload = Mapping[str, Any]
@@ -29,6 +30,8 @@ class Interaction:
     value: str = ""
     text: str = ""
     """What was typed after the subcommand."""
+    typed: str = ""
+    """The person's own words from a command, on their way to its form. See `typed_words`."""
     trigger: str = ""
     channel: str = ""
     message: str = ""
@@ -119,6 +122,8 @@ def from_action(body: Payload, received: Payload) -> Interaction:
     name, value = str(action["action_id"]).partition(MARK)[0], action.get("value")
     if name == MENU:
         name, _, value = str(action["selected_option"]["value"]).partition("|")
+    value, typed = split_words(str(value or ""))
+    metadata, typed_earlier = split_words(str(view.get("private_metadata", "")))
     return Interaction(
         act=Act(
             team=team,
@@ -129,13 +134,14 @@ def from_action(body: Payload, received: Payload) -> Interaction:
             payload_sha=_hash_payload(body, received),
         ),
         name=name,
-        value=str(value or view.get("private_metadata", "")),
+        value=value or metadata,
+        typed=typed or typed_earlier,
         trigger=trigger,
         channel=str((body.get("channel") or {}).get("id", "")),
         message=str((body.get("container") or {}).get("message_ts", "")),
         is_ephemeral=bool((body.get("container") or {}).get("is_ephemeral")),
         response_url=str(body.get("response_url", "")),
-        view=view,
+        view={**view, "private_metadata": metadata} if typed_earlier else view,
         marks=marks,
     )
 
@@ -166,6 +172,8 @@ def from_command(body: Payload, received: Payload) -> Interaction:
     """Parse a `/quorate` command."""
     person, team = str(body["user_id"]), str(body["team_id"])
     verb, rest = command_typed(str(body.get("text", "")))
+    if cancelling := find_cancelling_command(verb, rest):
+        verb, rest = cancelling, ""
     key = _make_request_key(team, "command", body.get("trigger_id", ""), body.get("text", ""), person)
     return Interaction(
         act=Act(team=team, person=person, request=key, via="command", payload_sha=_hash_payload(body, received)),

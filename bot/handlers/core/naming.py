@@ -10,6 +10,7 @@ from bot.handlers.core.answers import read_refusal_context
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
+from bot.rules.parsing.references import decision_typed
 from bot.services.decisions.reopening import ExtendQuery, extend
 from bot.services.people.in_body import TermsQuery, terms_here
 from bot.services.read_models.register import BriefQuery, brief
@@ -36,18 +37,26 @@ def make_decision_command(handler: Handler, **meaning: Any) -> Handler:
 
     async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
         query = MeantQuery(act=tap.act, typed=tap.text, channel=tap.channel, **meaning)
+        if tap.text and tap.text in tap.typed and tap.act.via == "command":
+            query = await _doubt_reference(desk, query)
         result = await desk.read(meant, query)
         if not isinstance(result, Refusal):
             return await handler(desk, replace(tap, value=result))
         words = await desk.words(tap)
-        if (code := result.finding.code) in SEVERAL | NONE:
-            candidates_query = query if code in SEVERAL else replace(query, ended=False, either=False)
+        if (code := result.finding.code) in SEVERAL | NONE or (tap.typed and code == "no-such-reference"):
+            candidates_query = replace(query, ended=False, either=False) if code in NONE else query
             message = which(result.finding, tap.name, await desk.read(meant_here, candidates_query), words)
             return build_ephemeral(message.text, message.blocks)
         context = await read_refusal_context(desk, replace(tap, value=tap.text.partition(" ")[0]))
         return knowing(words, context).reason(result.finding, context.terms if context else None)
 
     return handle
+
+
+async def _doubt_reference(desk: HandlerContext, query: MeantQuery) -> MeantQuery:
+    """Ask which decision is meant if a reference inside a sentence is one of several, as in "replaced by REF"."""
+    refs = {decision.ref for decision in await desk.read(meant_here, query)}
+    return replace(query, typed="") if refs > set(decision_typed(query.typed).refs) else query
 
 
 def make_choice_handler(verbs: Mapping[str, Handler]) -> Handler:

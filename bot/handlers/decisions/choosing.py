@@ -10,7 +10,7 @@ from bot.services.petitions.meeting_requests import AskForMeeting, ask_chair_for
 from bot.services.read_models.register import BodiesQuery
 from bot.views.components import pages
 from bot.views.components.blocks import Block
-from bot.views.decisions.new_decision import CHOOSER, render_chooser
+from bot.views.decisions.new_decision import CHOOSER, URGENT_SUFFIX, render_chooser
 from bot.views.meetings import forms as meeting_forms
 from bot.views.votes.petitions import render_request_form
 
@@ -22,7 +22,7 @@ async def open_chooser(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def change_committee(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.update_modal(tap, await _render(desk, tap, tap.entered("body") or tap.value))
+    await desk.update_modal(tap, await _render(desk, tap, tap.entered("body") or tap.value.removesuffix(URGENT_SUFFIX)))
     return None
 
 
@@ -54,7 +54,8 @@ async def send_request(desk: HandlerContext, tap: Interaction) -> Answer:
 async def _render(desk: HandlerContext, tap: Interaction, body: str) -> Block:
     routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=body, channel=tap.channel))
     words = await desk.words(tap)
-    return pages.nothing_to_open(words) if routes is None else render_chooser(routes, words)
+    is_urgent = tap.name == "urgent" or tap.value.endswith(URGENT_SUFFIX)
+    return pages.nothing_to_open(words) if routes is None else render_chooser(routes, words, is_urgent=is_urgent)
 
 
 ACTIONS = {

@@ -28,7 +28,7 @@ from bot.services.decisions.decision_types import infer_type
 from bot.services.decisions.disclosure import Disclose, disclose
 from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.decisions.opening import WithdrawDecision, check_opening, open_decision, withdraw_decision
-from bot.services.decisions.proposal import OpenDecision
+from bot.services.decisions.proposal import OpenDecision, OpeningBrief
 from bot.services.read_models.register import BodiesQuery, BriefQuery, bodies_to_open_in, brief
 from bot.services.record.withdrawals import WithdrawalQuery, check_can_withdraw
 from bot.services.votes.seconding import ToBeSeconded
@@ -118,21 +118,43 @@ async def start(desk: HandlerContext, tap: Interaction) -> Answer:
         return await open_chooser(desk, tap)
     first, words = openings[0], await desk.words(tap)
     usable = [opening for opening in openings if opening.may_open.met or opening.proposes]
-    if tap.view.get("callback_id") == CHOOSER or not (first.may_open.met or first.proposes):
+    if tap.view.get("callback_id") == CHOOSER or tap.name == URGENT_VOTE or not (first.may_open.met or first.proposes):
         usable = [first]
-    is_named = tap.value == first.body.id or tap.channel == first.body.channel
     if len(usable) > 1 and any(opening.proposes for opening in usable):
-        if not is_named:
+        if not _is_named(tap, first):
             return await open_chooser(desk, tap)
         usable = [opening for opening in usable if not opening.proposes]
+    is_urgent_vote = tap.name == URGENT_VOTE
+    is_instead = is_urgent_vote and tap.view.get("callback_id") in {"decision.urgent", "page.refusal"}
+    entered = {name: value for name, value in tap.all_entered.items() if is_instead and name != "class"}
     if first.proposes:
-        await desk.open_modal(tap, proposals.proposing(first, words))
-        return None
-    entered = opening_form.preset_earliest_close(first) if tap.name == URGENT_VOTE else {}
-    await desk.open_modal(
-        tap, opening_form.opening(usable, words, entered, form_of="urgent" if is_action else "opening")
-    )
+        form = proposals.proposing(first, words, entered, is_urgent=is_urgent_vote)
+    else:
+        entered |= opening_form.preset_earliest_close(first) if is_urgent_vote else {}
+        form = opening_form.opening(usable, words, entered, form_of="urgent" if is_action else "opening")
+    await (desk.update_modal if is_instead else desk.open_modal)(tap, form)
     return None
+
+
+def _is_named(tap: Interaction, opening: OpeningBrief) -> bool:
+    """Return whether this committee is certainly meant. A title that starts with its name is only a hint."""
+    is_hint = bool(tap.text and tap.typed)
+    return tap.channel == opening.body.channel or (tap.value == opening.body.id and not is_hint)
+
+
+async def on_urgent_command(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open chair's action for a bare `/quorate urgent`. It cannot be undone, so with any text, offer a vote first."""
+    if not tap.text:
+        return await start(desk, tap)
+    openings = await desk.read(list_openings, BodiesQuery(act=tap.act, body=tap.value, channel=tap.channel))
+    named = [opening for opening in openings if tap.value == opening.body.id or tap.channel == opening.body.channel]
+    first = next(iter(named or [opening for opening in openings if opening.may_open.met or opening.proposes]), None)
+    if first is None:
+        return await open_chooser(desk, tap)
+    (action,) = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=first.body.id, way=Channel.URGENT))
+    if first.proposes and not action.may_open.met and (len(openings) == 1 or _is_named(tap, first)):
+        return await start(desk, replace(tap, name=URGENT_VOTE, value=first.body.id))
+    return await open_chooser(desk, replace(tap, value=first.body.id))
 
 
 async def again(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -269,7 +291,7 @@ ACTIONS = {
 VIEWS = {**dict.fromkeys(_FORMS, send), "decision.withdraw": withdraw, "decision.correct": correct}
 VERBS = {
     "open": start,
-    "urgent": start,
+    "urgent": on_urgent_command,
     "withdraw": make_decision_command(ask_withdrawal, to="withdrawal"),
     "again": make_decision_command(again, ended=True, withdrawn=True),
     "extend": no_extension,

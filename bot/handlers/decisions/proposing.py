@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext, find_origin
 from bot.handlers.core.interactions import Interaction
@@ -17,13 +19,16 @@ from bot.services.decisions.proposals import (
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
 from bot.views.components import pages
 from bot.views.decisions import opening_form
+from bot.views.decisions.new_decision import URGENT_SUFFIX
 from bot.views.votes import proposals
+from storage.facts.proposals import BY_URGENT_VOTE
 
 
 async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record a member's proposal from the submitted form."""
     facts = {name: tap.entered(name) for name in ("title", "text", "amount")}
-    result = await desk.run(propose, Propose(act=tap.act, body=tap.value, **facts))
+    is_urgent, tap = tap.value.endswith(URGENT_SUFFIX), replace(tap, value=tap.value.removesuffix(URGENT_SUFFIX))
+    result = await desk.run(propose, Propose(act=tap.act, body=tap.value, is_urgent=is_urgent, **facts))
     if isinstance(result, Proposed) and not find_origin(tap):
         return {"response_action": "clear"}  # A confirmation would be a second direct message, beside the receipt.
     return await respond_to_form(desk, tap, result, "proposed-done")
@@ -38,6 +43,7 @@ async def take(desk: HandlerContext, tap: Interaction) -> Answer:
         return None
     bodies = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=proposal.body))
     entered = {"title": proposal.title, "text": proposal.text, "amount": proposal.amount}
+    entered |= opening_form.preset_earliest_close(bodies[0]) if proposal.route == BY_URGENT_VOTE else {}
     await desk.open_modal(tap, opening_form.opening(bodies, words, entered=entered, proposal=proposal.id))
     return None
 

@@ -12,6 +12,7 @@ from bot.handlers.core.meeting_answers import (
     respond_to_meeting_form,
 )
 from bot.handlers.core.naming import build_ephemeral
+from bot.handlers.core.typed_words import with_words
 from bot.rules.facts.findings import Refusal
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.meetings.beginning import Begin, begin
@@ -37,7 +38,7 @@ from storage.facts import PresenceState
 async def meetings(desk: HandlerContext, tap: Interaction) -> Answer:
     """List the committee's meetings (`/quorate meeting`), or open the form that calls one (`/quorate meeting new`)."""
     if tap.text.lower().startswith("new"):
-        return await ask_call(desk, tap)
+        return await with_words("meeting", ask_call)(desk, tap)
     briefs = await desk.read(meetings_listed, MeetingsQuery(act=tap.act, channel=tap.channel))
     calls = await desk.read(where_to_call, DatesQuery(act=tap.act, channel=tap.channel))
     asks = None if calls else await desk.read(where_to_ask, AskingQuery(act=tap.act, channel=tap.channel))

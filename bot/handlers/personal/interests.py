@@ -7,6 +7,8 @@ from dataclasses import replace
 from bot.handlers.core.answers import render_refusal_page, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.naming import make_decision_command
+from bot.handlers.core.typed_words import run_keeping_words, split_text
 from bot.handlers.votes import conflicts
 from bot.handlers.votes.declaring import (
     list_chosen_votes,
@@ -45,8 +47,19 @@ from bot.views.people import interests as views
 
 REGISTER = "page.interests"
 _ITEM = (("item",), ("agenda", "item"), ("eitem",))
-_INTEREST = (("interest",), ("interests",), ("new", "interest"), ("buddiant",), ("buddiannau",))
-"""The words that may follow `/quorate declare` instead of a decision's reference."""
+_NOTHING = (("nothing",), ("none",), ("nil",), ("no", "interest"), ("no", "interests"), ("dim",), ("dim", "byd"))
+_INTEREST = (
+    ("conflict",),
+    ("conflict", "interest"),
+    ("me",),
+    ("myself",),
+    ("interest",),
+    ("interests",),
+    ("new", "interest"),
+    ("buddiant",),
+    ("buddiannau",),
+)
+"""The words that may follow `/quorate declare` without describing an interest."""
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -54,14 +67,24 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
 
     A button whose value is a committee presets that committee's register. Otherwise the open vote comes first.
     """
-    typed = telling(tap.text)
-    if typed in _ITEM:
+    argument, body = await split_text(desk, tap)
+    typed = telling(argument.words)
+    if typed and typed not in (*_ITEM, *_INTEREST, *_NOTHING):
+        tap = replace(tap, typed=argument.words)
+    if argument.reference and tap.typed:
+        return await run_keeping_words(
+            make_decision_command(open_for_vote), desk, replace(tap, text=argument.reference)
+        )
+    if argument.reference:
+        return await open_for_vote(desk, replace(tap, value=argument.reference))
+    if any(typed[: len(name)] == name for name in _ITEM):
         return await conflicts.ask_for_item(desk, tap)
-    if typed and typed not in _INTEREST:
-        return await open_for_vote(desk, replace(tap, value=tap.text))
     is_about_register = tap.value not in {"", "any"}
-    query = DeclarationQuery(act=tap.act, body=tap.value, channel=tap.channel)
-    await open_form(desk, tap, query, {"about": declaration_form.REGISTER} if is_about_register else {})
+    query = DeclarationQuery(act=tap.act, body=body or tap.value, channel=tap.channel)
+    entered = {"about": declaration_form.REGISTER} if is_about_register else {}
+    if typed in _NOTHING:
+        entered = {"about": declaration_form.REGISTER, "kind": NOTHING}
+    await open_form(desk, tap, query, entered)
     return None
 
 

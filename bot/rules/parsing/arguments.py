@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from difflib import get_close_matches
+from difflib import ndiff
 
 from bot.rules.parsing.letters import plainly, seen
 from bot.rules.parsing.references import body_typed, decision_typed, telling
@@ -104,4 +104,5 @@ def _is_mistyped(word: str, keys: Collection[str]) -> bool:
 
 
 def _is_near(name: str, keys: Collection[str]) -> bool:
-    return bool(get_close_matches(name, list(keys), 1, 0.8))
+    """Return whether a name is one of the keys, but for at most two letters that were added or left out."""
+    return any(sum(step[0] in "+-" for step in ndiff(list(name), list(key))) <= min(2, len(key) - 1) for key in keys)

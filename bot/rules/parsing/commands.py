@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.rules.parsing.letters import plainly
+from bot.rules.parsing.references import telling
 
 _PUNCTUATION = " .,;:!?'\"`/*_~"
 _PHRASES = {
@@ -17,6 +18,23 @@ _PHRASES = {
 }
 COMMAND_BY_PHRASE = {phrase: command for command, phrases in _PHRASES.items() for phrase in phrases}
 """The labels that Home's buttons had in earlier releases, which could also be typed."""
+_COMMAND_BY_CANCELLED = {
+    **dict.fromkeys(("proxy", "deputy", "alternate", "cover", "procsi", "dirprwy"), "acting"),
+    **dict.fromkeys(("away", "absence", "leave"), "away"),
+    **dict.fromkeys(("meeting", "apologies", "cyfarfod", "ymddiheuriadau"), "meetings"),
+    **dict.fromkeys(("invitation", "invite", "guest"), "uninvite"),
+    **dict.fromkeys(("interest", "conflict", "declaration", "buddiant"), "interests"),
+}
+
+
+def find_cancelling_command(verb: str, rest: str) -> str:
+    """Return the command meant by `cancel proxy` and the like, or "" if a proposal is being withdrawn.
+
+    After `withdraw`, a longer text is a reason, as in "withdraw the meeting will decide".
+    """
+    named = [word for word in telling(rest) if word != "next"]
+    is_meant = named and (verb == "cancel" or (verb == "withdraw" and len(named) == 1))
+    return _COMMAND_BY_CANCELLED.get(named[0], "") if is_meant else ""
 
 
 def command_typed(text: str, command: str = "/quorate") -> tuple[str, str]:

@@ -136,3 +136,5 @@ class OpeningBrief:
     """The budgets that can pay for a decision made today."""
     proposes: bool = False
     """Whether the reader is a member who cannot start a vote between meetings, but can propose one."""
+    can_vote_instead: bool = False
+    """For the urgent route, whether the reader can start or propose a vote between meetings."""

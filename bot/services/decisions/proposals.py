@@ -23,7 +23,7 @@ from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import roles_in
 from storage.facts import Act
-from storage.facts.proposals import Proposal
+from storage.facts.proposals import BY_URGENT_VOTE, Proposal
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -42,6 +42,7 @@ class Propose:
     title: str
     text: str
     amount: str = ""
+    is_urgent: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -117,6 +118,7 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
         amount=clean_text(command.amount),
         proposed_by=command.act.person,
         proposed_at=tx.now(),
+        route=BY_URGENT_VOTE if command.is_urgent else None,
     )
     tx.add_proposal(proposal)
     tx.log(body.id, "slack:decision:proposed", {"proposal": proposal.id, "text": tx.text(f"{title}\n{text}")})
@@ -194,6 +196,7 @@ def describe_proposal(body: Body, one: Proposal, ref: str = "") -> dict[str, obj
         "by": one.answered_by or "",
         "reason": one.reason,
         "ref": ref,
+        "urgent": one.route == BY_URGENT_VOTE,
     }
 
 

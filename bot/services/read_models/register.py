@@ -190,6 +190,8 @@ def _describe_opening(tx: Transaction, body: Body, person: str, way: Channel) ->
     terms = tx.terms(body.terms)
     now, allowed = tx.now(), may_open_in(tx, body, person, way)
     member = any(body_id == body.id for body_id, _ in tx.seats_of(person))
+    vote = allowed if way is Channel.REMOTE else may_open_in(tx, body, person, Channel.REMOTE)
+    can_propose = vote.code == "may-not-open" and member
     soonest = {name: _find_earliest_close(terms, name, now) for name in terms.classes}
     return OpeningBrief(
         body=body,
@@ -200,7 +202,8 @@ def _describe_opening(tx: Transaction, body: Body, person: str, way: Channel) ->
         usual=_default_deadline(terms, max(soonest.values()), now),
         zone=zone_of(tx, terms, person),
         budgets=budgets_now(tx, body, person),
-        proposes=way is Channel.REMOTE and allowed.code == "may-not-open" and member,
+        proposes=way is Channel.REMOTE and can_propose,
+        can_vote_instead=way is Channel.URGENT and bool(vote.met or can_propose),
     )
 
 

@@ -3,6 +3,8 @@
 help = I enwi penderfyniad, ychwanegwch ei gyfeirnod: /quorate withdraw cluster-2026-1. Nid yw teipio byth yn bwrw pleidlais.
 help-first = Beth hoffech chi ei wneud?
 help-officers = I gadeiryddion ac ysgrifenyddion
+typed-too-long = Nid oedd lle i’r rhan hon o’ch testun:
+typed-not-recorded = Ni chofnodwyd dim, oherwydd ni ellir cadw’r geiriau ychwanegol. I barhau hebddynt, defnyddiwch y botwm.
 help-unknown = Nid oes gorchymyn o’r enw “{ $typed }”.
 help-typed-vote = Ni chofnodwyd pleidlais. I bleidleisio, defnyddiwch y botymau ar y cynnig neu ar y tab Home.
 button-help-all = Pob gorchymyn

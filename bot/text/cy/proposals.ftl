@@ -11,6 +11,7 @@ new-urgent = Pleidlais frys
     .period = Yn cau ar ôl { $period }, y cyfnod byrraf a ganiateir.
     .from = Y cynharaf y gall gau: { $moment }.
     .ratified = Mae angen ei chadarnhau hefyd.
+button-urgent-vote = Newid i bleidlais frys
 new-action-signed = Mae angen llofnodwr ar gyfer gwariant.
 new-meeting = { $count ->
        *[other] Rhybudd sydd ei angen: { $period }.
@@ -164,10 +165,13 @@ call-lasts = Hyd
 
 title-propose = Cynnig pleidlais
 submit-propose = Cynnig
+title-propose-urgent = Cynnig pleidlais frys
+submit-propose-urgent = { submit-propose }
 proposed-done = Mae’r cynnig wedi’i anfon. Cewch neges gyda’r ateb.
 proposal-sent = Mae { $who } wedi cael eich cynnig. Cewch neges gyda’r ateb.
 proposal-made = A wnewch chi ddechrau’r bleidlais hon?
     .footer = { $body } · Cynigydd: { $who }
+    .urgent = A wnewch chi ddechrau’r bleidlais frys hon?
 proposal-amount = Cost: { $amount }
 proposal-taken-up = Mae { $by } wedi dechrau’r bleidlais ({ $ref }).
 proposal-declined = Mae { $by } wedi gwrthod dechrau pleidlais: { $reason }

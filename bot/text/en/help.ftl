@@ -3,6 +3,8 @@
 help = To name a decision, add its reference: /quorate withdraw cluster-2026-1. Typing never casts a vote.
 help-first = What do you want to do?
 help-officers = For chairs and secretaries
+typed-too-long = This part of your text did not fit:
+typed-not-recorded = Nothing was recorded, because the extra words can’t be kept. To continue without them, use the button.
 help-unknown = There’s no command called “{ $typed }”.
 help-typed-vote = No vote was recorded. To vote, use the buttons on the proposal or on Home.
 button-help-all = All commands

@@ -11,6 +11,7 @@ new-urgent = Urgent vote
     .period = Closes in { $period }, the shortest time allowed.
     .from = Can close from { $moment }.
     .ratified = Also needs ratifying.
+button-urgent-vote = Urgent vote instead
 new-action-signed = Spending needs a signatory.
 new-meeting = { $count ->
         [one] Needs { $period }’s notice.
@@ -164,10 +165,13 @@ call-lasts = Length
 
 title-propose = Propose a vote
 submit-propose = Propose
+title-propose-urgent = Propose urgent vote
+submit-propose-urgent = { submit-propose }
 proposed-done = Proposal sent. You’ll get a message with the answer.
 proposal-sent = Proposal sent to { $who }. You’ll get a message with the answer.
 proposal-made = Will you start this vote?
     .footer = { $body } · Proposed by { $who }
+    .urgent = Will you start this urgent vote?
 proposal-amount = Cost: { $amount }
 proposal-taken-up = { $by } started the vote ({ $ref }).
 proposal-declined = { $by } declined to start a vote: { $reason }

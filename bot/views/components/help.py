@@ -5,11 +5,13 @@ from __future__ import annotations
 from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.arguments import split_argument
 from bot.rules.parsing.commands import COMMAND_BY_PHRASE
 from bot.services.people.in_body import Standing
-from bot.text import own
+from bot.text import cut, own
 from bot.text.welsh import WELSH
-from bot.views.components.blocks import Block, Message, actions, button, markup, message, section
+from bot.views.components.blocks import Block, Message, actions, button, markup, message, note, section
+from bot.views.components.typed_words import MAX_VALUE
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -144,11 +146,13 @@ MEANT = {
     **dict.fromkeys(("duty", "tasks"), "duties"),
     **dict.fromkeys(("deputy", "substitute", "nominate"), "alternate"),
     **dict.fromkeys(("member", "people", "who"), "members"),
-    **dict.fromkeys(("conflict", "interest"), "declare"),
+    **dict.fromkeys(("conflict", "interest", "recuse", "coi"), "declare"),
     **dict.fromkeys(("why", "result"), "explain"),
     **dict.fromkeys(("propose", "poll"), "open"),
     **dict.fromkeys(("cymraeg", "welsh", "english"), "language"),
     "action": "actions",
+    "amend": "status",
+    "delegate": "away",
     "budget": "budgets",
     "cancel": "withdraw",
     "rules": "clauses",
@@ -167,6 +171,8 @@ def called_otherwise(typed: str, rest: str, verbs: Iterable[str], words: Words) 
     labels = COMMAND_BY_PHRASE | {words.say(key).lower(): verb for key, verb in keys.items() if words.has(key)}
     if phrase in labels:
         return labels[phrase], ""
+    if typed == "amend":  # Details has no field for words.
+        rest = split_argument(rest, {}).reference
     return (MEANT[typed], rest) if typed in MEANT else None
 
 
@@ -182,15 +188,25 @@ def first(
     if unknown:
         lines.insert(0, words.say("help-unknown", typed=own(unknown, 40)))
         blocks.insert(0, section(lines[0]))
-        buttons.insert(0, _suggest(unknown, own(rest, 40)))
+        buttons.insert(0, _suggest(unknown, rest))
     return message(lines, [*blocks, actions("help", *buttons)])
 
 
 def _suggest(typed: str, argument: str) -> Block | None:
     known = {*(verb for verbs in GROUPS.values() for verb in verbs), *ALIASES, *IN_WELSH}
     for near in get_close_matches(typed, sorted(known), 1):
-        return button(CHOSEN, f"/quorate {near} {argument}".strip(), f"{IN_WELSH.get(near, near)} {argument}".strip())
+        return _render_command(near, argument)
     return None
+
+
+def _render_command(name: str, argument: str) -> Block:
+    value = cut(f"{IN_WELSH.get(name, name)} {argument}".strip(), MAX_VALUE)
+    return button(CHOSEN, f"/quorate {name} {own(argument, 40)}".strip(), value)
+
+
+def render_words_refused(verb: str, reference: str, words: Words) -> Message:
+    """Say that a command which has no form did nothing, and offer it without the words that followed."""
+    return note([words.say("typed-not-recorded")], actions("help", _render_command(verb, reference)))
 
 
 def _list_commands(lists: Mapping[str, Sequence[str]], words: Words) -> tuple[list[str], list[Block]]:

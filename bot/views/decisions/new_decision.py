@@ -23,26 +23,32 @@ if TYPE_CHECKING:
 
 CHOOSER = "decision.new"
 URGENT_VOTE = "decision.urgent-vote"
+URGENT_SUFFIX = " urgent"
+"""Follows the committee's ID in the metadata of a form that was opened for urgent business."""
 
 
-def render_chooser(routes: DecisionRoutes, words: Words) -> Block:
+def render_chooser(routes: DecisionRoutes, words: Words, *, is_urgent: bool = False) -> Block:
+    """With `is_urgent`, the urgent routes come first, and a member can propose an urgent vote."""
     body = routes.vote.body
     committees = [(committee.id, committee.name) for committee in routes.committees]
+    vote = _render_vote(routes, words)
+    urgent = _render_urgent_vote(routes, words) if is_urgent or routes.vote.may_open.met else []
+    urgent += _render_urgent_route(routes, words)
     blocks = [
         render_committee(committees, body.id, "new.body", words, in_form=False),
-        *_render_votes(routes, words),
-        *_render_urgent_route(routes, words),
+        *(urgent + vote if is_urgent else vote + urgent),
         *_render_extra_meeting(routes, words),
         *_render_next_meeting(routes, words),
     ]
-    return form.modal(CHOOSER, words.say("button-new-decision"), blocks, close=words.say("close-form"), about=body.id)
+    about = body.id + (URGENT_SUFFIX if is_urgent else "")
+    return form.modal(CHOOSER, words.say("button-new-decision"), blocks, close=words.say("close-form"), about=about)
 
 
 def _render_route(heading: str, lines: list[str], action: Block | None) -> Block:
     return section(strong(heading), " ".join(line for line in lines if line), accessory=action)
 
 
-def _render_votes(routes: DecisionRoutes, words: Words) -> list[Block]:
+def _render_vote(routes: DecisionRoutes, words: Words) -> list[Block]:
     vote, terms = routes.vote, routes.vote.terms
     rule = terms.channels[Channel.REMOTE]
     if not rule.allowed:
@@ -56,17 +62,18 @@ def _render_votes(routes: DecisionRoutes, words: Words) -> list[Block]:
         ]
     if not vote.may_open.met:
         return [context(words.finding(vote.may_open, terms))]
-    blocks = [
-        _render_route(heading, lines, row_button("decision.open", "submit-opening", vote.body.id, heading, words))
-    ]
-    if routes.can_act_urgently and not terms.channels[Channel.URGENT].alone:
-        return blocks  # The rules have an urgent vote of their own.
-    heading = words.say("new-urgent")
-    lines = [_describe_shortest_vote(vote, words), words.say("new-urgent.ratified") if rule.needs_ratification else ""]
-    return [
-        *blocks,
-        _render_route(heading, lines, row_button(URGENT_VOTE, "submit-opening", vote.body.id, heading, words)),
-    ]
+    return [_render_route(heading, lines, row_button("decision.open", "submit-opening", vote.body.id, heading, words))]
+
+
+def _render_urgent_vote(routes: DecisionRoutes, words: Words) -> list[Block]:
+    vote, channels = routes.vote, routes.vote.terms.channels
+    has_own_route = routes.can_act_urgently and not channels[Channel.URGENT].alone
+    if has_own_route or not (vote.may_open.met or vote.proposes):
+        return []
+    heading, label = words.say("new-urgent"), "submit-propose" if vote.proposes else "submit-opening"
+    lines = [_describe_shortest_vote(vote, words)]
+    lines.append(words.say("new-urgent.ratified") if channels[Channel.REMOTE].needs_ratification else "")
+    return [_render_route(heading, lines, row_button(URGENT_VOTE, label, vote.body.id, heading, words))]
 
 
 def _name_period(count: int, unit: str, words: Words) -> str:

@@ -13,12 +13,13 @@ from bot.services.decisions.decision_types import find_default_types, list_types
 from bot.text import Words, own
 from bot.text.urgent import choose_urgent_key
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, button, context, section
+from bot.views.components.blocks import Block, actions, button, context, section
 from bot.views.components.clock_fields import WHICH, bank_holiday, twice, which_of
 from bot.views.components.committee_field import render_committee
 from bot.views.components.form import MAX_FIELDS, MORE, Field, question
 from bot.views.decisions import consulted, funding, translation
 from bot.views.decisions.money import MONEY, commits
+from bot.views.decisions.new_decision import URGENT_VOTE
 from bot.views.decisions.rule import class_needs
 
 if TYPE_CHECKING:
@@ -56,14 +57,15 @@ def opening(
     values, errors = entered or {}, errors or {}
     brief = _choose_committee(bodies, values.get("body", ""))
     if len(bodies) == 1 and not brief.may_open.met:
-        return pages.refusal(brief.may_open, brief.terms, words)
+        page = pages.refusal(brief.may_open, brief.terms, words)
+        return {**page, "blocks": [*page["blocks"], *_offer_urgent_vote(brief, words)]}
     callback, channel = FORMS[form_of]
     rule = brief.terms.channels[channel]
     blocks = [render_committee([(item.body.id, item.body.name) for item in bodies], brief.body.id, "open.body", words)]
     if not brief.may_open.met:
         blocks.append(context(words.finding(brief.may_open, brief.terms)))
     if rule.alone:
-        blocks.append(section(words.say("urgent-intro")))
+        blocks += [section(words.say("urgent-intro")), *_offer_urgent_vote(brief, words)]
     elif form_of == "urgent":
         form_of = "opening"
     if form_of == "mistake" and rule.amended is not None:
@@ -80,6 +82,11 @@ def opening(
         close=words.say("close-form"),
         about=f"{brief.body.id} {after} {proposal}".strip(),
     )
+
+
+def _offer_urgent_vote(brief: OpeningBrief, words: Words) -> list[Block]:
+    offer = button(URGENT_VOTE, words.say("button-urgent-vote"), brief.body.id)
+    return [actions("instead", offer)] if brief.can_vote_instead else []
 
 
 def _render_further_fields(

@@ -11,6 +11,7 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, header, message, quote, rich, section
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
+from bot.views.decisions.new_decision import URGENT_SUFFIX
 
 if TYPE_CHECKING:
     from bot.services.decisions.proposal import OpeningBrief
@@ -19,16 +20,24 @@ Data = Mapping[str, object]
 TITLE, TEXT, AMOUNT, REASON = 150, 2900, 30, 500
 
 
-def proposing(about: OpeningBrief, words: Words) -> Block:
+def proposing(
+    about: OpeningBrief, words: Words, entered: Mapping[str, str] | None = None, *, is_urgent: bool = False
+) -> Block:
     """Render the form in which a member proposes a vote that they cannot start themselves."""
+    values = entered or {}
     blocks = [
         context(own(about.body.name, 100)),
         section(words.finding(about.may_open, about.terms)),
-        form.typed(question("title", "open-title", words), most=TITLE),
-        form.typed(Field(name="text", label=words.say("open-proposal")), lines=True, most=TEXT),
-        form.typed(question("amount", "open-amount", words, optional=True), most=AMOUNT),
+        form.typed(question("title", "open-title", words), entered=values.get("title", ""), most=TITLE),
+        form.typed(
+            Field(name="text", label=words.say("open-proposal")), entered=values.get("text", ""), lines=True, most=TEXT
+        ),
+        form.typed(
+            question("amount", "open-amount", words, optional=True), entered=values.get("amount", ""), most=AMOUNT
+        ),
     ]
-    return form.sheet("decision.propose", "propose", blocks, words, about=about.body.id)
+    name, suffix = ("propose-urgent", URGENT_SUFFIX) if is_urgent else ("propose", "")
+    return form.sheet("decision.propose", name, blocks, words, about=about.body.id + suffix)
 
 
 def made(_brief: object, data: Data, words: Words) -> Message:
@@ -42,7 +51,8 @@ def made(_brief: object, data: Data, words: Words) -> Message:
     if text_of(data, "by"):
         outcome = words.say("proposal-taken-up" if text_of(data, "ref") else "proposal-declined", **facts)
         return message([outcome, facts["title"], source], [section(outcome), *proposal])
-    question, proposal_id = words.say("proposal-made"), text_of(data, "proposal") or "-"
+    question = words.say("proposal-made.urgent" if data.get("urgent") else "proposal-made")
+    proposal_id = text_of(data, "proposal") or "-"
     row = actions(
         "proposal",
         button("proposal.take", words.say("submit-opening"), proposal_id),

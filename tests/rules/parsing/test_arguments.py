@@ -3,6 +3,7 @@
 import pytest
 
 from bot.rules.parsing.arguments import split_argument
+from bot.rules.parsing.commands import find_cancelling_command
 
 COMMITTEES = {"cluster": "Afon Cluster", "cluster-north": "North", "pmg": "Partnership Management Group"}
 LINK = "https://nhs.slack.com/archives/C01/p1798650000123456"
@@ -72,3 +73,19 @@ def test_a_committee_is_never_cut_out_of_a_title(text, committee, words):
 )
 def test_slacks_escaping_is_undone_once(sent, typed):
     assert split(sent) == ("", "", typed)
+
+
+@pytest.mark.parametrize(
+    ("verb", "rest", "command"),
+    [
+        ("cancel", "my proxy for Friday", "acting"),
+        ("cancel", "the next meeting", "meetings"),
+        ("withdraw", "my interest", "interests"),
+        ("withdraw", "the meeting will decide", ""),
+        ("cancel", "cluster-2026-1", ""),
+        ("cancel", "", ""),
+        ("find", "proxy", ""),
+    ],
+)
+def test_cancelling_something_else_does_not_withdraw_a_proposal(verb, rest, command):
+    assert find_cancelling_command(verb, rest) == command
