@@ -5,10 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.calendar.notice import earliest
 from bot.rules.facts.record import Channel
 from bot.services.common.roles import Phase, Role
 from bot.services.meetings.calling import CallingBrief, CallingQuery, calling
-from bot.services.people.at_meeting import load_meeting, out_of_phase
+from bot.services.people.at_meeting import days_off, load_meeting, out_of_phase
 from bot.services.people.in_body import bodies_of, roles_in
 from bot.services.people.looking_at_meetings import MayQuery, why_not
 from bot.services.people.presets import rank_committees
@@ -16,6 +17,8 @@ from bot.services.petitions.meeting_requests import AskingQuery, find_extra_meet
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in, may_open_in
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from bot.services.decisions.proposal import OpeningBrief
     from storage.facts import Body, Meeting
     from storage.transaction import Transaction
@@ -39,6 +42,8 @@ class DecisionRoutes:
     """The next meeting to whose agenda the reader can add an item."""
     callers: tuple[str, ...] = ()
     """The names of the people who may call a meeting of `meeting_kind`."""
+    earliest: date | None = None
+    """The first date for such a meeting, if it were called now."""
 
 
 def list_openings(tx: Transaction, query: BodiesQuery) -> tuple[OpeningBrief, ...]:
@@ -60,7 +65,7 @@ def read_routes(tx: Transaction, query: BodiesQuery) -> DecisionRoutes | None:
     kind = find_extra_meeting_kind(vote.terms)
     call = calling(tx, CallingQuery(act=act, body=body.id, kind=kind, settled=True))
     callers = list_callers(tx, body, vote.terms, kind)
-    people = tx.people(callers)
+    people, now = tx.people(callers), tx.now()
     return DecisionRoutes(
         committees=tuple(sorted(committees, key=lambda committee: committee.key)),
         vote=vote,
@@ -71,6 +76,7 @@ def read_routes(tx: Transaction, query: BodiesQuery) -> DecisionRoutes | None:
         can_petition=where_to_ask(tx, AskingQuery(act=act, body=body.id)) is not None,
         next_meeting=_find_next_meeting(tx, body, query),
         callers=tuple(sorted(people[person].name if person in people else person for person in callers)),
+        earliest=earliest(vote.terms, kind=kind, given=now, holidays=days_off(vote.terms, now)) if kind else None,
     )
 
 

@@ -114,6 +114,7 @@ _STORIES = {
     """,
     "test_the_chooser_leads_to_an_urgent_vote_and_an_extraordinary_meeting": """
         decision.new decision.open decision.urgent-vote meeting.call-extra meeting.request meeting.request+ new.body
+        meeting.decline-request meeting.decline-request+
     """,
     "test_a_member_of_two_committees_declares_on_a_vote_and_in_the_register": "interest.body interest.register",
     "test_a_meeting_is_called_at_short_notice_and_a_member_withdraws_consent": """

@@ -152,7 +152,7 @@ async def test_the_chooser_follows_the_rules_of_the_chosen_committee(workspace):
 
 async def test_a_member_proposes_and_the_chair_starts_the_vote(workspace):
     await follow(workspace, "new", MEMBER)
-    assert list_buttons(workspace, MEMBER) == ["Propose", "Request", "Add item"]
+    assert list_buttons(workspace, MEMBER) == ["Propose", "Ask them", "Add item"]
     await workspace.slack.press_view(MEMBER, "decision.open")
     await submit(workspace, MEMBER, **FRIDGE, amount="450")
     receipt = await workspace.told(MEMBER, "Proposal sent to")
@@ -179,14 +179,29 @@ async def test_a_member_requests_a_meeting_and_the_chair_sets_its_date(workspace
 
 async def test_a_chair_who_cannot_call_a_meeting_asks_the_voting_members_who_can(workspace):
     linda, frances, imran = "U0CHIEFOPERATINGOFFICER", "U0COUNCILCHIEFEXECUTIVE", "U0CCGCHIEFFINANCEOFFICER"
-    await follow(workspace, "new", linda, "C0PMG")
-    assert "Frances Oakley or Imran Sheikh can call one." in read_page(workspace, linda)
+    await follow(workspace, "urgent Winter beds", linda, "C0PMG")
+    assert "Frances Oakley or Imran Sheikh can call one. Earliest date: " in read_page(workspace, linda)
     await workspace.slack.press_view(linda, "meeting.request")
     assert "Frances Oakley or Imran Sheikh will decide" in str(workspace.slack.view(linda))
-    await submit(workspace, linda, title="Winter beds")
-    for caller in (frances, imran):
-        await workspace.answer(caller, "Winter beds", "meeting.call-extra")
-        assert "date" in list_fields(workspace, caller)
+    await submit(workspace, linda)
+    await workspace.answer(imran, "Will you call an extraordinary meeting?", "meeting.call-extra")
+    await press_row(workspace, frances, "Answer a request for a meeting")
+    assert list_buttons(workspace, frances) == ["Set date", "Decline"]
+    await workspace.slack.press_view(frances, "meeting.call-extra")
+    await workspace.slack.press_view(frances, "call.date", day(workspace, 9))
+    assert list_fields(workspace, frances)["matters"]["element"]["initial_value"] == "Winter beds"
+    await submit(workspace, frances, time="14:00", matters="Beds this winter")
+    for person in (linda, frances, imran):
+        assert not workspace.slack.actions(await workspace.told(person, "called the meeting for"))
+    await submit(workspace, imran, time="15:00")
+    assert "already" in read_page(workspace, imran)
+
+
+async def test_the_command_calls_an_extraordinary_meeting_of_the_channels_committee(workspace):
+    for channel in (CHANNEL, "C0PCPG"):
+        await follow(workspace, "extraordinary", LEAD, channel)
+        body = await read_store(workspace, lambda tx, channel=channel: tx.body_in_channel(channel))
+        assert workspace.slack.view(LEAD)["private_metadata"] == body.id
 
 
 async def test_a_committee_that_decides_only_at_meetings_offers_an_extraordinary_one(workspace):

@@ -11,6 +11,7 @@ from bot.services.decisions.proposal import OpeningBrief
 from bot.text import words
 from bot.views.decisions.new_decision import render_chooser
 from bot.views.votes import petitions
+from bot.views.votes.meeting_requests import render_decline_form
 from tests.views import briefs as b
 
 SAY = words().at(b.OPENED)
@@ -48,4 +49,5 @@ def views(vote: OpeningBrief, own: str):
     partnership = dataclasses.replace(vote, terms=b.terms("pmg"))
     several = routes(partnership, can_act_urgently=False, committees=(vote.body, b.body(id="B1", name=own)))
     yield "new decision, only at meetings", render_chooser(several, SAY)
+    yield "decline a request for a meeting", render_decline_form("P1", own, SAY)
     yield "request a meeting", petitions.render_request_form(vote.body, vote.terms, SAY)

@@ -140,6 +140,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
             "held": True,
         },
         "proposal-sent": {**dict.fromkeys(("title", "text", "body"), own), "asked": "U0LEAD"},
+        "meeting-request-answered": {**dict.fromkeys(("title", "reason", "body"), own), "answered_by": "U0LEAD"},
         "proposal-answered": {"title": own, "reason": own, "by": "U0LEAD"},
         "withdrawn": {"by": "U0LEAD", "reason": own},
         "practice-card": {

@@ -2,16 +2,27 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
+from bot.rules.facts.findings import Finding
 from bot.services.decision_routes import read_routes
-from bot.services.petitions.meeting_requests import AskForMeeting, ask_chair_for_meeting
+from bot.services.petitions.meeting_requests import AskForMeeting
+from bot.services.petitions.single_requests import (
+    DeclineRequest,
+    RequestQuery,
+    ask_chair_for_meeting,
+    decline_request,
+    find_request,
+)
 from bot.services.read_models.register import BodiesQuery
 from bot.views.components import pages
 from bot.views.components.blocks import Block
 from bot.views.decisions.new_decision import CHOOSER, URGENT_SUFFIX, render_chooser
 from bot.views.meetings import forms as meeting_forms
+from bot.views.votes.meeting_requests import DECLINE, render_decline_form
 from bot.views.votes.petitions import render_request_form
 
 
@@ -27,13 +38,22 @@ async def change_committee(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def open_meeting_form(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Open the form that calls a meeting, with the committee, the kind and the earliest date filled in."""
-    routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=tap.value))
+    """Open the form that calls a meeting, with the committee, the kind and the earliest date filled in.
+
+    The button's value is the ID of a committee, or of a member's request, whose subject is filled in too.
+    """
+    found, words = await desk.read(find_request, RequestQuery(act=tap.act, proposal=tap.value)), await desk.words(tap)
+    request = ""
+    if not isinstance(found, Finding):
+        request, tap = found.id, replace(tap, value=found.body, typed=found.title)
+    elif found.code != "no-such-offer":
+        await desk.open_modal(tap, pages.refusal(found, None, words))
+        return None
+    routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=tap.value, channel=tap.channel))
     if routes is None or routes.calling is None:
         return await open_chooser(desk, tap)
-    earliest = routes.calling.earliest
-    entered = {"date": earliest.isoformat()} if earliest else {}
-    await desk.open_modal(tap, meeting_forms.calling(routes.calling, await desk.words(tap), entered))
+    entered = {"date": routes.earliest.isoformat()} if routes.earliest else {}
+    await desk.open_modal(tap, meeting_forms.calling(routes.calling, words, entered, request))
     return None
 
 
@@ -51,6 +71,20 @@ async def send_request(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_form(desk, tap, await desk.run(ask_chair_for_meeting, command), "meeting-requested-done")
 
 
+async def open_decline_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    request, words = await desk.read(find_request, RequestQuery(act=tap.act, proposal=tap.value)), await desk.words(tap)
+    if isinstance(request, Finding):
+        await desk.open_modal(tap, pages.refusal(request, None, words))
+    else:
+        await desk.open_modal(tap, render_decline_form(request.id, request.title, words))
+    return None
+
+
+async def send_decline(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = DeclineRequest(act=tap.act, proposal=tap.value, reason=tap.entered("reason"))
+    return await respond_to_form(desk, tap, await desk.run(decline_request, command), "request-declined-done")
+
+
 async def _render(desk: HandlerContext, tap: Interaction, body: str) -> Block:
     routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=body, channel=tap.channel))
     words = await desk.words(tap)
@@ -63,5 +97,6 @@ ACTIONS = {
     "new.body": change_committee,
     "meeting.call-extra": open_meeting_form,
     "meeting.request": open_request_form,
+    DECLINE: open_decline_form,
 }
-VIEWS = {"meeting.request": send_request}
+VIEWS = {"meeting.request": send_request, DECLINE: send_decline}

@@ -62,9 +62,10 @@ async def ask_call(desk: HandlerContext, tap: Interaction) -> Answer:
 async def redraw_call(desk: HandlerContext, tap: Interaction) -> Answer:
     """Render the form again after its committee, type or date changes, to show whether the notice is enough."""
     typed = tap.all_entered
+    body, _, request = tap.value.partition(" ")
     query = CallingQuery(
         act=tap.act,
-        body=typed.get("body", "") or tap.view.get("private_metadata", ""),
+        body=typed.get("body", "") or body,
         kind=typed.get("kind", ""),
         date=typed.get("date", ""),
         time=typed.get("time", ""),
@@ -72,15 +73,17 @@ async def redraw_call(desk: HandlerContext, tap: Interaction) -> Answer:
     )
     brief = await desk.read(calling, query)
     if brief is not None:
-        await desk.update_modal(tap, meeting_forms.calling(brief, await desk.words(tap), typed))
+        await desk.update_modal(tap, meeting_forms.calling(brief, await desk.words(tap), typed, request))
     return None
 
 
 async def call(desk: HandlerContext, tap: Interaction) -> Answer:
     """Call a meeting, from the submitted form."""
+    body, _, request = tap.value.partition(" ")
     command = CallMeeting(
         act=tap.act,
-        body=tap.entered("body") or tap.value,
+        body=tap.entered("body") or body,
+        proposal=request,
         kind=tap.entered("kind"),
         date=tap.entered("date"),
         time=tap.entered("time"),

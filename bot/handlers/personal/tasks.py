@@ -51,7 +51,7 @@ async def _render_task(desk: HandlerContext, tap: Interaction, *, has_acted: boo
     if current is not None and current.question:
         request = render("matter-question", None, current.question, (words,))
     elif current is not None and current.proposal:
-        request = render("proposal-made", None, current.proposal, (words,))
+        request = render("proposal-made" if name == "proposal" else "petition-due", None, current.proposal, (words,))
     elif name in _COVER_TASKS and (data := await desk.read(find_request, task_query)):
         request = render("mandate-offer", None, data, (words,))
     elif name in _REQUESTS and (current is not None or has_acted):

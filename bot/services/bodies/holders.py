@@ -16,6 +16,7 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.ruling_requests import forward_body_requests
 from bot.services.people.seats import BY_TERMS
+from bot.services.petitions.single_requests import reassign_requests
 from bot.services.record.signatories import to_be_signed
 from storage.facts import (
     Act,
@@ -131,7 +132,9 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
     data |= {"why": why} if why in ENDING_CODES else {"agreed": tx.text(why)}
     tx.log(appointment.body, "slack:appointment:ended", {**data, "person": appointment.person})
     redraw_for(tx, appointment.body, appointment.person)
-    if why not in ("succeeded", BY_TERMS):  # A successor is asked on taking the place.
+    has_successor = why in ("succeeded", BY_TERMS)
+    reassign_requests(tx, appointment.body, leaver=appointment.person, has_successor=has_successor)
+    if not has_successor:  # A successor is asked on taking the place.
         forward_body_requests(tx, appointment.body)
 
 
@@ -242,6 +245,7 @@ def _take_place(tx: Transaction, appointment: Appointment) -> None:
         case PlaceKind.OFFICE:
             tx.name_officer(appointment.body, appointment.place, appointment.person)
     forward_body_requests(tx, appointment.body)
+    reassign_requests(tx, appointment.body)
 
 
 def redraw_for(tx: Transaction, of: str, person: str) -> None:

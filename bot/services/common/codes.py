@@ -99,6 +99,7 @@ AROUND_MATTERS: Mapping[str, str] = {
     "approval-too-late": "The minutes have been approved, or the vote between meetings has closed. Facts: ref.",
     # --- a decision that a member proposes -------------------------------------------------------------
     "nobody-to-open": "No one in post can start a vote between meetings, so no one could accept the proposal.",
+    "not-asked-for-meeting": "Only those who may call a meeting can answer a request for one.",
     "proposal-answered": "The proposal has already been accepted or declined.",
     # --- petitions -----------------------------------------------------------------------------------
     "no-meeting-on-request": "The terms do not let members require a meeting.",

@@ -23,7 +23,7 @@ from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import roles_in
 from storage.facts import Act
-from storage.facts.proposals import BY_URGENT_VOTE, Proposal
+from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE, Proposal
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -130,9 +130,9 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
 
 def decline(tx: Transaction, command: DeclineProposal) -> ProposalDeclined | FieldErrors | Refusal:
     """Decline a member's proposal with a reason, and notify the proposer."""
-    proposal = tx.proposal(command.proposal)
+    proposal = _find_vote_proposal(tx, command.proposal)
     body = tx.lock_body(proposal.body) if proposal else None
-    proposal = tx.proposal(command.proposal)
+    proposal = _find_vote_proposal(tx, command.proposal)
     if proposal is None or body is None:
         return refuse_unknown("no-such-offer")
     terms = tx.terms(body.terms)
@@ -146,25 +146,35 @@ def decline(tx: Transaction, command: DeclineProposal) -> ProposalDeclined | Fie
     reason = clean_text(command.reason, lines=True)
     if (problem := check_words(reason, name="reason", limit=REASON_LIMIT)) is not None:
         return FieldErrors(errors={"reason": problem})
-    _store_answer(tx, body, replace(proposal, reason=reason), by=command.act.person)
+    _answer(tx, body, replace(proposal, reason=reason), by=command.act.person)
     return ProposalDeclined(proposal=proposal.id)
 
 
 def take_up(tx: Transaction, ident: str, decision: Decision) -> None:
     """Mark the proposal with ID `ident` as taken up by a new decision, if it is still unanswered."""
-    proposal, body = (tx.proposal(ident) if ident else None), tx.body(decision.body)
+    proposal, body = (_find_vote_proposal(tx, ident) if ident else None), tx.body(decision.body)
     if proposal is not None and body is not None and proposal.answered_at is None and proposal.body == body.id:
-        _store_answer(tx, body, replace(proposal, decision=decision.id), by=decision.opened_by, ref=decision.ref)
+        _answer(tx, body, replace(proposal, decision=decision.id), by=decision.opened_by, ref=decision.ref)
 
 
-def _store_answer(tx: Transaction, body: Body, answered: Proposal, *, by: str, ref: str = "") -> None:
+def _find_vote_proposal(tx: Transaction, ident: str) -> Proposal | None:
+    proposal = tx.proposal(ident)
+    return None if proposal is None or proposal.route == BY_MEETING else proposal
+
+
+def store_answer(tx: Transaction, answered: Proposal, *, by: str, **logged: str) -> Proposal:
+    """Store and log the answer to a proposal for a vote or a meeting."""
     proposal = replace(answered, answered_by=by, answered_at=tx.now())
     changes = ("decision", "reason", "answered_by", "answered_at")
     tx.update_proposal(proposal.id, **{name: getattr(proposal, name) for name in changes})
     reason = tx.text(proposal.reason) if proposal.reason else None
-    tx.log(
-        body.id, "slack:proposal:answered", {"proposal": proposal.id, "decision": proposal.decision, "reason": reason}
-    )
+    data = {"proposal": proposal.id, "decision": proposal.decision, "reason": reason, **logged}
+    tx.log(proposal.body, "slack:proposal:answered", data)
+    return proposal
+
+
+def _answer(tx: Transaction, body: Body, answered: Proposal, *, by: str, ref: str = "") -> None:
+    proposal = store_answer(tx, answered, by=by)
     _notify_openers(tx, body, proposal, ref)
     data = describe_proposal(body, proposal, ref)
     notify_about_body(tx, "proposal-answered", body, proposal.proposed_by, proposal.id, data=data)
@@ -202,7 +212,7 @@ def describe_proposal(body: Body, one: Proposal, ref: str = "") -> dict[str, obj
 
 def proposal_to_open(tx: Transaction, query: ProposalQuery) -> Proposal | None:
     """Return a proposal to prefill the vote form, or None if it is answered or the requester may not open it."""
-    proposal = tx.proposal(query.proposal)
+    proposal = _find_vote_proposal(tx, query.proposal)
     body = tx.body(proposal.body) if proposal else None
     if (
         proposal is None

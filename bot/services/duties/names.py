@@ -64,6 +64,7 @@ SETTLED_BY: Mapping[str, tuple[str, ...]] = {
     "action-earlier": ("action",),
     "alternate": ("name-alternate",),
     "vacancy": ("appoint",),
+    "meeting-request": ("meeting-request",),
     "proposal": ("proposal",),
     **dict.fromkeys(("asked-meeting", "own-meeting"), ("call-asked",)),
     "sub-group-end": ("sub-group",),

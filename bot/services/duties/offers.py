@@ -18,9 +18,11 @@ from bot.services.people.address_checks import list_confirmers, list_waiting
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.unconfirmed_alternates import doubted
+from bot.services.petitions.single_requests import list_answerers
 from bot.services.record.matter_questions import list_possible_reviewers, select_reviewers
 from bot.services.setup.checks import others, terms_of
 from storage.facts import DraftState, ItemKind, MandateKind, SittingState
+from storage.facts.proposals import BY_MEETING
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -82,9 +84,11 @@ def _list_address_checks(here: BodyThatDay) -> Iterator[Duty]:
 
 
 def _list_proposal_duties(here: BodyThatDay) -> Iterator[Duty]:
-    """Yield a duty to review each open proposal, for the people who may start a vote on it."""
+    """Yield a duty to review each open proposal, for the people who may start its vote or call its meeting."""
     for proposal in here.tx.proposals_open(here.body.id):
-        clause = here.terms.channels[Channel.REMOTE].clause
+        is_meeting = proposal.route == BY_MEETING
+        name, list_owners = ("meeting-request", list_answerers) if is_meeting else ("proposal", openers)
+        clause = "" if is_meeting else here.terms.channels[Channel.REMOTE].clause
         fields: DutyFields = {
             "since": proposal.proposed_at,
             "subject": proposal.id,
@@ -92,7 +96,7 @@ def _list_proposal_duties(here: BodyThatDay) -> Iterator[Duty]:
             "clause": clause,
         }
         due = here.within(proposal.proposed_at)
-        yield here.owed("proposal", proposal.id, due, openers(here.tx, here.body), "proposal", **fields)
+        yield here.owed(name, proposal.id, due, list_owners(here.tx, here.body), name, **fields)
 
 
 def _has_begun(here: BodyThatDay, meeting: Meeting) -> bool:

@@ -16,6 +16,7 @@ from bot.services.duties.lists import SAYABLE, DutyLine, load_names
 from bot.services.duties.owed import to_do
 from bot.services.duties.reading_ahead import read_ahead
 from bot.services.people.places import roles_in
+from bot.services.petitions.single_requests import describe_request
 from bot.services.read_models.register import may_open_in
 from bot.services.record.matter_questions import describe_question
 from storage.facts import Act
@@ -77,6 +78,8 @@ def find_task(tx: Transaction, query: TaskQuery) -> TaskBrief | None:
             line = DutyLine(owed=duty, body=owning_body, late=duty.due <= now, mine=True)
             if duty.act == VOTE_AGAIN and body is not None and not may_open_in(tx, body, person, Channel.REMOTE).met:
                 line = replace(line, owed=replace(duty, act=ADD_TO_AGENDA))
+            if duty.name == "meeting-request" and (request := tx.proposal(duty.subject)) is not None:
+                return TaskBrief(line=line, proposal=describe_request(tx, owning_body, request))
             if duty.name == "proposal" and (proposal := tx.proposal(duty.subject)) is not None:
                 return TaskBrief(line=line, proposal=describe_proposal(owning_body, proposal))
             return TaskBrief(line=line, question=describe_question(tx, question, person) if question else {})

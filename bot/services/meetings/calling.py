@@ -31,6 +31,7 @@ from bot.services.people.in_body import bodies_for
 from bot.services.people.meeting_notices import noticed
 from bot.services.people.short_notice import map_members
 from bot.services.petitions.meeting_requests import answer_with, asked_for
+from bot.services.petitions.single_requests import grant_requests, lock_requests
 from bot.services.record.ratification_meetings import name_next_meeting
 from storage.facts import Act, Meeting
 from storage.queries.inbox import service_result
@@ -69,6 +70,8 @@ class CallMeeting:
     """The length in minutes, from `LENGTHS`. If it is empty, calendars assume an hour."""
     consent: tuple[str, ...] = ()
     """The members who have agreed to short notice. It is ignored if the notice is long enough."""
+    proposal: str = ""
+    """The ID of the member's request that this answers, if any."""
 
 
 @service_result
@@ -200,6 +203,9 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
         return FieldErrors(errors={"matters": finding})
     if not finding.met:
         return refuse_in(tx, "meeting", finding, body=body.id)
+    requests = lock_requests(tx, body, command.proposal, matters_of(matters))
+    if isinstance(requests, Finding):
+        return refuse_in(tx, "meeting", requests, body=body.id)
     place = clean_text(links_typed(command.place))
     chosen = chosen_moment(terms, command.date, command.time, command.which)
     errors, members = wrong_date(terms, command.kind, chosen, now), map_members(tx, body.id, terms, now)
@@ -223,6 +229,7 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
     lasts = int(command.lasts) if command.lasts else None
     announce_consent(tx, _give_notice(tx, meeting, now, matters=matters, place=place, lasts=lasts, consent=consent))
     answer_with(tx, body, terms, meeting)
+    grant_requests(tx, body, requests, meeting)
     return MeetingCalled(meeting=meeting.id, body=body.id, kind=meeting.kind, held_at=meeting.held_at.isoformat())
 
 

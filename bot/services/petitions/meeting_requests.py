@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.actors import is_one_of
-from bot.rules.conduct.meetings import may_call_meeting
 from bot.rules.conduct.support import Asked, enough_ask, last_day_to_call
 from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import Refusal
@@ -116,28 +115,6 @@ def ask_for_meeting(tx: Transaction, command: AskForMeeting) -> MeetingAsked | F
     back(tx, body, petition)
     weigh_meeting(tx, body, petition)
     return MeetingAsked(petition=petition.id)
-
-
-def ask_chair_for_meeting(tx: Transaction, command: AskForMeeting) -> MeetingAsked | FieldErrors | Refusal:
-    """Pass a member's request for a meeting to those who may call it. It binds no one, so no petition is stored."""
-    body = tx.body(command.body)
-    if body is None:
-        return refuse_unknown("no-such-body")
-    terms = tx.terms(body.terms)
-    kind = find_extra_meeting_kind(terms)
-    recipients = list_callers(tx, body, terms, kind)
-    finding = check_role("petition", roles_in(tx, body, command.act.person), terms)
-    if finding is None and not recipients:
-        finding = may_call_meeting(terms, by=None, kind=kind)
-    if finding is not None:
-        return refuse_in(tx, "petition", finding, body=body.id)
-    title = clean_text(command.title)
-    if (problem := check_words(title, name="title", limit=TITLE_LIMIT)) is not None:
-        return FieldErrors(errors={"title": problem})
-    data = {"wants": Wanted.MEETING.value, "by": command.act.person, "title": title, "body": body.name, "call": body.id}
-    for person in recipients:
-        notify_about_body(tx, "petition-due", body, person, tx.new_id(), data=data)
-    return MeetingAsked(petition="")
 
 
 def weigh_meeting(tx: Transaction, body: Body, petition: Petition) -> None:

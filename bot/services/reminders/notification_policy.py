@@ -155,6 +155,7 @@ TABLE: tuple[Told, ...] = (
         weight=Weight.ALWAYS,
         kinds=(
             *("alternate-answered", "proxy-answered", "mandate-answered", "return-answered", "alternate-confirmed"),
+            "meeting-request-answered",
             *("ruling-given", "activation-answered", "proposal-answered", "item-left-out", "minutes-corrected"),
             "report-answered",
         ),

@@ -43,6 +43,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     **dict.fromkeys(("publishing-started", "publication-notice", "details-withheld"), (ACTED, "")),
     "matter-question": (OWED, "conflicts"),
     "petition": (ACTED, "meeting"),
+    "meeting-request-answered": (ACTED, "meeting"),
     "petition-due": (OWED, "meeting"),
     "proposal-made": (OWED, "opening"),
     "proposal-sent": (ACTED, "opening"),

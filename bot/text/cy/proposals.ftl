@@ -193,6 +193,23 @@ petition-ask-intro = { $needed ->
 petition-ask-title = Beth fydd y cyfarfod yn ei drafod?
     .to-chair = Bydd { Y($chair) } yn cael hwn, ac yn penderfynu a ddylid ei alw.
     .to-callers = Bydd { $who } yn penderfynu a ddylid ei alw.
+button-ask-callers = Gofyn iddynt
+meeting-request = { $kind ->
+        [extraordinary] A wnewch chi alw cyfarfod arbennig?
+        [additional] A wnewch chi alw cyfarfod ychwanegol?
+       *[other] A wnewch chi alw cyfarfod?
+     }
+    .by = Mae { $who } wedi gofyn am un:
+    .vacant = Ni all neb alw cyfarfod
+    .waits = Bydd y cais yn aros nes i’r rôl gael ei llenwi, oni bai eich bod yn ei wrthod.
+    .called = Mae { $who } wedi galw’r cyfarfod: { $moment }.
+    .declined = Mae { $who } wedi gwrthod galw cyfarfod.
+    .moved = Nid oes angen i chi ateb y cais hwn am gyfarfod mwyach.
+title-request-decline = Gwrthod y cais
+submit-request-decline = Gwrthod
+request-decline-reason = Rheswm
+    .hint = Bydd yr aelod a ofynnodd yn gweld hyn, ac unrhyw un arall a all alw’r cyfarfod.
+request-declined-done = Mae’r cais wedi’i wrthod. Mae’r aelod wedi cael gwybod.
 meeting-requested-done = Mae eich cais am gyfarfod wedi’i anfon.
 petition-ask-days = { $days ->
     [0] Pan fydd digon o aelodau’n cefnogi, gallwch alw’r cyfarfod eich hunain.

@@ -422,6 +422,7 @@ finding-channel-not-allowed = Nid yw’r rheolau’n caniatáu { $channel ->
     .next = Ewch ag ef i’r cyfarfod nesaf.
 finding-nobody-to-open = Nid oes neb mewn swydd a all ddechrau pleidlais rhwng cyfarfodydd
     .next = Ewch â’ch cynnig i’r cyfarfod nesaf.
+finding-not-asked-for-meeting = Dim ond rhywun a all alw’r cyfarfod all ateb y cais hwn
 finding-proposal-answered = Mae’r cynnig hwn eisoes wedi’i dderbyn neu ei wrthod
 finding-not-a-member-here = Dim ond aelodau’r pwyllgor hwn all wneud hyn
 finding-class-not-here = Ni ellir gwneud penderfyniad o’r math “{ $class }” fel hyn

@@ -54,6 +54,7 @@ duty-minutes-release-site = Rhyddhau cofnodion { $date }, er mwyn iddynt ymddang
 duty-minutes-release = Rhyddhau cofnodion { $date } i’r aelodau
 duty-meeting-gap = Galw’r cyfarfod nesaf
 duty-no-meeting = Galw cyfarfod: dim un ers 3 mis
+duty-meeting-request = Ateb cais am gyfarfod
 duty-asked-meeting = Galw’r cyfarfod ar gais yr aelodau
 duty-own-meeting = Galw’r cyfarfod y gwnaethoch ofyn amdano
 duty-first-declaration = Datganiad cyntaf o fuddiannau

@@ -193,6 +193,23 @@ petition-ask-intro = { $needed ->
 petition-ask-title = What is the meeting about?
     .to-chair = This goes to the { CAP($chair) }, who decides whether to call it.
     .to-callers = { $who } will decide whether to call it.
+button-ask-callers = Ask them
+meeting-request = { $kind ->
+        [extraordinary] Will you call an extraordinary meeting?
+        [additional] Will you call an additional meeting?
+       *[other] Will you call a meeting?
+     }
+    .by = { $who } has asked for one:
+    .vacant = No one can call a meeting
+    .waits = The request will wait until the role is filled, unless you decline it.
+    .called = { $who } called the meeting for { $moment }.
+    .declined = { $who } declined to call a meeting.
+    .moved = You no longer need to answer this request for a meeting.
+title-request-decline = Decline request
+submit-request-decline = Decline
+request-decline-reason = Reason
+    .hint = The member who asked will see this, as will anyone else who can call the meeting.
+request-declined-done = Request declined. The member has been told.
 meeting-requested-done = Your request for a meeting has been sent.
 petition-ask-days = { $days ->
     [0] Once enough members support it, you can call the meeting yourselves.

@@ -423,6 +423,7 @@ finding-channel-not-allowed = The rules do not allow { $channel ->
     .next = Take it to the next meeting.
 finding-nobody-to-open = No one currently in post can start a vote between meetings
     .next = Take your proposal to the next meeting.
+finding-not-asked-for-meeting = Only someone who can call the meeting can answer this request
 finding-proposal-answered = This proposal has already been accepted or declined
 finding-not-a-member-here = Only members of this committee can do this
 finding-class-not-here = A decision of the type “{ $class }” cannot be made this way

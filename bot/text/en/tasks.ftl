@@ -54,6 +54,7 @@ duty-minutes-release-site = Release the { $date } minutes, so that they appear o
 duty-minutes-release = Release the { $date } minutes to members
 duty-meeting-gap = Call the next meeting
 duty-no-meeting = Call a meeting: none held for 3 months
+duty-meeting-request = Answer a request for a meeting
 duty-asked-meeting = Call the meeting that members requested
 duty-own-meeting = Call the meeting that you requested
 duty-first-declaration = First declaration of interests

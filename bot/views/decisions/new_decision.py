@@ -117,8 +117,6 @@ def _render_extra_meeting(routes: DecisionRoutes, words: Words) -> list[Block]:
     heading = kind_of_meeting(terms, kind, words)
     lines, action = [_describe_notice(terms, kind, words)], None
     if routes.calling is not None:
-        earliest = routes.calling.earliest
-        lines.append(words.say("new-meeting.earliest", day=words.due(earliest)) if earliest else "")
         action = row_button("meeting.call-extra", "button-set-date", body, heading, words)
     else:
         if routes.callers:
@@ -127,7 +125,10 @@ def _render_extra_meeting(routes: DecisionRoutes, words: Words) -> list[Block]:
             lines.append(words.say("new-meeting.vacant"))
         if routes.is_member and (routes.can_petition or routes.callers):
             action_id = "petition.ask" if routes.can_petition else "meeting.request"
-            action = row_button(action_id, "submit-petition-ask", body, heading, words)
+            label = "submit-petition-ask" if routes.can_petition else "button-ask-callers"
+            action = row_button(action_id, label, body, heading, words)
+    if routes.earliest and (routes.callers or action):
+        lines.append(words.say("new-meeting.earliest", day=words.due(routes.earliest)))
     return [_render_route(heading, lines, action)]
 
 

@@ -86,6 +86,10 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "check-address": (("address.review", "button-task-review"),),
     "appoint": (("members.appoint", "button-task-appoint"),),
     "action": (("action.done", "button-done"),),
+    "meeting-request": (
+        ("meeting.call-extra", "button-set-date"),
+        ("meeting.decline-request", "submit-request-decline"),
+    ),
     "call-asked": (("petition.call", "button-set-date"),),
     "proposal": (("proposal.take", "submit-opening"), ("proposal.decline", "submit-proposal-decline")),
     "duty-done": (("duty.done", "button-done"),),
@@ -102,7 +106,7 @@ _OPENING_LABELS = {
     **dict.fromkeys(("consent", "consent-or-block", "confirm-membership", "same-matter", "second"), "respond"),
     **dict.fromkeys(("answer-nomination", "answer-proxy", "answer-mandate", "answer-mandate-proxy"), "respond"),
     **dict.fromkeys(("meeting-alternate", "meeting-deputy", "meeting-held", "meeting-stand-down"), "respond"),
-    "meeting-outcome": "respond",
+    **dict.fromkeys(("meeting-outcome", "meeting-request"), "respond"),
     "sign": "sign",
 }
 """By act, the label of the button that opens the task. Another act's only button goes on the row itself."""

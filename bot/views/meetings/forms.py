@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 TITLE, WORDS, NOTE, TEXT, AMOUNT = 150, 1500, 1500, 2900, 30
 
 
-def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None = None) -> Block:
+def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None = None, request: str = "") -> Block:
     """Render the form for calling a meeting, showing whether the chosen date gives enough notice."""
     typed = entered or {}
     if brief.refusal is not None and len(brief.bodies) == 1:
@@ -72,7 +72,7 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
             most=WORDS,
         ),
     ]
-    return form.sheet("meeting.call", "call", blocks, words, about=brief.body.id)
+    return form.sheet("meeting.call", "call", blocks, words, about=f"{brief.body.id} {request}".strip())
 
 
 def _must_name_matters(brief: CallingBrief) -> bool:

@@ -12,6 +12,7 @@ from bot.views.components.blocks import Block, Message, actions, button, context
 from bot.views.components.callers import name_callers
 from bot.views.components.form import Field
 from bot.views.components.message_data import text_of
+from bot.views.votes.meeting_requests import render_answer, render_request
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -45,8 +46,8 @@ def due(_brief: object, data: Data, words: Words) -> Message:
     """
     if data.get("over"):
         return _render_petition(data, words)
-    if body := text_of(data, "call"):
-        return _render_request(body, data, words)
+    if text_of(data, "call"):
+        return render_request(data, words)
     call = button("petition.call", words.say("button-set-date"), text_of(data, "petition") or "-")
     return _render_petition(data, words, actions("petition", call))
 
@@ -71,13 +72,6 @@ def render_request_form(body: Body, terms: Terms, words: Words, callers: tuple[s
     field = Field(name="title", label=words.say("petition-ask-title"), hint=hint)
     blocks = [context(own(body.name, 100)), form.typed(field, most=TITLE)]
     return form.sheet("meeting.request", "petition-ask", blocks, words, about=body.id)
-
-
-def _render_request(body: str, data: Data, words: Words) -> Message:
-    lead = words.say("petition-meeting", who=person(text_of(data, "by"), words.say("somebody")))
-    title, committee = own(text_of(data, "title"), TITLE), own(text_of(data, "body"), 100)
-    row = actions("petition", button("meeting.call-extra", words.say("button-set-date"), body))
-    return message([lead, title, committee], [section(lead, strong(title)), row], footer=committee)
 
 
 def _render_petition(data: Data, words: Words, *controls: Block) -> Message:
@@ -125,4 +119,4 @@ def _read_number(data: Data, name: str) -> int:
     return value if isinstance(value, int) else 0
 
 
-MESSAGES = {"petition": shown, "petition-due": due}
+MESSAGES = {"petition": shown, "petition-due": due, "meeting-request-answered": render_answer}

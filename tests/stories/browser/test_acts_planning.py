@@ -81,7 +81,7 @@ async def test_a_member_proposes_a_decision_and_the_lead_takes_it_up(demo, visit
 
 
 async def test_the_chooser_leads_to_an_urgent_vote_and_an_extraordinary_meeting(demo, visit):
-    meeting = {"time": "14:00", "matters": "Flooding"}
+    meeting = {"time": "14:00"}
     steps = (
         Step(who=LEAD, types="/quorate new", taps="decision.open", shows=("Start a vote",)),
         Step(who=LEAD, at=HOME, taps="decision.new", keeps=True, shows=("Chair’s action",)),
@@ -91,8 +91,11 @@ async def test_the_chooser_leads_to_an_urgent_vote_and_an_extraordinary_meeting(
         Step(
             who=GP, types="/quorate new", taps="meeting.request", fills={"title": "Flooding"}, sees=("has been sent",)
         ),
-        Step(who=LEAD, at=MESSAGES, on=("has requested a meeting",), taps="meeting.call-extra", fills=meeting),
+        Step(who=LEAD, at=MESSAGES, on=("has asked for one",), taps="meeting.call-extra", fills=meeting),
         Step(who=GP, sees=("Additional meeting", "Flooding")),
+        Step(who=GP, types="/quorate new", taps="meeting.request", fills={"title": "Parking"}),
+        Step(who=LEAD, at=MESSAGES, on=("Parking",), taps="meeting.decline-request", fills={"reason": "It can wait."}),
+        Step(who=GP, at=MESSAGES, sees=("declined to call a meeting", "It can wait.")),
     )
     await play(await visit(), steps)
 
