@@ -11,6 +11,7 @@ from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.bodies.appointing_rights import check_may_appoint
 from bot.services.bodies.holders import (
     Place,
     SettlePlaces,
@@ -25,16 +26,14 @@ from bot.services.bodies.holders import (
 from bot.services.bodies.newcomers import what_waits
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.messages import describe_body, notify_about_body, notify_channel
-from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.signature import ask_anew
 from bot.services.meetings.calling import tell_newcomer
 from bot.services.people.address_checks import request_address_checks
 from bot.services.people.in_body import may_sit
 from bot.services.people.parents import parent_here
-from bot.services.people.places import in_charge, places_of, roles_in
+from bot.services.people.places import in_charge, places_of
 from bot.services.people.seats import is_signatory
-from bot.services.record.signatories import bar_to_naming
 from storage.facts import Act, AppointmentState, PersonKind, PlaceKind
 from storage.queries.inbox import service_result
 
@@ -230,10 +229,9 @@ def _lock_if_allowed(tx: Transaction, command: Appoint | EndAppointment) -> tupl
         return refuse_unknown("no-such-body")
 
     terms, by = tx.terms(body.terms), command.asked_by or command.act.person
-    if is_signatory(terms, command.place):
-        bar = bar_to_naming(tx, body, terms, by=by, person=command.person if isinstance(command, Appoint) else "")
-    else:
-        bar = check_role("appointment", roles_in(tx, body.id, terms, by), terms)
+    bar = check_may_appoint(
+        tx, body, command.place, by=by, person=command.person if isinstance(command, Appoint) else ""
+    )
     return (body, terms) if bar is None else refuse_in(tx, "appointment", bar, body=body.id)
 
 

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import begins
+from bot.services.bodies.appointing_rights import refresh_handover_requests
 from bot.services.bodies.leavers import end_earlier_cover, end_leavers_cover
 from bot.services.decisions.successors import reseat_interests
 from bot.services.meetings.attendance import note, noted
@@ -132,6 +133,7 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
     data |= {"why": why} if why in ENDING_CODES else {"agreed": tx.text(why)}
     tx.log(appointment.body, "slack:appointment:ended", {**data, "person": appointment.person})
     redraw_for(tx, appointment.body, appointment.person)
+    refresh_handover_requests(tx, appointment.body, appointment.person)
     has_successor = why in ("succeeded", BY_TERMS)
     reassign_requests(tx, appointment.body, leaver=appointment.person, has_successor=has_successor)
     if not has_successor:  # A successor is asked on taking the place.
@@ -246,6 +248,7 @@ def _take_place(tx: Transaction, appointment: Appointment) -> None:
             tx.name_officer(appointment.body, appointment.place, appointment.person)
     forward_body_requests(tx, appointment.body)
     reassign_requests(tx, appointment.body)
+    refresh_handover_requests(tx, appointment.body, appointment.person)
 
 
 def redraw_for(tx: Transaction, of: str, person: str) -> None:

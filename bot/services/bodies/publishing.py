@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Refusal
+from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.interests.publication_notices import announce_publishing
@@ -48,8 +48,7 @@ def set_public(tx: Transaction, command: SetPublic) -> PublicSet | Refusal:
     body = tx.lock_body(command.body)
     if body is None:
         return refuse_unknown("no-such-body")
-    terms = tx.terms(body.terms)
-    finding = check_role("publishing", roles_in(tx, body.id, terms, command.act.person), terms)
+    finding = check_may_publish(tx, body, command.act.person)
     if finding is not None:
         return refuse_in(tx, "publishing", finding, body=body.id)
     if body.public != command.public:
@@ -64,9 +63,9 @@ def to_publish(tx: Transaction, query: PublicQuery) -> tuple[Body, ...]:
     """Return the bodies for which the requester may turn publishing on or off."""
     channel_body = body_asked(tx, "", query.channel)
     bodies = (channel_body,) if channel_body is not None else bodies_for(tx, query.act.person)
-    return tuple(body for body in bodies if _can_set_public(tx, body, query.act.person))
+    return tuple(body for body in bodies if check_may_publish(tx, body, query.act.person) is None)
 
 
-def _can_set_public(tx: Transaction, body: Body, person: str) -> bool:
+def check_may_publish(tx: Transaction, body: Body, person: str) -> Finding | None:
     terms = tx.terms(body.terms)
-    return check_role("publishing", roles_in(tx, body.id, terms, person), terms) is None
+    return check_role("publishing", roles_in(tx, body.id, terms, person), terms)

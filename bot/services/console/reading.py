@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.services.console.starting import Expected, list_expected
 from bot.services.console.steps import MeetingStep, Stage, find_step
+from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, still_to_ask
 from bot.services.meetings.quorum import out_of_reach
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
@@ -64,6 +65,7 @@ class Console:
     """The meeting is being entered afterwards, so members can no longer vote online."""
     not_awaited: frozenset[str] = frozenset()
     """The outstanding seats in which no one can vote for themselves, because the meeting has ended."""
+    can_hand_over: bool = True
 
     @property
     def is_waiting(self) -> bool:
@@ -87,6 +89,7 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         item=next((entry for entry in shown.items if entry.item.id == step.item), None),
         is_hidden=is_item_hidden(tx, step.item, reader),
         has_dispersed=shown.has_dispersed,
+        can_hand_over=can_hand_over(tx, meeting, query.act),
         is_early=before_its_time(meeting, tx.now()) is not None,
     )
     if shown.reader is None or not shown.reader.may_run or console.is_hidden:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.facts.record import Channel
 from bot.services.agenda.items import too_late
+from bot.services.bodies.appointing_rights import has_lapsed
 from bot.services.bodies.handovers import seconders
 from bot.services.common.cover import list_cover_requests
 from bot.services.common.visibility import WITHHELD
@@ -185,6 +186,8 @@ def _list_change_approvals(here: BodyThatDay) -> Iterator[Duty]:
         fields: DutyFields = {"subject": draft.id, "title": here.body.name, "since": draft.submitted_at}
         yield here.owed("activate", draft.id, on, people, "activate", **fields)
     for change in here.tx.handovers(here.body.id):
+        if has_lapsed(here.tx, here.body, change):
+            continue
         fields = {"subject": change.id, "title": here.body.name, "since": change.asked_at}
         yield here.owed(
             "second-person", change.id, here.within(change.asked_at), seconders(here.tx, change), "second", **fields

@@ -145,6 +145,15 @@ def _check_can_hand_over(tx: Transaction, meeting: MeetingFacts, command: Presid
     return None
 
 
+def can_hand_over(tx: Transaction, meeting: MeetingFacts, act: Act) -> bool:
+    """Return whether `preside` would let someone who runs the meeting choose another chair."""
+    if _check_can_hand_over(tx, meeting, Preside(act=act, meeting=meeting.meeting.id, seat="")) is None:
+        return True
+    roll = take_roll(tx, meeting, tx.item(meeting.sitting.item))
+    is_for_item = meeting.sitting.presiding in roll.ruled_out
+    return is_for_item and any(check_hand_over(tx, roll, seat) is None for seat in roll.possible_chairs)
+
+
 def _check_no_other_meeting(tx: Transaction, facts: MeetingFacts) -> Finding | None:
     """Return a finding if another meeting of the body is in progress."""
     current_id = tx.sitting_now(facts.body.id)

@@ -6,12 +6,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.common.permissions import check_role
+from bot.services.bodies.publishing import check_may_publish
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.visibility import Readers
 from bot.services.interests.publication import find_publication
 from bot.services.interests.publication_notices import BodyRequest, PublicInterest, list_declarations
-from bot.services.people.in_body import roles_in
 from bot.services.registers.asked import Asked
 from bot.services.registers.decisions import decision_lines
 from bot.services.registers.people import names_told
@@ -76,7 +75,7 @@ def preview_site(tx: Transaction, query: BodyRequest) -> SitePreview | Refusal:
     preview = None if body is None else site(tx, SiteQuery(act=query.act, body=body.key))
     if body is None or preview is None:
         return refuse_unknown("no-such-body")
-    if finding := check_role("publishing", roles_in(tx, body, query.act.person), preview.asked.terms):
+    if finding := check_may_publish(tx, body, query.act.person):
         return Refusal(finding=finding)
     interests = (
         PublicInterest(declaration=declaration, publication=find_publication(tx, declaration.id))

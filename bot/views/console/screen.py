@@ -247,7 +247,7 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         button("console.defer", words.say("console-defer"), console.step.item)
         if can_defer and not console.is_hidden
         else None,
-        button("meeting.preside", words.say("title-preside"), meeting),
+        button("meeting.preside", words.say("title-preside"), meeting) if console.can_hand_over else None,
         left_rules.render_button(brief, words),
         button("meeting.close", words.say("title-closing"), meeting) if is_free and item is not None else None,
     ]

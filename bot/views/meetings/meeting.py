@@ -173,6 +173,8 @@ def _is_inviting_items(brief: MeetingBrief) -> bool:
 
 def coming(brief: MeetingBrief, words: Words) -> tuple[str, list[Block]]:
     """Return the reader's reply to the notice, if any, and the buttons that give or change it."""
+    if brief.reader is not None and not brief.reader.belongs:
+        return "", []
     meeting, away = brief.meeting.id, away_button(brief, words)
     if brief.sitting.state != "called":
         return "", [away] if brief.has_dispersed else [button("meeting.here", words.say("button-here"), meeting), away]

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.bodies.appointments import Appoint, Appointed, AppointmentEnded, EndAppointment
+from bot.services.bodies.appointments import Appoint, Appointed, AppointmentEnded, EndAppointment, appoint
 from bot.services.bodies.handovers import AnswerHandover, HandoverAsked, answer_handover, change_places, with_power
 from bot.services.common.fields import FieldErrors
 from tests.services.bodies.test_appointing import holder
@@ -86,3 +86,22 @@ async def test_whoever_was_asked_is_reminded(world):
 @pytest.mark.parametrize("place", ["seat:lead", "office:secretariat", "office:signatory"])
 async def test_these_places_have_power(world, place):
     assert place in with_power((await world.brief(await world.opened())).terms)
+
+
+async def test_no_one_is_asked_to_agree_once_the_requester_has_lost_their_office(world):
+    async def read_requests():
+        tasks = [key for key in await owed(world, world.now + timedelta(days=30)) if key.startswith("second-person")]
+        return len(tasks), {sent["data"]["state"] for sent in await world.parcels("handover-asked")}
+
+    asked = await asks(world)
+    assert await read_requests() == (1, {"asked"})
+    office = {"body": world.body, "place": "office:secretariat", "agreed": MINUTE}
+    await world.do(appoint, Appoint, LEAD, person=COLLEAGUE, **office)
+    await world.do(change_places, EndAppointment, SECRETARY, person=SECRETARY, **office)
+    refused(await says(world, asked, COLLEAGUE), "not-in-charge")
+    assert await read_requests() == (0, {"lapsed"})
+
+
+async def test_a_lead_who_asked_to_be_replaced_leaves_the_request_shown_as_agreed(world):
+    await says(world, await asks(world, by=LEAD), SECRETARY)
+    assert [sent["data"]["state"] for sent in await world.parcels("handover-asked")] == ["agreed"]

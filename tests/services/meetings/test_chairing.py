@@ -7,9 +7,13 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.console.reading import read_console
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.text import words
+from bot.views.console.screen import render_console
 from storage.facts import PresenceState
 from tests.services.alternates.test_alternate_confirmations import named
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, here, look, put
@@ -143,3 +147,19 @@ async def test_whoever_is_given_the_chair_and_whoever_had_it_hear_of_it(either):
     await presides(either, meeting, "pharmacy", SECRETARY)
     told = [p["to"] for p in await either.parcels("chair-handed")]
     assert sorted(told[1:]) == sorted([PEOPLE["gp"], PEOPLE["pharmacy"]])
+
+
+async def test_handing_over_is_offered_only_to_those_who_can(world):
+    meeting = await planning_group(world)
+
+    async def list_offered():
+        consoles = [await world.ask(read_console, MeetingQuery, by, meeting=meeting) for by in (CHAIR, VICE, SECRETARY)]
+        return [
+            console.reader for console in consoles if "meeting.preside" in str(render_console(console, words("en")))
+        ]
+
+    assert await list_offered() == [CHAIR, SECRETARY]
+    await put(world, meeting, by=CHAIR)
+    assert await list_offered() == [CHAIR]
+    await presides(world, meeting, "county-director", CHAIR)
+    assert await list_offered() == [CHAIR, VICE, SECRETARY]

@@ -1,0 +1,43 @@
+"""Who may change an appointment. A handover can be agreed only while the person who asked for it still may."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.common.messages import notify_about_body
+from bot.services.common.permissions import check_role
+from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.places import roles_in
+from bot.services.people.seats import is_signatory
+from bot.services.record.signatories import bar_to_naming
+
+if TYPE_CHECKING:
+    from bot.rules.facts.findings import Finding
+    from storage.facts import Body
+    from storage.facts.bodies import Handover
+    from storage.transaction import Transaction
+
+
+def check_may_appoint(tx: Transaction, body: Body, place: str, *, by: str, person: str) -> Finding | None:
+    """Return why `by` cannot give a place to `person`, who is "" if an appointment is being ended."""
+    terms = tx.terms(body.terms)
+    if is_signatory(terms, place):
+        return bar_to_naming(tx, body, terms, by=by, person=person)
+    return check_role("appointment", roles_in(tx, body.id, terms, by), terms)
+
+
+def has_lapsed(tx: Transaction, body: Body, handover: Handover) -> bool:
+    person = "" if handover.leaves else handover.person
+    return check_may_appoint(tx, body, handover.place, by=handover.asked_by, person=person) is not None
+
+
+def refresh_handover_requests(tx: Transaction, body_id: str, asker: str) -> None:
+    """Update the requests that someone has sent, after their own roles have changed."""
+    handovers = {handover.id: handover for handover in tx.handovers(body_id) if handover.asked_by == asker}
+    if not handovers or (body := tx.body(body_id)) is None:
+        return
+    for person in filter(None, {*tx.holders(body.id).values(), *tx.officers(body.id, SECRETARIAT)}):
+        for sent in tx.messages_to(person, body.id, None):
+            if sent.kind == "handover-asked" and (handover := handovers.get(str(sent.data["handover"]))):
+                data = {**sent.data, "state": "lapsed" if has_lapsed(tx, body, handover) else handover.state.value}
+                notify_about_body(tx, sent.kind, body, person, handover.id, data=data, anew=True)
