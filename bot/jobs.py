@@ -18,6 +18,7 @@ import structlog
 from bot.services.agenda.coming import CheckAgendas, check_agendas
 from bot.services.agenda.guests import SettleGuests, settle_guests
 from bot.services.alternates.applied_mandates import BeginMandates
+from bot.services.alternates.standing_deputies import ask_about_standing
 from bot.services.bodies.appointments import settle
 from bot.services.bodies.holders import SettlePlaces
 from bot.services.bodies.practice import EndPractice, end_practice
@@ -102,6 +103,13 @@ async def offer_new_terms(store: Store) -> None:
     with contextlib.suppress(NotStoredError):
         for body in await store.bodies():
             await _run_step(store, offer_terms, OfferTerms(act=_system_act(body.team), body=body.id))
+
+
+async def ask_about_standing_deputies(store: Store) -> None:
+    """After an upgrade, ask members once whether a standing deputy should act only when they are away."""
+    with contextlib.suppress(NotStoredError):
+        for body in await store.bodies():
+            await _run_step(store, ask_about_standing, BeginMandates(act=_system_act(body.team), body=body.id))
 
 
 async def fingerprint_earlier_rows(store: Store) -> None:

@@ -69,6 +69,8 @@ ACTS = {
     "alternate-naming": "name a deputy",
     "proxy-for-a-time": "give a proxy for a meeting or period",
     "mandate-answer": "accept or decline to cover a meeting or period",
+    "absence-recording": "record another member's absence",
+    "cover-ending": "end another member's cover, with a reason",
     "mandate-end": "end the cover",
     "alternate-confirmation": "confirm who deputised for them",
     "return": "ask to take over from their deputy",

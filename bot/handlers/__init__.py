@@ -60,6 +60,7 @@ from bot.handlers.personal import (
     home_buttons,
     interests,
     notices,
+    officer_cover,
     shortcuts,
     tasks,
 )
@@ -112,6 +113,7 @@ HANDLERS = (
     restored,
     acting,
     away,
+    officer_cover,
     languages,
     calling,
     attending,

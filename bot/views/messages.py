@@ -35,7 +35,7 @@ from bot.views.meetings.confidences import redact_for_notification
 from bot.views.minutes import actions as points
 from bot.views.minutes import copy_forms, corrections, drafted, letters
 from bot.views.papers import files
-from bot.views.people import access, cover_requests, mandates, missed, yearly
+from bot.views.people import access, cover_requests, mandates, missed, officer_cover, yearly
 from bot.views.votes import (
     abstaining,
     answers,
@@ -199,6 +199,10 @@ RENDER: Mapping[str, Render] = {
     "mandate-offer": mandates.offer,
     "mandate-answered": mandates.answered,
     "mandate-ended": mandates.ended,
+    "standing-question": mandates.standing_question,
+    "deputy-voted": _require_decision(receipts.deputy_voted),
+    "absence-recorded": officer_cover.absence_recorded,
+    "cover-ended-by-officer": officer_cover.cover_ended,
     "return-asked": mandates.return_asked,
     "return-noted": mandates.return_noted,
     "return-answered": mandates.return_answered,

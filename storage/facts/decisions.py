@@ -211,4 +211,4 @@ class Nomination:
     authority: bool | None = None
     """Whether the alternate has delegated authority, or None if the terms do not ask."""
     standing: bool | None = None
-    """Whether it derives from a standing nomination. The member is then asked first, but either may act first."""
+    """Whether the member is not away: the deputy is a standing one, or the member came to the meeting after all."""

@@ -7,8 +7,9 @@ from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, g
 from bot.services.alternates.returns import AnswerReturn, AskToReturn, answer_return, ask_to_return
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.attendance import NoteActing, note_acting
+from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence
 from storage.facts import Presence, PresenceState, Sitting, SittingState
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SIGNATORY, TEAM, Query
+from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, SIGNATORY, TEAM, Query
 
 MEMBERS = set(PEOPLE.values())
 ALLOWED = {
@@ -16,6 +17,8 @@ ALLOWED = {
     "proxy-for-a-time": MEMBERS - {PEOPLE["nursing"]},
     "mandate-answer": {SIGNATORY},
     "mandate-end": {PEOPLE["dental"], COLLEAGUE},
+    "absence-recording": {PEOPLE["lead"], SECRETARY},
+    "cover-ending": {SECRETARY},  # The Lead has a vote at the meeting.
     "alternate-confirmation": {PEOPLE["ahp"]},
     "return": {PEOPLE["dental"]},
     "return-answer": {PEOPLE["lead"]},
@@ -42,6 +45,12 @@ async def acts(world):
         "proxy-for-a-time": (give_standing_proxy, GiveStandingProxy, {**lodged, "instruction": None}),
         "mandate-answer": (answer_mandate, AnswerMandate, {"mandate": pending.mandate, "accept": True}),
         "mandate-end": (end_mandate, EndMandate, {"mandate": named.mandate}),
+        "absence-recording": (
+            record_absence,
+            RecordAbsence,
+            {"body": body, "member": PEOPLE["dental"], "reason": "Unwell"},
+        ),
+        "cover-ending": (end_cover_as_officer, EndCoverAsOfficer, {"cover": named.mandate, "reason": "Has left"}),
         "alternate-confirmation": (
             answer_sending,
             AnswerSending,

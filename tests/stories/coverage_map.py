@@ -40,6 +40,7 @@ _STORIES = {
         interest.change interest.change+ interest.declare interest.end+ interests.show
         home.admin home.go language.cy /notify notices.digest notices.all mandate.end members.outside members.outside+ proxy.accept away.open away.change away.send+ away.cancel away.end
         /apologies acting.name acting.proxy
+        deputy.name deputy.name+ deputy.committee away.back absence.record absence.record+ cover.end cover.end+ acting.show
         proxy.revoke setup.blanks+ setup.days+ setup.drop setup.new setup.officers+ setup.own+ setup.people+ setup.list+
         setup.resume setup.review+ setup.take-back setup.terms+ setup.to.blanks terms.change /clauses terms.read
     """,
@@ -135,6 +136,7 @@ RETIRED = frozenset(
     {
         *("alternate.send", "alternate.send+", "proxy.give", "proxy.give+", "view.share+", "meeting.share-view+"),
         *("setup.questions+", "acting.name-alternate+", "acting.proxy-for-a-time+", "acting.scope"),
+        *("standing.change", "standing.keep"),  # Only an earlier version's form names a standing deputy.
         *("meeting.begin", "meeting.everybody", "meeting.nobody-declares", "meeting.take"),
         *("meeting.close-vote", "meeting.close-vote+", "ratification.ratified", "ratification.ratified+"),
     }

@@ -39,7 +39,7 @@ async def shown_in_channel(workspace, words):
 
 async def test_a_deputy_for_some_days_is_named_accepts_and_votes_on_what_is_open_and_what_is_opened_then(workspace):
     slack = workspace.slack
-    await slack.command("U0OPTOMETRY", CHANNEL, "/quorate alternate")
+    await slack.command("U0OPTOMETRY", CHANNEL, "/quorate away on leave")
     wrong = await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", last="2020-01-01")
     assert set(wrong.errors) == {"last"}
     await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", last=workspace.day)
@@ -59,7 +59,7 @@ async def test_a_deputy_for_some_days_is_named_accepts_and_votes_on_what_is_open
 
 async def test_a_free_proxy_for_a_period_asks_its_holder_each_time_with_buttons_of_its_own(workspace):
     slack = workspace.slack
-    await slack.command("U0PHARMACY", CHANNEL, "/quorate proxy")
+    await slack.command("U0PHARMACY", CHANNEL, "/quorate proxy next week")
     values = {"holder": "U0DEVELOPMENTMANAGER", "last": workspace.day}
     await workspace.fill_in("U0PHARMACY", **values)
     await workspace.answer("U0DEVELOPMENTMANAGER", "Will you be Anita Desai’s proxy?", "mandate.accept")
@@ -111,10 +111,10 @@ async def test_after_the_close_old_receipts_and_offers_have_no_buttons(workspace
 async def test_a_deputy_is_named_by_the_word_that_the_body_has_for_one(workspace):
     slack = workspace.slack
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate Deputy")
-    assert slack.view("U0OPTOMETRY")["private_metadata"].endswith("period deputy")
+    assert slack.view("U0OPTOMETRY")["callback_id"] == "deputy.name"
     await slack.close("U0OPTOMETRY")
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate dirprwy")
     assert "There’s no command called “dirprwy”" in slack.messages(CHANNEL, "U0OPTOMETRY")[-1]["text"]
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate language Cymraeg")
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate dirprwy")
-    assert slack.view("U0OPTOMETRY")["private_metadata"].endswith("period deputy")
+    assert slack.view("U0OPTOMETRY")["callback_id"] == "deputy.name"

@@ -133,9 +133,8 @@ WAYS_IN = {
     "acting.proxy BODY": ("period", "proxy"),
     "meeting.share-view MEETING": ("meeting", "none"),
     "/away": ("vote", "deputy"),
-    "/alternate": ("period", "deputy"),
-    "/deputy": ("period", "deputy"),
-    "/proxy": ("period", "proxy"),
+    "/deputy next week": ("period", "deputy"),
+    "/proxy": ("vote", "proxy"),
     "/apologies": ("meeting", "none"),
     "/share": ("meeting", "none"),
     "/views": ("vote", "none"),
@@ -218,7 +217,7 @@ async def test_a_digest_and_a_reminder_open_the_same_form_and_store_the_same(awa
 
 
 async def test_a_deputy_for_a_period_gets_the_open_vote_on_accepting(away):
-    await away.enter(MEMBER, "/alternate")
+    await away.enter(MEMBER, "/away on leave")
     assert set((await away.send(MEMBER, person=DEPUTY, last="2020-01-01")).errors) == {"last"}
     await away.send(MEMBER, person=DEPUTY, last=away.last_day)
     confirmation = await away.confirmed(MEMBER, "Request sent to Dr Ffion Morris.")
@@ -232,8 +231,11 @@ async def test_a_deputy_for_a_period_gets_the_open_vote_on_accepting(away):
     assert (await away.query(lambda tx: tx.live_ballot(away.decision.id, "optometry"))).cast_by == DEPUTY
 
 
-async def test_a_standing_deputy_is_preset_and_not_asked_twice(away):
-    await away.enter(MEMBER, "/alternate")
+async def test_a_standing_deputy_is_preset_and_not_asked_twice(away, monkeypatch):
+    """An earlier version's form, left open with no last day, still names one."""
+    with monkeypatch.context() as patch:
+        patch.setattr("bot.views.people.away.UNTIL_BACK", "last")
+        await away.enter(MEMBER, "/away on leave")
     later = (date.fromisoformat(away.last_day) + timedelta(days=1)).isoformat()
     assert set((await away.send(MEMBER, person=DEPUTY, first=later)).errors) == {"last"}
     await away.send(MEMBER, person=DEPUTY, first=None)
@@ -246,11 +248,14 @@ async def test_a_standing_deputy_is_preset_and_not_asked_twice(away):
         assert (await away.send(MEMBER)).result == "clear"
     await away.confirmed(MEMBER, "Dr Ffion Morris is already covering for you.")
     assert await away.stored() == before | {"apologies": [MEMBER]}
+    await away.workspace.answer(MEMBER, "act only when you’re away?", "standing.keep")
+    await away.workspace.answer(MEMBER, "can vote for you at any time", "standing.change")
+    await away.workspace.told(DEPUTY, "You’re Siân Maddocks’s named deputy")
 
 
 async def test_a_request_can_be_cancelled(away):
     for kind, cover in (("vote", "deputy"), ("vote", "proxy"), ("meeting", "deputy")):
-        await away.enter(MEMBER, "/alternate")
+        await away.enter(MEMBER, "/away")
         await away.choose(MEMBER, miss=away.targets[kind], cover=cover)
         earlier = {message["ts"] for message in away.slack.dms(MEMBER)}
         await away.send(MEMBER, **TASKS[kind, cover][0])

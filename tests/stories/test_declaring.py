@@ -259,7 +259,7 @@ async def test_a_form_from_an_earlier_release_still_declares(workspace, callback
 
 async def test_a_deputy_is_asked_about_the_vote_in_which_they_deputise(workspace):
     deputy = "U0ALTERNATE1"
-    await workspace.slack.command(MEMBER, CHANNEL, "/quorate alternate")
+    await workspace.slack.command(MEMBER, CHANNEL, "/quorate away on leave")
     await submit(workspace, MEMBER, person=deputy, last=day(workspace, 20))
     await workspace.until(lambda: workspace.slack.dms(deputy), "the request")
     await workspace.answer(deputy, "", "mandate.accept")

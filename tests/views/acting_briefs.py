@@ -7,8 +7,11 @@ from datetime import timedelta
 
 from bot.services.alternates.mandate_spans import MeetingLine
 from bot.services.alternates.overview import ActingBrief, Carrier, MandateLine
+from bot.services.read_models.away import Absence, AwayBrief
 from bot.text import words
 from bot.views.people import overview as acting
+from bot.views.people.away import render_naming_form
+from bot.views.people.officer_cover import render_absence_form, render_ending_form
 from storage.facts import Mandate, MandateKind, OfferState
 from tests.views import briefs as b
 
@@ -83,11 +86,16 @@ def told(own: str, **changes):
 
 def data(own: str):
     """Return sample data for each kind of outbox message about alternates and proxies."""
+    by_officer = {"by": "U0LEAD", "officer": "Carys Llewellyn", "reason": own, "to": "U0DENTAL"}
     return {
         "cover-requested": told(own),
         "mandate-offer": told(own),
         "mandate-answered": told(own, state="accepted"),
         "mandate-ended": told(own, state="ended", why="ended"),
+        "standing-question": told(own, state="accepted"),
+        "deputy-voted": {"vote": "7Q3F-2K", "person": "U0ALTERNATE1"},
+        "absence-recorded": told(own, **by_officer, begins_at=b.OPENED.isoformat()),
+        "cover-ended-by-officer": told(own, **by_officer),
         "return-asked": told(own),
         "return-noted": told(own),
         "return-answered": told(own, answer="yes"),
@@ -101,3 +109,13 @@ def messages(own: str):
     """Yield (name, message) for each state of the list of alternates and proxies."""
     yield "who acts for whom", acting.acting(brief(own), SAY)
     yield "nobody acts", acting.acting(brief(own, named=(), given=(), held=(), seats=()), SAY)
+
+
+def forms(own: str):
+    """Yield (name, view) for the forms that name a deputy, record an absence and end cover."""
+    vote = Absence(kind="vote", id="D0", title=own)
+    away = AwayBrief(body=b.body(name=own), terms=b.terms(), chosen=vote, absences=(vote,), seats=("dental",))
+    officer = brief(own, members=(("U0DENTAL", "Huw Bevan"),), endable=brief().named)
+    yield "name a deputy", render_naming_form(away, SAY, {})
+    yield "record an absence", render_absence_form(officer, SAY)
+    yield "end cover", render_ending_form(officer, SAY)

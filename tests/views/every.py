@@ -286,6 +286,7 @@ def views(own: str):
     yield from decision_briefs.views(opening, own)
     yield from form_briefs.views(opening, own)
     yield "opening, not allowed", opening_form.opening([refused], SAY)
+    yield from acting_briefs.forms(own)
     yield "receipt", pages_views.receipt(SAY.say("disclosed-done"), SAY)
     yield "refusal", pages_views.refusal(NO_VOTE, b.terms(), SAY)
     yield "not found", pages_views.not_found(SAY)

@@ -17,12 +17,14 @@ from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
-from bot.services.alternates.overview import ActingQuery, acting_in
+from bot.services.alternates.overview import ActingQuery, read_cover_list
 from bot.services.alternates.returns import AnswerReturn, AskToReturn, answer_return, ask_to_return
+from bot.services.alternates.standing_deputies import AnswerStanding, answer_standing
 from bot.services.alternates.standing_in import StandInNamed
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.votes.proxy_votes import CastForProxy, ProxyVoteCast, cast_for_proxy
 from bot.text import person
+from bot.views.components import home_pages
 from bot.views.components.fields import AUTHORITY, FREE
 from bot.views.people import overview as views
 
@@ -33,11 +35,32 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """List the deputies and proxies in this channel's committee, or in the user's own (`/quorate acting [key]`)."""
     words = await desk.words(tap)
     query = ActingQuery(act=tap.act, channel=tap.channel, key=body_typed(tap.text))
-    brief = await desk.read(acting_in, query)
+    brief = await desk.read(read_cover_list, query)
     if brief is None:
         return words.say("acting-nobody")
     message = views.acting(brief, words)
     return build_ephemeral(message.text, message.blocks)
+
+
+async def show_committee(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show the list for the committee in `tap.value`, in place of the one that is open."""
+    brief, words = await desk.read(read_cover_list, ActingQuery(act=tap.act, body=tap.value)), await desk.words(tap)
+    blocks = views.acting(brief, words).blocks if brief else home_pages.sentence(words.say("acting-nobody"))
+    await (desk.update_modal if tap.view else desk.open_modal)(tap, home_pages.page("acting", blocks, words))
+    return None
+
+
+async def refresh_list(desk: HandlerContext, tap: Interaction) -> None:
+    """If a button was pressed in the list's modal, show what it has changed."""
+    for block in tap.view.get("blocks", ()):
+        if (block_id := block.get("block_id", "")).startswith(views.BUTTONS):
+            await show_committee(desk, replace(tap, value=block_id.removeprefix(views.BUTTONS)))
+
+
+async def on_standing_answer(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = AnswerStanding(act=tap.act, mandate=tap.value, only_when_away=tap.name == "standing.change")
+    await desk.run(answer_standing, command)
+    return None
 
 
 async def send_alternate(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -86,6 +109,7 @@ async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
 async def end(desk: HandlerContext, tap: Interaction) -> Answer:
     """End a deputy's or proxy holder's mandate."""
     await desk.run(end_mandate, EndMandate(act=tap.act, mandate=tap.value))
+    await refresh_list(desk, tap)
     return None
 
 
@@ -121,6 +145,9 @@ ACTIONS = {
     "mandate.accept": answer,
     "mandate.decline": answer,
     "mandate.end": end,
+    "acting.show": show_committee,
+    "standing.change": on_standing_answer,
+    "standing.keep": on_standing_answer,
     "alternate.sent": answer_sent,
     "alternate.attends": answer_sent,
     "alternate.not-sent": answer_sent,

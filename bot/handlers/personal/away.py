@@ -1,4 +1,4 @@
-"""The "I'm away" form, and every button and command that opens it."""
+"""The "I'm away" and "Name your deputy" forms, every button and command that opens them, and "I'm back"."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from bot.handlers.core.context import Answer, Handler, HandlerContext, find_orig
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_decision_command
 from bot.handlers.core.typed_people import run_for_person
+from bot.handlers.personal.acting import refresh_list
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
@@ -26,15 +27,31 @@ from bot.services.meetings.absences import (
     ReportAbsence,
     report_absence,
 )
+from bot.services.meetings.coming_back import ComeBack, come_back
+from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
 from bot.services.read_models.away import AwayQuery, read_away_options
+from bot.services.read_models.typed_cover import TypedCover, TypedCoverQuery, read_typed_cover
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy
+from bot.text import person
 from bot.views.components import pages
-from bot.views.components.blocks import Block
+from bot.views.components.blocks import Block, note
 from bot.views.components.fields import AUTHORITY, FREE
-from bot.views.people.away import CHANGE, END, FORM, VIEWS_ONLY, render_confirmation, render_form
+from bot.views.components.person_field import EMAIL
+from bot.views.people.away import (
+    CHANGE,
+    END,
+    FORM,
+    NAMING,
+    NAMING_CHANGE,
+    UNTIL_BACK,
+    VIEWS_ONLY,
+    render_confirmation,
+    render_form,
+    render_naming_form,
+)
 
 _FIELD_BY_REFUSAL = FIELD_BY_REFUSAL | dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "chair")
-_FIELD_BY_REFUSAL |= dict.fromkeys(("already-named", "rules-on-the-seat"), "person")
+_FIELD_BY_REFUSAL |= dict.fromkeys(("already-named", "already-your-deputy", "rules-on-the-seat"), "person")
 _FIELD_BY_REFUSAL |= dict.fromkeys(("alternate-too-late", "alternate-too-often"), "cover")
 _FIELD_BY_REFUSAL |= {"holder-has-no-seat": "holder"}
 
@@ -49,11 +66,25 @@ def _make_opener(kind: str = "", cover: str = "", *, names_target: bool = False)
     async def open_form(desk: HandlerContext, tap: Interaction) -> Answer:
         value = f"{kind}:{tap.value}" if names_target else "" if tap.value == "any" else tap.value
         target, body = (value, "") if ":" in value else (kind, value)
-        query = AwayQuery(act=tap.act, channel=tap.channel, body=body, key=body_typed(tap.text), target=target)
-        await desk.open_modal(tap, await _render(desk, tap, query, cover))
+        typed = await read_typed(desk, tap, cover)
+        target = f"{VOTE}:{typed.vote}" if typed.vote else PERIOD if typed.is_period else target
+        wanted = cover or (PROXY if typed.is_member or typed.instruction else "")
+        query = AwayQuery(act=tap.act, channel=tap.channel, body=body, key=typed.key, target=target)
+        presets = {"holder" if wanted == PROXY else "person": typed.person, "instruction": typed.instruction}
+        presets |= {"first": typed.first, "last": typed.last}
+        entered = {name: preset for name, preset in presets.items() if preset}
+        await desk.open_modal(tap, await _render(desk, tap, query, wanted, entered))
         return None
 
     return open_form
+
+
+async def read_typed(desk: HandlerContext, tap: Interaction, cover: str) -> TypedCover:
+    if not tap.text or cover == VIEWS_ONLY:
+        return TypedCover(key=body_typed(tap.text))
+    wants_member = {PROXY: True, DEPUTY: False}.get(cover)
+    query = TypedCoverQuery(act=tap.act, text=tap.text, channel=tap.channel, wants_member=wants_member)
+    return await desk.read(read_typed_cover, query)
 
 
 async def _render(
@@ -61,6 +92,8 @@ async def _render(
 ) -> Block:
     away, words = await desk.read(read_away_options, query), await desk.words(tap)
     if away is not None:
+        is_new_apology = cover == NO_ONE and "cover" not in (entered or {}) and DEPUTY not in away.obstacles
+        cover = DEPUTY if is_new_apology and away.named_deputy else cover
         return render_form(away, words, cover, entered)
     return pages.page(words, "refusal", [words.say("away-not-found" if ":" in query.target else "acting-nobody")])
 
@@ -70,7 +103,10 @@ async def _render_again(desk: HandlerContext, tap: Interaction) -> Block:
     shown_body, shown_target, _ = tap.value.split()
     body, target = tap.entered("committee") or shown_body, tap.entered("miss") or shown_target
     query = AwayQuery(act=tap.act, body=body, target=target if body == shown_body else target.partition(":")[0])
-    return await _render(desk, tap, query, tap.entered("cover"), tap.all_entered)
+    entered = dict(tap.all_entered)
+    if body != shown_body and f"person{EMAIL}" not in entered:
+        entered |= {"person": "", "holder": ""}
+    return await _render(desk, tap, query, tap.entered("cover"), entered)
 
 
 async def redraw_form(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -108,6 +144,7 @@ async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
         authority=AUTHORITY.get(tap.entered("authority")),
         place=int(tap.entered("place") or 0),
         views=tap.entered("words"),
+        until_back=any(block.get("element", {}).get("action_id") == UNTIL_BACK for block in tap.view.get("blocks", ())),
         **{name: tap.entered(name) for name in ("seat", "first", "last", "chair", "item")},
     )
     try:
@@ -142,7 +179,66 @@ async def cancel_request(desk: HandlerContext, tap: Interaction) -> Answer:
         result = await desk.run(end_mandate, EndMandate(act=tap.act, mandate=request_id))
     if not isinstance(result, Refusal):
         await desk.send_ephemeral(tap, (await desk.words(tap)).say("away-cancelled"))
+    await refresh_list(desk, tap)
     return None
+
+
+async def on_back(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.run(come_back, ComeBack(act=tap.act, mandate=tap.value))
+    return None
+
+
+async def open_naming(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open "Name your deputy". A typed vote or period is an absence, so that opens "I'm away" instead."""
+    typed = await read_typed(desk, tap, DEPUTY)
+    if typed.vote or typed.is_period:
+        return await open_for_deputy(desk, tap)
+    query = AwayQuery(act=tap.act, channel=tap.channel, body=tap.value, key=typed.key, target=PERIOD)
+    await desk.open_modal(tap, await _render_naming(desk, tap, query, {"person": typed.person}))
+    return None
+
+
+async def _render_naming(desk: HandlerContext, tap: Interaction, query: AwayQuery, entered: dict[str, str]) -> Block:
+    away, words = await desk.read(read_away_options, query), await desk.words(tap)
+    if away is None:
+        return pages.page(words, "refusal", [words.say("acting-nobody")])
+    if tap.text and entered.get("person"):
+        entered = {**entered, "votes": next((vote.id for vote in away.absences if vote.kind == VOTE), "")}
+    return render_naming_form(away, words, entered)
+
+
+async def _render_naming_again(desk: HandlerContext, tap: Interaction) -> Block:
+    query = AwayQuery(act=tap.act, body=tap.entered("committee"), target=PERIOD)
+    return await _render_naming(desk, tap, query, tap.all_entered)
+
+
+async def redraw_naming(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.update_modal(tap, await _render_naming_again(desk, tap))
+    return None
+
+
+async def submit_naming(desk: HandlerContext, tap: Interaction) -> Answer:
+    if tap.entered("committee") not in ("", tap.value):
+        return {"response_action": "update", "view": await _render_naming_again(desk, tap)}
+    command = NameDeputy(
+        act=tap.act,
+        body=tap.value,
+        person=tap.entered("person"),
+        seat=tap.entered("seat"),
+        authority=AUTHORITY.get(tap.entered("authority")),
+        votes=tuple(filter(None, tap.entered("votes").split(","))),
+    )
+    try:
+        result = await run_for_person(desk, tap, name_deputy, command)
+    except LaterStepRefusedError as error:
+        result = error.result
+    if not isinstance(result, AbsenceRecorded):
+        return await respond_to_form(desk, tap, _place_on_fields(result, tap), "")
+    if result.has_message and not find_origin(tap).startswith(("C", "G")):
+        return {"response_action": "clear"}
+    words = await desk.words(tap)
+    named = note([words.say("away-requested", who=person(result.asked)), words.say("named-given.note")])
+    return await desk.confirm(tap, render_confirmation(result, words) if command.votes else named)
 
 
 open_for_deputy = _make_opener(PERIOD, DEPUTY)
@@ -154,6 +250,9 @@ ACTIONS = {
     "away.open": _make_opener(),
     CHANGE: redraw_form,
     END: end_cover,
+    "away.back": on_back,
+    NAMING: open_naming,
+    NAMING_CHANGE: redraw_naming,
     "away.cancel": cancel_request,
     "acting.name": open_for_deputy,
     "acting.proxy": open_for_proxy,
@@ -163,10 +262,10 @@ ACTIONS = {
     "view.share": open_for_vote_views,
     "meeting.share-view": _make_opener(MEETING, VIEWS_ONLY, names_target=True),
 }
-VIEWS = {FORM: submit_form}
+VIEWS = {FORM: submit_form, NAMING: submit_naming}
 VERBS = {
-    "alternate": open_for_deputy,
-    "proxy": open_for_proxy,
+    "alternate": open_naming,
+    "proxy": _make_opener(VOTE, PROXY),
     "apologies": _make_opener(MEETING, NO_ONE),
     "share": _make_opener(MEETING, VIEWS_ONLY),
     "views": make_decision_command(open_for_vote_views),

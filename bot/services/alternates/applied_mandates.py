@@ -8,12 +8,14 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Channel
-from bot.services.alternates.offers import nominations_for, proxies_of
-from bot.services.common.cover import MEETING_LENGTH, lasts, list_cover_at
+from bot.services.alternates.offers import end_nomination, nominations_for, proxies_of
+from bot.services.common.cover import MEETING_LENGTH, lasts, list_cover_at, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_card
 from bot.services.interests.suggestions import suggest_to_alternate
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.in_body import may_sit
+from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.on_decision import get_seat_holders
 from bot.services.people.recusals import Recusals, recusals_on
 from bot.services.people.seats import judged_as_of
@@ -54,7 +56,39 @@ def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None) 
     held = tx.meeting(sitting) if sitting else None
     at = judged_as_of(held, decision.opened_at) if held else decision.opened_at
     mandates = list_cover_at(tx, decision.body, at, meeting=meeting)
+    if held is not None:
+        mandates += [m for m in list_ended_since(tx, held, tx.sitting(held.id)) if m.kind is MandateKind.PROXY]
     _apply_mandates(tx, decision, holders, mandates, decision.opened_at)
+    _call_named_deputies(tx, decision)
+
+
+def _has_member_come(tx: Transaction, decision: Decision, mandate: Mandate) -> bool:
+    """Return whether a member who asked a deputy to cover is at the meeting after all, and so acts in person."""
+    meeting = tx.sitting_now(decision.body) if decision.channel is Channel.MEETING else None
+    facts = load_meeting(tx, meeting, lock=False) if meeting else None
+    return facts is not None and facts.there.get(mandate.seat) == mandate.given_by
+
+
+def _call_named_deputies(tx: Transaction, decision: Decision) -> list[Mandate]:
+    """Give a vote between meetings to the first named deputy of each member for whom a ruling lets a deputy vote."""
+    seats = recusals_on(tx, decision.id).for_alternates if decision.channel is Channel.REMOTE else ()
+    called = []
+    for mandate in list_register(tx, decision.body) if seats else ():
+        is_free = mandate.seat in seats and not nominations_for(tx, decision, mandate.seat)
+        if is_free and mandate.authority is not False and _is_needed(tx, decision, mandate):
+            holders = get_seat_holders(tx, decision, tx.electorate(decision.id))
+            renewable = _list_ended_by_rulings(tx, decision)
+            called += _apply_mandates(tx, decision, holders, [mandate], tx.now(), renewable=renewable)
+    return called
+
+
+def _release_named_deputies(tx: Transaction, decision: Decision, seats: frozenset[str]) -> None:
+    """Take a vote back from the named deputies of these seats, unless they have cast it. Other cover then applies."""
+    for seat in sorted(seat for seat in seats if tx.live_ballot(decision.id, seat) is None):
+        named = {mandate.id for mandate in list_register(tx, decision.body, seat)}
+        for nomination in (n for n in nominations_for(tx, decision, seat) if n.mandate in named):
+            end_nomination(tx, decision, nomination, "ruling-changed")
+            _join_vote(tx, decision.id, [m for m in list_cover_at(tx, decision.body, tx.now()) if m.seat == seat])
 
 
 def join_open_votes(tx: Transaction, body: str) -> None:
@@ -63,7 +97,7 @@ def join_open_votes(tx: Transaction, body: str) -> None:
     Motions at meetings are skipped, because attendance decides who votes. The caller must lock the body's mandates.
     """
     mandates = list_cover_at(tx, body, tx.now())
-    if not mandates:
+    if not mandates and not list_register(tx, body):
         return
     listed = tx.decisions(body=body, state=DecisionState.OPEN, limit=LIMIT)
     for decision_id in sorted(vote.id for vote in listed if vote.channel is not Channel.MEETING):
@@ -79,6 +113,7 @@ def _join_vote(tx: Transaction, decision_id: str, mandates: list[Mandate]) -> No
     carried = _apply_mandates(
         tx, decision, holders, [mandate for mandate in mandates if _is_needed(tx, decision, mandate)], now
     )
+    carried += _call_named_deputies(tx, decision)
     for mandate in carried:
         if mandate.kind is MandateKind.ALTERNATE:
             suggest_to_alternate(tx, decision, mandate.person, now)
@@ -106,6 +141,9 @@ def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> 
     if freed:
         holders = get_seat_holders(tx, decision, tx.electorate(decision.id))
         _apply_mandates(tx, decision, holders, freed, now, renewable=_list_ended_by_rulings(tx, decision))
+    _release_named_deputies(tx, decision, earlier.for_alternates - ruled.for_alternates)
+    for mandate in _call_named_deputies(tx, decision):
+        suggest_to_alternate(tx, decision, mandate.person, now)
 
 
 def _list_ended_by_rulings(tx: Transaction, decision: Decision) -> frozenset[str]:
@@ -115,7 +153,9 @@ def _list_ended_by_rulings(tx: Transaction, decision: Decision) -> frozenset[str
         for kind, key in (("alternate", "nomination"), ("proxy", "proxy"))
         for event in tx.entries_of(decision.body, f"slack:{kind}:ended")
     )
-    return frozenset(data[key] for key, data in events if data.get("why") in ("recused", "holder-recused"))
+    return frozenset(
+        data[key] for key, data in events if data.get("why") in ("recused", "holder-recused", "ruling-changed")
+    )
 
 
 def begin_mandates(tx: Transaction, command: BeginMandates) -> bool:
@@ -232,7 +272,7 @@ def _apply_alternates(
             answered_at=mandate.answered_at,
             mandate=mandate.id,
             authority=mandate.authority,
-            standing=mandate.meeting is None and mandate.ends_at is None,
+            standing=mandate.is_standing or _has_member_come(tx, decision, mandate),
         )
         tx.add_nomination(nomination)
         if is_asked_to_vote(decision, nomination):

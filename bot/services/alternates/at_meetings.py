@@ -8,16 +8,18 @@ from bot.rules.conduct.acting import may_send
 from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.offers import end_nomination, nominations_for
-from bot.services.common.cover import list_cover_at, list_meeting_cover
+from bot.services.common.cover import list_cover_at, list_meeting_cover, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_receipt
 from bot.services.common.permissions import not_met
-from bot.services.people.at_meeting import after_votes, load_meeting, named_for, open_at, tell_at
+from bot.services.people.at_meeting import after_votes, list_notified_seats, load_meeting, open_at, tell_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.came import sent_enough
 from bot.services.people.in_body import may_sit
+from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.recusals import recusals_on
+from bot.services.people.seats import judged_as_of
 from bot.services.people.unconfirmed_alternates import latest, unsent
 from storage.facts import DecisionState, MandateKind, Nomination, OfferState
 from storage.facts.around_meetings import Sending
@@ -50,7 +52,7 @@ def may_act_here(tx: Transaction, house: MeetingFacts, seat: str, person: str) -
         return not_met(house.terms, "not-in-workspace", "alternates", person=person)
     if (over_limit := sent_enough(tx, house.terms, house.meeting, seat)) is not None:
         return over_limit
-    rule, named = house.terms.alternates, seat in named_for(tx, house, person)
+    rule, named = house.terms.alternates, seat in list_notified_seats(tx, house, person)
     if not named and not (in_time := may_send(house.terms, named=tx.now(), until=house.named_until)).met:
         return in_time
     if rule is not None and not rule.confirmed_later and not named:
@@ -109,14 +111,17 @@ def _is_authorised(tx: Transaction, meeting: MeetingFacts, sending: Sending) -> 
         (mandate.given_by, mandate.seat, mandate.person, mandate.authority)
         == (sending.member, sending.seat, sending.person, True)
         and mandate.given_at > sending.at
-        for mandate in list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)
+        for mandate in (
+            *list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE),
+            *list_register(tx, meeting.body.id),
+        )
     )
 
 
 def _is_named(tx: Transaction, meeting: MeetingFacts, seat: str, person: str) -> bool:
     """Return whether the member named this alternate for the meeting or an open vote, or is recording them now."""
     member = meeting.holders[seat]
-    if tx.act.person == member or seat in named_for(tx, meeting, person):
+    if tx.act.person == member or seat in list_notified_seats(tx, meeting, person):
         return True
     nominations = (
         nomination
@@ -288,6 +293,11 @@ def _find_authority(tx: Transaction, decision: Decision, seat: str, person: str)
     """Return whether the member's latest mandate gives this alternate authority to vote, or None if unstated."""
     tabled = tx.tabled(decision.id)
     meeting = tabled.meeting if tabled else None
-    cover = list_cover_at(tx, decision.body, decision.opened_at, MandateKind.ALTERNATE, meeting=meeting)
+    held = tx.meeting(meeting) if meeting else None
+    at = judged_as_of(held, decision.opened_at) if held else decision.opened_at
+    cover = list_cover_at(tx, decision.body, at, MandateKind.ALTERNATE, meeting=meeting)
+    cover += list_register(tx, decision.body)
+    cover += list_ended_since(tx, held, tx.sitting(held.id)) if held else []
     mandates = [mandate for mandate in cover if (mandate.seat, mandate.person) == (seat, person)]
-    return max(mandates, key=lambda mandate: mandate.given_at).authority if mandates else None
+    newest = max(mandates, key=lambda mandate: (not mandate.only_when_away, mandate.given_at), default=None)
+    return newest.authority if newest else None

@@ -7,17 +7,18 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.services.alternates.applied_mandates import LIMIT, join_open_votes
-from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate
+from bot.services.alternates.mandate_messages import offer_change, refresh_mandate_messages, tell_mandate
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
-from bot.services.alternates.mandates import cannot_act, cannot_carry
+from bot.services.alternates.mandates import cannot_act, cannot_carry, put_into_effect
+from bot.services.alternates.nominations import answer_with_naming
 from bot.services.alternates.offers import end_nomination, end_proxy
-from bot.services.common.cover import ENDED_ON_REQUEST
+from bot.services.common.cover import ENDED_ON_REQUEST, list_current_cover, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import refresh_card, refresh_receipt
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
-from bot.services.people.meeting_notices import send_missed_notices
+from bot.services.people.on_decision import is_meeting_over
 from bot.services.people.ruling_requests import forward_body_requests
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState
 from storage.queries.inbox import service_result
@@ -85,6 +86,9 @@ def answer_mandate(tx: Transaction, command: AnswerMandate) -> MandateAnswered |
     now, terms = tx.now(), tx.terms(body.terms)
     roles = frozenset({Role.NOMINEE} if mandate.person == command.act.person else ())
     finding = check_role("mandate-answer", roles, terms)
+    if finding is None and mandate.presumed and mandate.state is OfferState.ACCEPTED and not command.accept:
+        end(tx, body, mandate, ENDED_ON_REQUEST)
+        return MandateAnswered(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, accepted=False)
     if finding is None and mandate.state is not OfferState.OFFERED:
         ended = mandate.state is OfferState.ENDED
         code = "offer-ended" if ended else "already-answered"
@@ -93,7 +97,11 @@ def answer_mandate(tx: Transaction, command: AnswerMandate) -> MandateAnswered |
         finding = _check_still_valid(tx, body, terms, mandate, now)
     if finding is not None:
         return refuse_in(tx, "mandate-answer", finding, body=body.id)
+    return _record_answer(tx, body, mandate, command)
 
+
+def _record_answer(tx: Transaction, body: Body, mandate: Mandate, command: AnswerMandate) -> MandateAnswered:
+    now = tx.now()
     if command.accept and mandate.kind is MandateKind.PROXY:
         _end_overlapping(tx, body, mandate)
     state = OfferState.ACCEPTED if command.accept else OfferState.DECLINED
@@ -104,10 +112,11 @@ def answer_mandate(tx: Transaction, command: AnswerMandate) -> MandateAnswered |
     tell_mandate(tx, "mandate-answered", body, mandate, mandate.given_by)
     tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=True)
     refresh_mandate_messages(tx, body, mandate)
+    if mandate.only_when_away:
+        answer_with_naming(tx, mandate, accept=command.accept)
     if command.accept:
-        join_open_votes(tx, body.id)
-        forward_body_requests(tx, body.id)
-        send_missed_notices(tx, body.id, mandate.person)
+        put_into_effect(tx, mandate)
+        offer_change(tx, body, mandate)
     return MandateAnswered(
         mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, accepted=command.accept
     )
@@ -128,18 +137,36 @@ def end_mandate(tx: Transaction, command: EndMandate) -> MandateEnded | Refusal:
         finding = not_met(terms, "offer-ended", _get_rule_name(mandate), state=mandate.state.value)
     if finding is not None:
         return refuse_in(tx, "mandate-end", finding, body=body.id)
-    end(tx, body, mandate, ENDED_ON_REQUEST)
+    for cover in list_ending_with(tx, mandate):
+        end(tx, body, cover, ENDED_ON_REQUEST)
     return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat)
 
 
-def end(tx: Transaction, body: Body, mandate: Mandate, why: str, *, leaves_gap: bool = False) -> None:
+def list_ending_with(tx: Transaction, mandate: Mandate) -> list[Mandate]:
+    """Return a mandate and, if it names a deputy, the cover that they hold only because they were named."""
+    cover = list_current_cover(tx, mandate.body) if mandate.only_when_away else []
+    return [mandate, *(m for m in cover if m.presumed and (m.seat, m.person) == (mandate.seat, mandate.person))]
+
+
+def end(
+    tx: Transaction, body: Body, mandate: Mandate, why: str, *, leaves_gap: bool = False, keeps_votes: bool = False
+) -> None:
     """End a mandate and the nominations and proxies that it gave on open decisions, and notify both people."""
     end_for_later(tx, body, mandate, why, leaves_gap=leaves_gap)
-    listed = tx.decisions(body=body.id, state=DecisionState.OPEN, limit=LIMIT)
+    end_on_open_votes(tx, mandate, why, keeps_votes=keeps_votes)
+
+
+def end_on_open_votes(tx: Transaction, mandate: Mandate, why: str, *, keeps_votes: bool = False) -> None:
+    """End what a mandate gave on open decisions. With `keeps_votes`, a proxy that has been cast still counts."""
+    listed = tx.decisions(body=mandate.body, state=DecisionState.OPEN, limit=LIMIT)
     for decision_id in sorted(decision.id for decision in listed):
         decision = tx.lock_decision(decision_id, exclusive=True)
-        if decision is not None and decision.state is DecisionState.OPEN:
-            _end_on_decision(tx, decision, mandate, why)
+        if decision is not None and decision.state is DecisionState.OPEN and not is_meeting_over(tx, decision):
+            _end_on_decision(tx, decision, mandate, why, keeps_votes=keeps_votes)
+    if why == ENDED_ON_REQUEST and mandate.is_for_absence:
+        forward_body_requests(tx, mandate.body)
+        if list_register(tx, mandate.body, mandate.seat):  # A ruling may still let the named deputy vote.
+            join_open_votes(tx, mandate.body)
 
 
 def end_for_later(tx: Transaction, body: Body, mandate: Mandate, why: str, *, leaves_gap: bool = False) -> None:
@@ -157,17 +184,29 @@ def end_for_later(tx: Transaction, body: Body, mandate: Mandate, why: str, *, le
         has_copy = tx.posted_at(f"cover-requested:{mandate.id}:{tx.act.person}") is not None
         recipients -= {mandate.person, tx.act.person if has_copy else ""}
     for person in sorted(recipients):
-        tell_mandate(tx, "mandate-ended", body, ended, person, why=why, was=mandate.state.value, leaves_gap=leaves_gap)
+        tell_mandate(
+            tx,
+            "mandate-ended",
+            body,
+            ended,
+            person,
+            why=why,
+            was=mandate.state.value,
+            leaves_gap=leaves_gap,
+            by=tx.act.person,
+        )
     refresh_mandate_messages(tx, body, ended)
     tell_mandate(tx, "mandate-offer", body, ended, mandate.person, anew=True)
-    if mandate.state is OfferState.ACCEPTED:
+    if mandate.state is OfferState.ACCEPTED and mandate.recorded_by is None:
         tell_mandate(tx, "mandate-answered", body, ended, mandate.given_by, anew=True)
+    if mandate.change_offered:
+        tell_mandate(tx, "standing-question", body, ended, mandate.given_by, anew=True)
 
 
-def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why: str) -> None:
+def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why: str, *, keeps_votes: bool) -> None:
     """End a mandate's effect on one open decision.
 
-    An alternate's vote stands, though they can no longer change it. A proxy always ends.
+    An alternate's vote stands, though they can no longer change it.
     """
     touched = False
     for nomination in tx.nominations(decision=decision.id):
@@ -179,8 +218,10 @@ def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why:
             touched = True
         else:
             refresh_receipt(tx, live)
+    chosen = {vote.proxy for vote in tx.proxy_votes(decision.id)}
     for proxy in tx.proxies(decision.id):
-        if proxy.mandate == mandate.id and proxy.state in LIVE_OFFER_STATES:
+        is_kept = keeps_votes and (proxy.instruction is not None or proxy.id in chosen)
+        if proxy.mandate == mandate.id and proxy.state in LIVE_OFFER_STATES and not is_kept:
             end_proxy(tx, decision, proxy, why)
             touched = True
     if touched:

@@ -32,7 +32,13 @@ def on_record(tx: Transaction, mandate: Mandate) -> dict[str, object]:
         "meeting": mandate.meeting,
         "begins_at": mandate.begins_at.isoformat() if mandate.begins_at else None,
         "ends_at": mandate.ends_at.isoformat() if mandate.ends_at else None,
+        **_describe_origin(mandate),
     }
+
+
+def _describe_origin(mandate: Mandate) -> dict[str, object]:
+    facts = {"only_when_away": mandate.only_when_away, "presumed": mandate.presumed, "recorded_by": mandate.recorded_by}
+    return {name: value for name, value in facts.items() if value}
 
 
 def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
@@ -56,6 +62,7 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         "zone": terms.time_zone,
         "clause": rule.clause if rule else "",
         "free": mandate.kind is MandateKind.PROXY and mandate.instruction is None,
+        **_describe_origin(mandate),
     }
     if mandate.kind is MandateKind.ALTERNATE and terms.alternates is not None and not terms.alternates.votes:
         data["authority"] = False
@@ -101,6 +108,14 @@ def retire_lapsed_requests(tx: Transaction, body_id: str) -> None:
         if body is not None:
             tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=True)
             refresh_mandate_messages(tx, body, mandate)
+
+
+def offer_change(tx: Transaction, body: Body, mandate: Mandate) -> None:
+    """Ask a member, once, whether their standing deputy should act only when they are away."""
+    if mandate.kind is MandateKind.ALTERNATE and mandate.is_standing and not mandate.change_offered:
+        tx.update_mandate(mandate.id, change_offered=True)
+        tx.log(body.id, "slack:alternate:change-offered", {"mandate": mandate.id})
+        tell_mandate(tx, "standing-question", body, mandate, mandate.given_by)
 
 
 def refresh_mandate_messages(tx: Transaction, body: Body, mandate: Mandate) -> None:

@@ -19,10 +19,12 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 MEETING, PERIOD, STANDING = "meeting", "period", "standing"
+UNTIL_BACK, NAMED = "open", "named"
+"""The scopes of an absence with no last day, and of naming a deputy without being away."""
 
 
 class SpanForm(Protocol):
-    """The form fields for a span. `scope` is meeting, period or standing; `first` and `last` are ISO dates or empty."""
+    """The form fields for a span. `scope` is one of those above; `first` and `last` are ISO dates or empty."""
 
     @property
     def scope(self) -> str: ...
@@ -41,10 +43,16 @@ class Span:
     meeting: str | None = None
     begins_at: datetime | None = None
     ends_at: datetime | None = None
+    only_when_away: bool = False
 
 
 def span_of(mandate: Mandate) -> Span:
-    return Span(meeting=mandate.meeting, begins_at=mandate.begins_at, ends_at=mandate.ends_at)
+    return Span(
+        meeting=mandate.meeting,
+        begins_at=mandate.begins_at,
+        ends_at=mandate.ends_at,
+        only_when_away=mandate.only_when_away,
+    )
 
 
 def read_span(tx: Transaction, body: Body, form: SpanForm, now: datetime, *, standing: bool) -> Span | FieldErrors:
@@ -59,7 +67,16 @@ def read_span(tx: Transaction, body: Body, form: SpanForm, now: datetime, *, sta
         )
     if form.scope == PERIOD:
         return _read_period(terms, form, now)
-    return Span() if form.scope == STANDING and standing else _build_error("scope", code="scope-unknown")
+    if not standing or form.scope not in (STANDING, NAMED, UNTIL_BACK):
+        return _build_error("scope", code="scope-unknown")
+    return _read_open_period(terms, form, now) if form.scope == UNTIL_BACK else Span(only_when_away=form.scope == NAMED)
+
+
+def _read_open_period(terms: Terms, form: SpanForm, now: datetime) -> Span | FieldErrors:
+    first = read_day(form.first) if form.first else None
+    if isinstance(first, Finding):
+        return FieldErrors(errors={"first": first})
+    return Span(begins_at=max(_get_day_start(first, terms), now) if first else now)
 
 
 def meetings_ahead(tx: Transaction, body: Body, terms: Terms, now: datetime) -> tuple[MeetingLine, ...]:
@@ -83,7 +100,9 @@ class MeetingLine:
 
 
 def meet(tx: Transaction, one: Span, other: Span) -> bool:
-    """Return whether two spans overlap."""
+    """Return whether two spans overlap. Being named takes up no time."""
+    if one.only_when_away or other.only_when_away:
+        return False
     if one.meeting is not None and other.meeting is not None:
         return one.meeting == other.meeting
     (a_begins, a_ends), (b_begins, b_ends) = _get_bounds(tx, one), _get_bounds(tx, other)

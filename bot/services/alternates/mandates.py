@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import asks_for_authority, may_be_free, may_send, named_until
@@ -10,6 +10,7 @@ from bot.rules.conduct.actors import outsider
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
+from bot.services.alternates.applied_mandates import join_open_votes
 from bot.services.alternates.mandate_messages import (
     describe_instruction,
     list_cut_short,
@@ -19,7 +20,7 @@ from bot.services.alternates.mandate_messages import (
 )
 from bot.services.alternates.mandate_spans import Span, meet, read_span, span_of
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
-from bot.services.common.cover import list_current_cover
+from bot.services.common.cover import list_current_cover, list_register
 from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
@@ -27,7 +28,9 @@ from bot.services.people.address_checks import request_address_checks
 from bot.services.people.at_meeting import days_off
 from bot.services.people.came import sent_enough
 from bot.services.people.in_body import may_sit
+from bot.services.people.meeting_notices import send_missed_notices
 from bot.services.people.on_decision import actor_without_seat
+from bot.services.people.ruling_requests import forward_body_requests
 from storage.facts import Act, Mandate, MandateKind, OfferState
 from storage.queries.inbox import service_result
 
@@ -87,6 +90,8 @@ class MandateGiven:
 def name_alternate(tx: Transaction, command: NameAlternate) -> MandateGiven | StandInNamed | Refusal | FieldErrors:
     """Ask someone to deputise for a meeting, a period or until further notice. It takes effect once they accept.
 
+    With the scope NAMED it only names them, and cover that is asked of them later needs no acceptance.
+
     A member cannot occupy a second seat, so if the Chair names another member for a meeting, that member chairs it
     instead.
     """
@@ -112,6 +117,11 @@ def name_alternate(tx: Transaction, command: NameAlternate) -> MandateGiven | St
     finding = cannot_act(tx, body, seat, command.person, span)
     if finding is not None:
         return refuse_in(tx, "alternate-naming", finding, body=body.id)
+    return _add_deputy(tx, body, seat, command, span)
+
+
+def _add_deputy(tx: Transaction, body: Body, seat: str, command: NameAlternate, span: Span) -> MandateGiven:
+    now, terms = tx.now(), tx.terms(body.terms)
     mandate = Mandate(
         team=body.team,
         id=tx.new_id(),
@@ -126,8 +136,28 @@ def name_alternate(tx: Transaction, command: NameAlternate) -> MandateGiven | St
         meeting=span.meeting,
         begins_at=span.begins_at,
         ends_at=span.ends_at,
+        only_when_away=span.only_when_away,
     )
+    if mandate.is_for_absence and list_register(tx, body.id, seat, mandate.person):
+        return start_cover(tx, body, mandate)
     return _offer_mandate(tx, body, mandate, "slack:alternate:named")
+
+
+def start_cover(tx: Transaction, body: Body, mandate: Mandate) -> MandateGiven:
+    """Store cover by a named deputy, which needs no second acceptance."""
+    mandate = replace(mandate, state=OfferState.ACCEPTED, answered_at=tx.now(), presumed=True)
+    given = _offer_mandate(tx, body, mandate, "slack:alternate:named")
+    if mandate.recorded_by is None:
+        tell_mandate(tx, "mandate-answered", body, mandate, mandate.given_by)
+    put_into_effect(tx, mandate)
+    return given
+
+
+def put_into_effect(tx: Transaction, mandate: Mandate) -> None:
+    """Pass open votes, rulings and notices to someone whose cover has just been accepted."""
+    join_open_votes(tx, mandate.body)
+    forward_body_requests(tx, mandate.body)
+    send_missed_notices(tx, mandate.body, mandate.person)
 
 
 def _is_another_member(tx: Transaction, body: Body, command: NameAlternate) -> bool:
@@ -206,7 +236,9 @@ def cannot_act(tx: Transaction, body: Body, seat: str, person: str, span: Span, 
     own_seats = (name for name, holder in sorted(tx.holders(body.id).items()) if holder == person)
     barring_seat = find_barring_seat(terms, own_seats, seat)
     current = list_current_cover(tx, body.id, MandateKind.ALTERNATE, with_requests=True)
-    alike = (m for m in current if m.person == person and m.id != but)
+    alike = [m for m in current if m.person == person and m.id != but]
+    if span.only_when_away and any(m.seat == seat and not m.is_for_absence for m in alike):
+        return not_met(terms, "already-your-deputy", "alternates", person=person)
     named = [m for m in alike if meet(tx, span_of(m), span)]
     others = (*(m.seat for m in named if m.seat != seat), *_list_covered_in_votes(tx, body, seat, person, span))
     finding = may_nominate_alternate(terms, by=seat, person=person, holds_seat=barring_seat, acts_for=others)
@@ -218,14 +250,15 @@ def cannot_act(tx: Transaction, body: Body, seat: str, person: str, span: Span, 
     if meeting is None:
         return None
     until = None if but else named_until(terms, meeting.held_at, days_off(terms, meeting.held_at))
-    finding = may_send(terms, named=tx.now(), until=until)
+    named_at = min((m.given_at for m in list_register(tx, body.id, seat, person)), default=tx.now())
+    finding = may_send(terms, named=named_at, until=until)
     return sent_enough(tx, terms, meeting, seat) if finding.met else finding
 
 
 def _list_covered_in_votes(tx: Transaction, body: Body, seat: str, person: str, span: Span) -> Iterator[str]:
     """Yield the other seats that a person covers on open votes in which, during `span`, `seat` would need them too."""
     member = tx.holders(body.id).get(seat) or ""
-    for nomination in tx.open_nominations_of(person) if span.meeting is None else ():
+    for nomination in tx.open_nominations_of(person) if span.meeting is None and not span.only_when_away else ():
         is_other = nomination.body == body.id and nomination.seat != seat and nomination.mandate is None
         vote = tx.decision(nomination.decision) if is_other and nomination.decision else None
         if vote is None or vote.closes_at is None or any(tx.live_ballots_for(vote.id, seat, member)):

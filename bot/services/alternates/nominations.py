@@ -10,6 +10,7 @@ from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
 from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for, refresh_nomination_messages
+from bot.services.common.cover import list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_card
 from bot.services.common.permissions import check_permission, check_timing, not_met
@@ -21,7 +22,7 @@ from bot.services.people.in_body import may_sit
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
 from bot.services.people.seats import signs_for
-from storage.facts import Act, Nomination, OfferState
+from storage.facts import Act, DecisionState, Mandate, Nomination, OfferState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -78,7 +79,7 @@ class NominationAnswered:
 
 
 def nominate_alternate(tx: Transaction, command: NominateAlternate) -> AlternateNominated | Refusal:
-    """Ask someone to deputise in the nominator's seat on one decision. They can vote only once they accept.
+    """Ask someone to deputise in the nominator's seat on one decision. All but a named deputy must accept first.
 
     A new nomination ends an earlier one for the same seat, unless that alternate has voted already.
     """
@@ -104,12 +105,22 @@ def nominate_alternate(tx: Transaction, command: NominateAlternate) -> Alternate
     finding = check_timing("nomination", decision, now) or _check_nominee(tx, decision, terms, nomination)
     if finding is not None:
         return refuse(tx, "nomination", finding, decision)
+    return _add_nomination(tx, decision, nomination)
+
+
+def _add_nomination(tx: Transaction, decision: Decision, nomination: Nomination) -> AlternateNominated:
+    seat, person, terms = nomination.seat, nomination.person, tx.terms_on(decision)
     for earlier in nominations_for(tx, decision, seat):
         end_nomination(tx, decision, earlier, "replaced")
     tx.add_nomination(nomination)
-    data = {"nomination": nomination.id, "seat": seat, "person": command.person}
+    data = {"nomination": nomination.id, "seat": seat, "person": person}
     tx.log(decision.body, "slack:alternate:nominated", data, decision=decision.id)
-    notify(tx, "alternate-offer", decision, command.person, nomination.id, data=data)
+    is_named = bool(list_register(tx, decision.body, seat, person))
+    notify(
+        tx, "alternate-offer", decision, person, nomination.id, data={**data, "presumed": True} if is_named else data
+    )
+    if is_named:
+        _record_answer(tx, decision, nomination, accept=True)
     refresh_card(tx, decision)
     request_address_checks(tx, decision.body)
     return AlternateNominated(
@@ -117,9 +128,9 @@ def nominate_alternate(tx: Transaction, command: NominateAlternate) -> Alternate
         decision=decision.id,
         ref=decision.ref,
         seat=seat,
-        person=command.person,
+        person=person,
         barred=seat in recusals_on(tx, decision.id).seats,
-        signs=signs_for(tx, decision, terms, command.person),
+        signs=signs_for(tx, decision, terms, person),
     )
 
 
@@ -180,7 +191,10 @@ def answer_nomination(tx: Transaction, command: AnswerNomination) -> NominationA
     terms = tx.terms_on(decision)
     roles = frozenset({Role.NOMINEE} if nomination.person == command.act.person else ())
     finding = check_permission("nomination-answer", roles, decision=decision, terms=terms, now=now)
-    if finding is None and nomination.state is not OfferState.OFFERED:
+    is_backing_out = not command.accept and nomination.state is OfferState.ACCEPTED
+    if finding is None and is_backing_out and list_register(tx, decision.body, nomination.seat, nomination.person):
+        finding = seat_settled(tx, decision, terms, nomination.seat)
+    elif finding is None and nomination.state is not OfferState.OFFERED:
         ended = nomination.state is OfferState.ENDED
         code = "offer-ended" if ended else "already-answered"
         finding = not_met(terms, code, "alternates", state=nomination.state.value)
@@ -198,6 +212,19 @@ def answer_nomination(tx: Transaction, command: AnswerNomination) -> NominationA
     )
 
 
+def answer_with_naming(tx: Transaction, named: Mandate, *, accept: bool) -> None:
+    """Give a deputy's answer to being named to the member's requests for open votes too, so that they answer once."""
+    wanted = (named.given_by, named.person, OfferState.OFFERED)
+    for decision_id in sorted(vote.id for vote in tx.unsettled(named.body) if vote.state is DecisionState.OPEN):
+        decision = tx.lock_decision(decision_id, exclusive=True)
+        if decision is None or check_timing("nomination", decision, tx.now()) is not None:
+            continue
+        for offer in nominations_for(tx, decision, named.seat):
+            is_waiting = (offer.nominated_by, offer.person, offer.state) == wanted
+            if is_waiting and _check_nominee(tx, decision, tx.terms_on(decision), offer) is None:
+                _record_answer(tx, decision, offer, accept=accept)
+
+
 def _record_answer(tx: Transaction, decision: Decision, nomination: Nomination, *, accept: bool) -> None:
     state = OfferState.ACCEPTED if accept else OfferState.DECLINED
     tx.answer_nomination(nomination.id, state, tx.now())
@@ -209,7 +236,9 @@ def _record_answer(tx: Transaction, decision: Decision, nomination: Nomination, 
         "person": nomination.person,
         "accepted": accept,
     }
-    notify(tx, "alternate-answered", decision, nomination.nominated_by, nomination.id, data=data)
+    # A member who was told that they were covered needs a new message, not an edit of that one.
+    about = f"{nomination.id}:declined" if nomination.state is OfferState.ACCEPTED else nomination.id
+    notify(tx, "alternate-answered", decision, nomination.nominated_by, about, data=data)
     refresh_nomination_messages(tx, nomination)
     tx.redraw(decision=decision.id, to=nomination.nominated_by)
     if accept:

@@ -6,21 +6,24 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Channel
 from bot.services.alternates.candidates import People, candidates
 from bot.services.alternates.mandate_spans import MeetingLine, meetings_ahead
 from bot.services.alternates.mandates import seat_in
 from bot.services.common.cover import list_current_cover
-from bot.services.common.looking import can_see_in_body
-from bot.services.common.permissions import not_met
+from bot.services.common.looking import LIVE_OFFER_STATES, can_see_in_body
+from bot.services.common.permissions import check_role, check_timing, not_met
+from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown
+from bot.services.people.in_body import bodies_of, roles_in
 from storage.facts import Act, MandateKind, OfferState
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterator, Mapping
     from datetime import datetime
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body, Mandate
+    from storage.facts import Body, LodgedProxy, Mandate, Nomination
     from storage.transaction import Transaction
 
 STRANGERS = frozenset({"not-entitled", "no-seat", "not-a-voting-member"})
@@ -48,6 +51,18 @@ class MandateLine:
     held_at: datetime | None
     returning: bool = False
     own: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoteCoverLine:
+    """A deputy or proxy for the single open vote `ref`, which can still be cancelled."""
+
+    id: str
+    kind: MandateKind
+    ref: str
+    member: str
+    person: str
+    state: OfferState
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -84,7 +99,15 @@ class ActingBrief:
     members: People = ()
     """The other members, any of whom could take the chair for one meeting."""
     names: Mapping[str, str] = field(default_factory=dict)
-    """The names of the people in the reader's own mandates, by ID."""
+    """The names of the people in the cover that is listed, by ID."""
+    for_votes: tuple[VoteCoverLine, ...] = ()
+    """The reader's own cover for single votes."""
+    can_record: bool = False
+    """The reader may record another member's absence."""
+    endable: tuple[MandateLine | VoteCoverLine, ...] = ()
+    """Other members' cover, if the reader is an officer."""
+    committees: tuple[tuple[str, str], ...] = ()
+    """The ID and name of each other committee in which the reader has a role."""
 
 
 def acting_in(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
@@ -123,6 +146,50 @@ def acting_in(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
     )
 
 
+def read_cover_list(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
+    """Add to `acting_in` the cover for single votes, and what the reader may do as an officer."""
+    if (brief := acting_in(tx, query)) is None:
+        return None
+    person, roles = query.act.person, list_officer_roles(tx, brief.body, query.act.person)
+    for_votes = list(_list_vote_cover(tx, brief.body))
+    can_end = check_role("cover-ending", roles, brief.terms) is None
+    mandates = [m for m in list_current_cover(tx, brief.body.id) if can_end and person not in (m.given_by, m.person)]
+    deputies = [line for line in for_votes if can_end and line.kind is MandateKind.ALTERNATE and line.member != person]
+    own = [line for line in for_votes if line.member == person]
+    people = tx.people([*(m.person for m in mandates), *(line.person for line in (*own, *deputies))])
+    return replace(
+        brief,
+        for_votes=tuple(own),
+        can_record=check_role("absence-recording", roles, brief.terms) is None,
+        endable=(*(_build_line(tx, replace(m, instruction=None)) for m in mandates), *deputies),
+        names={**brief.names, **dict(brief.members), **{who: user.name for who, user in people.items()}},
+        committees=tuple((body.id, body.name) for body in bodies_of(tx, person) if body.id != brief.body.id),
+    )
+
+
+def list_officer_roles(tx: Transaction, body: Body, person: str) -> frozenset[Role]:
+    """Return a person's roles in a body, counting either of two alternate Chairs as the Chair."""
+    terms, holders = tx.terms(body.terms), tx.holders(body.id)
+    is_chair = any(holders.get(seat) == person for seat in terms.may_preside if seat != terms.vice_chair)
+    return roles_in(tx, body, person) | ({Role.CHAIR} if is_chair else set())
+
+
+def _list_vote_cover(tx: Transaction, body: Body) -> Iterator[VoteCoverLine]:
+    for vote in (vote for vote in tx.unsettled(body.id) if check_timing("ballot", vote, tx.now()) is None):
+        offers: list[tuple[Nomination | LodgedProxy, MandateKind, str, str, str]] = [
+            (p, MandateKind.PROXY, p.grantor, p.lodged_by, p.holder_person) for p in tx.proxies(vote.id)
+        ]
+        if vote.channel is not Channel.MEETING:  # At a meeting, attendance decides who deputises.
+            offers += [
+                (n, MandateKind.ALTERNATE, n.seat, n.nominated_by, n.person) for n in tx.nominations(decision=vote.id)
+            ]
+        for offer, kind, seat, member, person in offers:
+            if offer.mandate is None and offer.state in LIVE_OFFER_STATES and tx.live_ballot(vote.id, seat) is None:
+                yield VoteCoverLine(
+                    id=offer.id, kind=kind, ref=vote.ref, member=member, person=person, state=offer.state
+                )
+
+
 def _check_has_seat(tx: Transaction, body: Body, terms: Terms, person: str) -> Finding | None:
     seat = seat_in(tx, body, terms, person)
     if isinstance(seat, Finding) and seat.code in STRANGERS:
@@ -137,6 +204,7 @@ def _find_body(tx: Transaction, query: ActingQuery) -> Body | None:
         return named if named and can_see_in_body(tx, Shown.PEOPLE, named.id, person, query.channel) else None
     channel_body = tx.body_in_channel(query.channel) if query.channel else None
     own = {body for body, _ in tx.seats_of(person)} | {mandate.body for mandate in tx.mandates_of(person)}
+    own = own or {body for body, _ in tx.offices_of(person)}
     return channel_body or next((body for body in tx.bodies() if body.id in own), None)
 
 

@@ -22,13 +22,41 @@ MEETING_LENGTH = timedelta(days=1)
 def list_current_cover(
     tx: Transaction, body: str, kind: MandateKind | None = None, *, with_requests: bool = False
 ) -> list[Mandate]:
-    """Return the accepted cover that is not over, including any that lies ahead, by seat and rank."""
+    """Return the accepted cover that is not over, including named deputies and any that lies ahead."""
     return [
         mandate
         for mandate in tx.mandates(body, kind)
         if is_current(tx, mandate)
         or (with_requests and mandate.state is OfferState.OFFERED and not has_lapsed(tx, mandate))
     ]
+
+
+def list_register(tx: Transaction, body: str, seat: str = "", person: str = "") -> list[Mandate]:
+    """Return the named deputies in order of rank, optionally for one seat or person. Being named covers nothing."""
+    return [
+        mandate
+        for mandate in tx.mandates(body, MandateKind.ALTERNATE)
+        if mandate.only_when_away and seat in ("", mandate.seat) and person in ("", mandate.person)
+        if is_current(tx, mandate)
+    ]
+
+
+def list_cover_ended_after(tx: Transaction, body: str, at: datetime) -> list[Mandate]:
+    """Return the cover and named deputies that stood accepted at a past moment, and have been ended since."""
+    return [
+        mandate
+        for mandate in tx.mandates_ever(body)
+        if mandate.state is OfferState.ENDED
+        if mandate.answered_at and mandate.ended_at and mandate.answered_at <= at < mandate.ended_at
+    ]
+
+
+def is_absence_recorded(tx: Transaction, body: str, seat: str, at: datetime) -> bool:
+    """Return whether a member was away at a moment on an officer's word, even if that cover has ended since."""
+    return any(
+        mandate.recorded_by and mandate.seat == seat and is_in_force(mandate, at) and at <= (mandate.ended_at or at)
+        for mandate in tx.mandates_ever(body)
+    )
 
 
 def list_cover_at(
@@ -89,7 +117,7 @@ def has_lapsed(tx: Transaction, mandate: Mandate) -> bool:
 
 def is_in_force(mandate: Mandate, at: datetime) -> bool:
     """Return whether a standing nomination, or one for a period, covers a moment. One for a meeting never does."""
-    if mandate.left_at is not None and mandate.left_at <= at:
+    if mandate.only_when_away or (mandate.left_at is not None and mandate.left_at <= at):
         return False
     started = mandate.begins_at is None or mandate.begins_at <= at
     return mandate.meeting is None and started and (mandate.ends_at is None or at < mandate.ends_at)

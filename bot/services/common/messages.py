@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.record import Channel
+from bot.rules.facts.record import Capacity, Channel
 from bot.services.common.cover import is_current, is_in_force, list_accepted_cover
 from bot.services.common.outside_copies import copy_outside, list_outside
 from storage.facts import MandateKind, OfferState
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body, CastBallotFact, Decision, RecordedVote
+    from storage.facts import Body, CastBallotFact, Decision, RecordedVote, Statement
     from storage.transaction import Transaction
 
 
@@ -148,6 +148,17 @@ def send_confidential_copies(tx: Transaction, decision: Decision, *, but: Collec
 def refresh_receipt(tx: Transaction, ballot: CastBallotFact) -> None:
     """Refresh a ballot's receipt, so that it shows what has happened to the vote since."""
     tx.redraw(key=f"receipt:{ballot.decision}:{ballot.id}:{ballot.cast_by}")
+    refresh_deputy_vote(tx, ballot)
+
+
+def deputy_vote_key(decision: str, vote: str) -> str:
+    return f"deputy-voted:{decision}:{vote}"
+
+
+def refresh_deputy_vote(tx: Transaction, vote: CastBallotFact | Statement) -> None:
+    """If a deputy cast this vote, refresh the message that told their member."""
+    if vote.capacity is Capacity.ALTERNATE:
+        tx.redraw(key=deputy_vote_key(vote.decision, vote.id))
 
 
 def refresh_disputed_receipts(tx: Transaction, votes: Iterable[RecordedVote]) -> None:

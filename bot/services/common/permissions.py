@@ -94,6 +94,16 @@ PERMISSIONS: Mapping[str, Authority] = {
     "mandate-end": _permit(
         When.ALWAYS, "not-the-mandate", "alternates", Role.GRANTOR, Role.NOMINEE, matter=Matter.OFFER
     ),
+    "absence-recording": _permit(When.ALWAYS, "not-recording-absence", "alternates", Role.CHAIR, Role.SECRETARIAT),
+    "cover-ending": _permit(
+        When.ALWAYS,
+        "not-ending-cover",
+        "alternates",
+        Role.CHAIR,
+        Role.VICE_CHAIR,
+        Role.SECRETARIAT,
+        matter=Matter.OFFER,
+    ),
     "alternate-confirmation": _permit(When.ALWAYS, "not-the-member", "alternates", Role.GRANTOR, matter=Matter.OFFER),
     "return": _permit(When.ALWAYS, "not-a-voting-member", "membership", Role.HOLDER, matter=Matter.OFFER),
     "return-answer": _permit(When.ALWAYS, "not-the-leave", "alternates", Role.PRESIDING, matter=Matter.OFFER),

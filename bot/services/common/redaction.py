@@ -70,13 +70,14 @@ _PUBLIC_FIELDS = {
         id seat declared_by kind declared_at ruling ruled_by ruled_at asked asked_as of_member raised_by
     """,
     "Counted": "meeting seat person by how held_at answer about",
+    "DeputyVote": "id person",
     "Dispute": "seats stands refused ratifiable again overtaken denials fallen",
     "InDispute": "decision noticed ended",
     "Naming": "body people",
     "Periods": "discussed_until extended veto_until unopposed sent_above is_urgent downtime_minutes",
     "ReaderBrief": """
         person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee
-        counted reminds corrects voted_at voted_for not_yet is_former_opener has_cover_ended
+        counted reminds corrects voted_at voted_for not_yet is_former_opener has_cover_ended deputy_vote
     """,
     "Replaced": "ref halted disputed in_force",
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed",

@@ -12,12 +12,12 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.people.at_meeting import load_meeting, named_for
+from bot.services.people.at_meeting import list_notified_seats, load_meeting
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.chair_order import rank_chairs
 from bot.services.people.room import THERE
 from bot.services.record.roll import list_mandates
-from storage.facts import Act, MandateKind, PresenceState
+from storage.facts import Act, Mandate, MandateKind, PresenceState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -39,6 +39,8 @@ class Expected:
     """They have sent apologies or a deputy."""
     is_recorded: bool = False
     """They were already reported to have been present."""
+    is_only_named: bool = False
+    """They are a named deputy who was not asked to cover this meeting, but may have come instead."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -57,8 +59,10 @@ def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[
     attendance = load_attendance_list(tx, meeting.meeting.id, meeting.holders)
     away = set(attendance.apologies)
     recorded = attendance.find_people(*THERE).items()
-    deputies = dict.fromkeys(_list_deputies(tx, meeting, away, reader))
-    deputised = {seat for seat, person in deputies if person != reader}
+    mandates = list(_list_deputies(tx, meeting, away, reader))
+    deputies = dict.fromkeys((mandate.seat, mandate.person) for mandate in mandates)
+    covering = {(mandate.seat, mandate.person) for mandate in mandates if not mandate.only_when_away}
+    deputised = {seat for seat, person in covering if person != reader}
     rows: list[tuple[str, str, str, bool]] = []
     for seat in meeting.terms.seats:
         rows += [(seat.id, person, seat.id, False) for person in [meeting.holders.get(seat.id)] if person]
@@ -75,17 +79,22 @@ def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[
             is_deputy=is_deputy,
             is_away=not is_deputy and (seat or person) in away | deputised,
             is_recorded=(seat, person) in recorded,
+            is_only_named=is_deputy and (seat, person) not in covering,
         )
         for key, person, seat, is_deputy in rows
     )
 
 
-def _list_deputies(tx: Transaction, meeting: MeetingFacts, away: set[str], reader: str) -> Iterator[tuple[str, str]]:
-    """Yield (seat, person). A standing deputy is expected only if their member is away, or they start the meeting."""
+def _list_deputies(tx: Transaction, meeting: MeetingFacts, away: set[str], reader: str) -> Iterator[Mandate]:
+    """Yield who can be ticked. A standing deputy is listed only if their member is away, or they start the meeting."""
     for mandate in list_mandates(tx, meeting):
-        is_sent = mandate.meeting or mandate.ends_at or mandate.seat in away or mandate.person == reader
-        if mandate.kind is MandateKind.ALTERNATE and is_sent and mandate.seat in named_for(tx, meeting, mandate.person):
-            yield mandate.seat, mandate.person
+        is_sent = not mandate.is_standing or mandate.seat in away or mandate.person == reader
+        if (
+            mandate.kind is MandateKind.ALTERNATE
+            and is_sent
+            and mandate.seat in list_notified_seats(tx, meeting, mandate.person)
+        ):
+            yield mandate
 
 
 def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:

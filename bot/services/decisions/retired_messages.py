@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.alternates.offers import refresh_cover_messages
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import refresh_disputed_receipts, refresh_notification
+from bot.services.common.messages import refresh_deputy_vote, refresh_disputed_receipts, refresh_notification
 from bot.services.record.awaited_rulings import redraw_rulings
 
 if TYPE_CHECKING:
@@ -24,6 +24,8 @@ def retire(tx: Transaction, facts: DecisionFacts) -> None:
     tx.redraw(decision=decision.id)
     if not is_crowd(facts.ballots):
         _refresh_receipts(tx, facts)
+    for vote in facts.consensus.values() if facts.consenting else facts.ballots:
+        refresh_deputy_vote(tx, vote)
     redraw_rulings(tx, facts)
     tx.redraw_status(decision.id)
     refresh_cover_messages(tx, decision)
@@ -44,7 +46,7 @@ def _refresh_receipts(tx: Transaction, facts: DecisionFacts) -> None:
             "seat": ballot.seat,
             "capacity": ballot.capacity.value,
             "choice": ballot.choice.value,
-            "replaced": prior.choice.value if prior is not None and replaced else None,
+            "replaced": prior.choice.value if prior and replaced and prior.cast_by == ballot.cast_by else None,
             "stands": not overtaken,
         }
         if ballot.id not in recorded:

@@ -218,6 +218,8 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     )
     people = [owner for line in overdue[:MAX_OVERDUE] for owner in line.owed.owners]
     people += [cover.member for role in roles for cover in role.deputises]
+    people += [mandate.person for role in roles for mandate in role.given]
+    people += [mandate.given_by for role in roles for mandate in role.proxies_held]
     meetings = list_meetings(tx, roles, tasks)
     people += [mandate.person for meeting in meetings for mandate in meeting.cover]
     return HomeBrief(

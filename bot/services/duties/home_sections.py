@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import day_of
-from bot.services.common.cover import is_current
+from bot.services.common.cover import is_current, is_in_force
 from bot.services.duties.duty import NO_DAY
 from bot.services.meetings.apologies import is_cover_shown
 from bot.services.people.attendance import AttendanceList, load_attendance_list
 from bot.services.people.on_decision import SECRETARIAT
-from storage.facts import DecisionState, ItemKind, ItemState, MandateKind, SittingState
+from storage.facts import DecisionState, ItemKind, ItemState, MandateKind, OfferState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator
@@ -39,10 +39,15 @@ class Deputising:
     is_for_one_vote: bool = False
     meeting: Meeting | None = None
     """Set if the cover is for that meeting alone."""
+    begins_at: datetime | None = None
+    """Set if the cover is for a period that has not begun."""
+    is_only_named: bool = False
 
     def covers(self, meeting: Meeting) -> bool:
         if self.meeting is not None:
             return self.meeting.id == meeting.id
+        if self.is_only_named or (self.begins_at is not None and meeting.held_at < self.begins_at):
+            return False
         return not self.is_for_one_vote and (self.ends_at is None or meeting.held_at < self.ends_at)
 
 
@@ -56,6 +61,11 @@ class HomeRole:
     offices: tuple[str, ...] = ()
     attends_as: str = ""
     deputises: tuple[Deputising, ...] = ()
+    given: tuple[Mandate, ...] = ()
+    """The reader's deputies, and their proxies for a period. Cover for one meeting is shown beside it."""
+    proxies_held: tuple[Mandate, ...] = ()
+    in_force: frozenset[str] = frozenset()
+    """The IDs of those in `given` that apply now."""
 
     @property
     def is_secretary(self) -> bool:
@@ -71,8 +81,8 @@ class HomeRole:
 
     @property
     def follows_all_votes(self) -> bool:
-        """False for someone who is only a deputy for single votes."""
-        covers_all = any(not cover.is_for_one_vote for cover in self.deputises)
+        """False for someone who is only a named deputy, or a deputy for single votes."""
+        covers_all = any(not (cover.is_for_one_vote or cover.is_only_named) for cover in self.deputises)
         return bool(self.seats or self.offices or self.attends_as) or covers_all
 
 
@@ -103,8 +113,19 @@ def list_roles(tx: Transaction, bodies: Iterable[Body], person: str) -> tuple[Ho
         if mandate.person == person and mandate.kind is MandateKind.ALTERNATE and is_current(tx, mandate):
             member = tx.holders(mandate.body).get(mandate.seat) or mandate.given_by
             meeting = tx.meeting(mandate.meeting) if mandate.meeting else None
-            deputising = Deputising(member=member, ends_at=mandate.ends_at, meeting=meeting)
-            cover.setdefault(mandate.body, {})[mandate.id if meeting or mandate.ends_at else member] = deputising
+            begins_at = mandate.begins_at if mandate.begins_at and mandate.begins_at > tx.now() else None
+            cover.setdefault(mandate.body, {})[member if is_in_force(mandate, tx.now()) else mandate.id] = Deputising(
+                member=member,
+                ends_at=mandate.ends_at,
+                meeting=meeting,
+                begins_at=begins_at,
+                is_only_named=mandate.only_when_away,
+            )
+    given = [m for m in tx.mandates_of(person) if m.given_by == person and not m.meeting]
+    given = [m for m in given if is_current(tx, replace(m, state=OfferState.ACCEPTED))]
+    held = [
+        m for m in tx.mandates_of(person) if (m.person, m.kind) == (person, MandateKind.PROXY) and is_current(tx, m)
+    ]
     seats, offices = tx.seats_of(person), tx.offices_of(person)
     roles = (
         HomeRole(
@@ -114,6 +135,9 @@ def list_roles(tx: Transaction, bodies: Iterable[Body], person: str) -> tuple[Ho
             offices=tuple(office for held_in, office in offices if held_in == body.id),
             attends_as=next((place for place, holder in tx.attendees(body.id).items() if holder == person), ""),
             deputises=tuple(cover.get(body.id, {}).values()),
+            given=tuple(mandate for mandate in given if mandate.body == body.id),
+            proxies_held=tuple(mandate for mandate in held if mandate.body == body.id),
+            in_force=frozenset(m.id for m in given if m.state is OfferState.ACCEPTED and is_in_force(m, tx.now())),
         )
         for body in bodies
     )

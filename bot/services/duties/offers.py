@@ -112,7 +112,7 @@ def _list_cover_requests(here: BodyThatDay) -> Iterator[Duty]:
         if mandate.seat in here.terms.seat_by_id:
             rule, member = rules[mandate.kind], here.tx.person(mandate.given_by)
             meeting = here.tx.meeting(mandate.meeting) if mandate.meeting else None
-            period = {COVER_BEGINS: mandate.begins_at, COVER_ENDS: mandate.ends_at}
+            period = {} if mandate.only_when_away else {COVER_BEGINS: mandate.begins_at, COVER_ENDS: mandate.ends_at}
             yield here.owed(
                 acts[mandate.kind],
                 mandate.id,

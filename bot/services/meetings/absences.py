@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.facts.findings import Refusal
 from bot.services.alternates.mandate_answers import end
 from bot.services.alternates.mandate_messages import tell_mandate
-from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, Span, read_span
+from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, UNTIL_BACK, Span, read_span
 from bot.services.alternates.mandates import (
     GiveStandingProxy,
     MandateGiven,
@@ -21,7 +21,7 @@ from bot.services.alternates.mandates import (
 )
 from bot.services.alternates.nominations import AlternateNominated, NominateAlternate, nominate_alternate
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
-from bot.services.common.cover import lasts, list_current_cover, list_meeting_cover
+from bot.services.common.cover import lasts, list_current_cover, list_meeting_cover, list_register
 from bot.services.common.fields import FieldErrors
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
@@ -48,7 +48,8 @@ DEPUTY, PROXY, NO_ONE = "deputy", "proxy", "none"
 class ReportAbsence:
     """`target` is `vote:ID`, `meeting:ID` or `period`. `person` is the deputy or the proxy holder.
 
-    A deputy for a period without a `last` day is a standing deputy. `chair` is the member who will take the chair.
+    A deputy for a period without a `last` day is a standing deputy or, with `until_back`, covers until the member
+    is back. `chair` is the member who will take the chair.
     """
 
     act: Act
@@ -65,6 +66,7 @@ class ReportAbsence:
     chair: str = ""
     views: str = ""
     item: str = ""
+    until_back: bool = False
 
 
 @service_result
@@ -77,7 +79,7 @@ class AbsenceRecorded:
     asked_name: str = ""
     request: str = ""
     is_covered: bool = False
-    """The deputy had already accepted for this absence, so was not asked again."""
+    """The deputy was named, or had already accepted for this absence, so was not asked again."""
     is_standing: bool = False
     is_signatory: bool = False
     chair: str = ""
@@ -128,7 +130,7 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
                 raise LaterStepRefusedError(result)
             return result
         outcome = _add_result(outcome, result)
-        _confirm_request(tx, body, result)
+        outcome = replace(outcome, is_covered=confirm_request(tx, body, result) or outcome.is_covered)
     if kind == MEETING:
         outcome = replace(outcome, keeps_cover=_replace_earlier_cover(tx, body, command, outcome.request))
     names = {person: user.name for person, user in tx.people([outcome.asked, outcome.chair]).items()}
@@ -154,16 +156,21 @@ def _will_confirm(tx: Transaction, meeting: MeetingFacts) -> bool:
     return is_member_ahead and tx.posted_at(f"absent-asked:{meeting.meeting.id}:{tx.act.person}") is None
 
 
-def _confirm_request(tx: Transaction, body: Body, result: object) -> None:
-    """Queue the member's copy of a new request for cover, from which they can cancel it."""
+def confirm_request(tx: Transaction, body: Body, result: object) -> bool:
+    """Queue the member's copy of a new request for cover, or return True if it needed no answer."""
     member = tx.act.person
     if isinstance(result, MandateGiven) and (mandate := tx.mandate(result.mandate)) is not None:
+        if mandate.presumed:
+            return True
         tell_mandate(tx, "cover-requested", body, mandate, member)
     elif isinstance(result, AlternateNominated) and (decision := tx.decision(result.decision)) is not None:
+        if list_register(tx, body.id, result.seat, result.person):
+            return True
         data = {"nomination": result.nomination, "signs": result.signs}
         notify(tx, "cover-requested", decision, member, result.nomination, data=data)
     elif isinstance(result, ProxyGiven) and (decision := tx.decision(result.decision)) is not None:
         notify(tx, "cover-requested", decision, member, result.proxy, data={"proxy": result.proxy})
+    return False
 
 
 def _run_vote_steps(tx: Transaction, command: ReportAbsence, decision: str, *, is_new: bool) -> Iterator[object]:
@@ -216,12 +223,14 @@ def _build_deputy_request(command: ReportAbsence, today: str) -> NameAlternate:
     A standing deputy starts at once, so a later first day makes it a period, which needs its last day.
     """
     meeting = command.target.partition(":")[2]
-    is_standing = command.cover == DEPUTY and not command.last and command.first <= today
+    scope = MEETING if meeting else PERIOD
+    if scope == PERIOD and command.cover == DEPUTY and not command.last:
+        scope = UNTIL_BACK if command.until_back else STANDING if command.first <= today else PERIOD
     return NameAlternate(
         act=command.act,
         body=command.body,
         person=command.person,
-        scope=MEETING if meeting else STANDING if is_standing else PERIOD,
+        scope=scope,
         seat=command.seat,
         meeting=meeting,
         first=command.first,

@@ -100,8 +100,7 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
 
 def is_cover_shown(mandate: Mandate, meeting: str, held_at: datetime, *, is_away: bool) -> bool:
     """Return whether to show a member this cover beside a meeting. A standing deputy matters only if they are away."""
-    is_standing = mandate.meeting is None and mandate.ends_at is None
-    return lasts(mandate, held_at, meeting) and (is_away or not is_standing)
+    return lasts(mandate, held_at, meeting) and (is_away or mandate.is_for_absence)
 
 
 def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> None:

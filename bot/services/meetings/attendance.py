@@ -22,6 +22,7 @@ from bot.services.people.address_checks import request_address_checks
 from bot.services.people.at_meeting import (
     after_votes,
     change,
+    list_notified_seats,
     load_meeting,
     named_for,
     open_at,
@@ -138,8 +139,7 @@ def _find_seat_to_cover(tx: Transaction, meeting: MeetingFacts, person: str) -> 
     away = {
         mandate.seat
         for mandate in (list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE) if free else ())
-        if mandate.person == person
-        and (mandate.meeting or mandate.ends_at or sent_apologies(tx, meeting, mandate.given_by))
+        if mandate.person == person and (mandate.is_for_absence or sent_apologies(tx, meeting, mandate.given_by))
     }
     return next((seat for seat in free if seat in away), "")
 
@@ -162,7 +162,9 @@ def own_place(tx: Transaction, house: MeetingFacts, person: str, state: Presence
         acts = state is PresenceState.PRESENT and house.holders.get(seat) != person
         return seat, PresenceState.ACTING if acts else state
     if state is PresenceState.PRESENT:
-        named = named_for(tx, house, person)
+        notified = list_notified_seats(tx, house, person)  # A deputy who is only named waits to be ticked.
+        vacated = (seat for seat in notified if sent_apologies(tx, house, house.holders.get(seat) or ""))
+        named = (*named_for(tx, house, person), *vacated)
         free = [seat for seat in named if seat not in house.there or gives_way(tx, house, seat, person)]
         if free:
             return free[0], PresenceState.ACTING

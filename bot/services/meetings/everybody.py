@@ -75,7 +75,7 @@ def _list_unrecorded(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[s
     known = attendance.present | attendance.absent
     recorded = {*known, *known.values()}
     cover = list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)
-    deputised = {mandate.seat for mandate in cover if mandate.meeting or mandate.ends_at}
+    deputised = {mandate.seat for mandate in cover if mandate.is_for_absence}
     for seat in meeting.terms.seats:
         person = meeting.holders.get(seat.id)
         if person is not None and seat.id not in {*recorded, *deputised}:

@@ -9,18 +9,19 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import named_until
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.cover import is_in_force, lasts, list_accepted_cover, list_meeting_cover
+from bot.services.common.cover import is_in_force, lasts, list_accepted_cover, list_meeting_cover, list_register
 from bot.services.common.outside_copies import copy_outside
 from bot.services.common.permissions import PERMISSIONS, check_role, not_met
 from bot.services.common.refusals import refuse_in
 from bot.services.common.roles import Phase, Role
 from bot.services.people.came import begun_for, sent_enough
+from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.missed import lapsed_by
 from bot.services.people.on_decision import ROLE_NOBODY, ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.people.seats import held_on, judged_as_of, terms_on
 from bot.terms.bank_holidays import bank_holidays
-from storage.facts import DecisionState, ItemState, MandateKind, PlaceKind, Sitting, SittingState
+from storage.facts import DecisionState, ItemState, Mandate, MandateKind, PlaceKind, Sitting, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Container, Mapping
@@ -81,13 +82,15 @@ def roles_at(tx: Transaction, house: MeetingFacts, person: str) -> frozenset[Rol
     chairs = house.terms.may_preside
     sat_in = [seat for seat, who in house.there.items() if who == person and seat in house.holders]
     acting = [seat for seat in sat_in if seat not in held and not has_changed_hands(tx, house, seat)]
+    registered = {mandate.seat for mandate in list_register(tx, house.body.id) if mandate.person == person}
+    named += tuple(registered.intersection(acting))
     has_role = {
         Role.HOLDER: bool(held),
         Role.CHAIR: bool(chairs[:1]) and chairs[0] in held,
         Role.VICE_CHAIR: any(seat in held for seat in chairs[1:]),
         Role.CHAIRS_ALTERNATE: house.stand_in in held or not set(chairs).isdisjoint(named),
         Role.PRESIDING: bool(person) and house.presider == person and house.chair_seat in (*held, *acting),
-        Role.ALTERNATE: bool(acting) or bool(named),
+        Role.ALTERNATE: bool(acting or named or registered),
         Role.ATTENDEE: person in (*tx.attendees(house.body.id).values(), *tx.guests(house.meeting.id)),
         Role.AGENDA_SETTER: not set(sets_agenda(house.terms)).isdisjoint(held),
         Role.INVITED: any(guest.person == person for guest in tx.invitations(house.meeting.id)),
@@ -108,7 +111,17 @@ def has_changed_hands(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool
 
 def named_for(tx: Transaction, house: MeetingFacts, person: str) -> tuple[str, ...]:
     """Return the seats for which a person is an accepted deputy at this meeting, in order of rank."""
-    cover = list_meeting_cover(tx, house.meeting, MandateKind.ALTERNATE)
+    return _list_deputy_seats(tx, house, person, list_meeting_cover(tx, house.meeting, MandateKind.ALTERNATE))
+
+
+def list_notified_seats(tx: Transaction, meeting: MeetingFacts, person: str) -> tuple[str, ...]:
+    """Return the seats in which a person can be marked as deputy without the member's confirmation."""
+    others = [*list_register(tx, meeting.body.id), *list_ended_since(tx, meeting.meeting, meeting.sitting)]
+    deputies = [mandate for mandate in others if mandate.kind is MandateKind.ALTERNATE]
+    return (*named_for(tx, meeting, person), *_list_deputy_seats(tx, meeting, person, deputies))
+
+
+def _list_deputy_seats(tx: Transaction, house: MeetingFacts, person: str, cover: list[Mandate]) -> tuple[str, ...]:
     own = (offer for offer in cover if (offer.person, offer.given_by) == (person, house.holders.get(offer.seat)))
     lasting = filter(house.in_time, own)
     seats = (offer.seat for offer in sorted(lasting, key=lambda offer: offer.rank))

@@ -12,11 +12,12 @@ from bot.rules.conduct.actors import ATTENDEE, is_one_of, name_secretary
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
-from bot.services.common.cover import ENDED_ON_REQUEST, list_cover_at, list_current_cover
+from bot.services.common.cover import ENDED_ON_REQUEST, list_cover_at, list_current_cover, list_register
 from bot.services.common.looking import get_viewer_roles
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Role
 from bot.services.people.addresses import is_unconfirmed_on
+from bot.services.people.recusals import recusals_on
 from bot.services.people.room import room_of
 from bot.services.people.seats import judged_as_of, seated_under, signing_under, sitting_still
 from bot.services.people.unconfirmed_alternates import only_attends, unsent
@@ -89,7 +90,7 @@ def seats_of(tx: Transaction, decision: Decision, person: str) -> tuple[str, ...
     seat from the electorate.
     """
     frozen = tx.elector_seats(decision.id, person)
-    if decision.state is not DecisionState.OPEN or _is_meeting_over(tx, decision):
+    if decision.state is not DecisionState.OPEN or is_meeting_over(tx, decision):
         return frozen
     current = {seat for body, seat in tx.seats_of(person) if body == decision.body}
     if current == set(frozen) and len(frozen) == 1:
@@ -152,13 +153,13 @@ def get_seat_holders(tx: Transaction, decision: Decision, electorate: tuple[Elec
     """
     doubled = doubled_seats(tx.terms_on(decision), electorate)
     frozen = {elector.seat: None if elector.seat in doubled else elector.person for elector in electorate}
-    if decision.state is not DecisionState.OPEN or _is_meeting_over(tx, decision):
+    if decision.state is not DecisionState.OPEN or is_meeting_over(tx, decision):
         return frozen
     current = sitting_still(tx, decision.body, frozen)
     return {seat: current[seat] if person is not None else None for seat, person in frozen.items()}
 
 
-def _is_meeting_over(tx: Transaction, decision: Decision) -> bool:
+def is_meeting_over(tx: Transaction, decision: Decision) -> bool:
     """Whether the decision was put to a meeting that has ended. A successor appointed since then was not at it."""
     tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
     meeting = tx.meeting(tabled.meeting) if tabled is not None else None
@@ -173,6 +174,7 @@ def _explain_no_seat(tx: Transaction, decision: Decision, terms: Terms, person: 
     return (
         check_cover_started(tx, decision, terms, person)
         or check_deputy_period(tx, decision, terms, person)
+        or check_only_named(tx, decision, terms, person)
         or explain_non_voter(tx, decision, terms, person)
     )
 
@@ -193,7 +195,7 @@ def _find_cancelled_mandate(tx: Transaction, offer: Nomination | LodgedProxy) ->
 def check_period(tx: Transaction, decision: Decision, terms: Terms, offer: Nomination | LodgedProxy) -> Finding | None:
     """Return a `Finding` with the last day of a deputy or proxy whose cover is over, unless more has begun."""
     expired = find_expired_mandate(tx, decision, offer) or _find_cancelled_mandate(tx, offer)
-    if expired is None:
+    if expired is None or is_meeting_over(tx, decision):
         return None
     if any(
         (mandate.seat, mandate.person) == (expired.seat, expired.person)
@@ -209,7 +211,17 @@ def check_period(tx: Transaction, decision: Decision, terms: Terms, offer: Nomin
 def check_deputy_period(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding | None:
     own = (nomination for nomination in tx.nominations(decision=decision.id) if nomination.person == person)
     latest = max(own, key=lambda offer: (offer.state is OfferState.ACCEPTED, offer.nominated_at), default=None)
-    return None if latest is None else check_period(tx, decision, terms, latest)
+    if latest is None:
+        return None
+    return check_period(tx, decision, terms, latest) or _check_ruling_stands(tx, decision, terms, latest)
+
+
+def _check_ruling_stands(tx: Transaction, decision: Decision, terms: Terms, nomination: Nomination) -> Finding | None:
+    """Return a `Finding` if only a ruling let this named deputy vote, and it has since been changed."""
+    mandate = tx.mandate(nomination.mandate) if nomination.mandate else None
+    if mandate is None or not mandate.only_when_away or nomination.seat in recusals_on(tx, decision.id).for_alternates:
+        return None
+    return check_only_named(tx, decision, terms, nomination.person)
 
 
 def check_cover_started(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding | None:
@@ -228,6 +240,14 @@ def check_cover_started(tx: Transaction, decision: Decision, terms: Terms, perso
     start, seat = min(starts)
     day = start.astimezone(ZoneInfo(terms.time_zone)).date().isoformat()
     return not_met(terms, "cover-not-started", "alternates", seat=seat, day=day)
+
+
+def check_only_named(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding | None:
+    """Return a `Finding` for a named deputy who has no part in an open vote, because their member is not away."""
+    named = list_register(tx, decision.body, person=person) if decision.state is DecisionState.OPEN else []
+    if not named or any(cover.person == person for cover in list_cover_at(tx, decision.body, tx.now())):
+        return None
+    return not_met(terms, "member-not-away", "alternates", seat=named[0].seat)
 
 
 def explain_non_voter(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding:

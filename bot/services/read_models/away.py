@@ -114,6 +114,12 @@ class AwayBrief:
     names: Mapping[str, str] = field(default_factory=dict)
     arrangements: Absent | None = None
     """What is in place for the person at the chosen meeting."""
+    named: tuple[Mandate, ...] = ()
+    """The person's named deputies, including those who have yet to accept, in order of rank."""
+
+    @property
+    def named_deputy(self) -> Mandate | None:
+        return next((mandate for mandate in self.named if mandate.state is OfferState.ACCEPTED), None)
 
 
 def read_away_options(tx: Transaction, query: AwayQuery) -> AwayBrief | None:
@@ -137,6 +143,9 @@ def read_away_options(tx: Transaction, query: AwayQuery) -> AwayBrief | None:
         absences=tuple(absences),
         committees=tuple(names.items()),
         last_deputy=_find_last_deputy(tx, body, person),
+        named=tuple(
+            m for m in list_current_cover(tx, body.id, with_requests=True) if m.only_when_away and m.given_by == person
+        ),
     )
     if chosen.kind == VOTE:
         return _add_vote_options(tx, away, query)
@@ -152,12 +161,12 @@ def _add_own_cover(tx: Transaction, away: AwayBrief) -> AwayBrief:
     current = list_current_cover(tx, away.body.id, with_requests=True)
     granted = [mandate for mandate in current if mandate.given_by == person]
     if chosen.at is None:
-        cover = [mandate for mandate in granted if mandate.ends_at is not None]
+        cover = [mandate for mandate in granted if mandate.begins_at or mandate.ends_at]
     else:
         cover = [
             mandate for mandate in granted if is_cover_shown(mandate, chosen.id, chosen.at, is_away=chosen.is_settled)
         ]
-    known = tx.people(mandate.person for mandate in cover)
+    known = tx.people(mandate.person for mandate in granted)
     return replace(away, cover=tuple(cover), names={ident: profile.name for ident, profile in known.items()})
 
 
@@ -284,7 +293,9 @@ def add_standing_options(away: AwayBrief, acting: ActingBrief) -> AwayBrief:
         seats=tuple(sorted(acting.seats, key=lambda seat: seat not in terms.voters)),
         obstacles=obstacles,
         holders=acting.carriers,
-        deputy_count=sum(line.mandate.kind is MandateKind.ALTERNATE for line in acting.given),
+        deputy_count=sum(
+            line.mandate.kind is MandateKind.ALTERNATE and not line.mandate.only_when_away for line in acting.given
+        ),
     )
 
 
@@ -314,7 +325,9 @@ def _add_meeting_options(
         names={**meeting.names, **away.names},
         can_share_views=True,
     )
-    in_time = may_send(away.terms, named=tx.now(), until=meeting.named_until)
+    in_time = may_send(
+        away.terms, named=away.named_deputy.given_at if away.named_deputy else tx.now(), until=meeting.named_until
+    )
     limit = sent_enough(tx, away.terms, facts.meeting, seat) if in_time.met else in_time
     return _add_obstacles(away, {DEPUTY: limit} if limit else {})
 

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import stands_down
 from bot.rules.facts.record import Capacity
+from bot.services.alternates.deputy_votes import can_replace_deputy_vote, find_member_covered
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Role
 from bot.services.decision_corrections import may_correct
@@ -14,10 +15,16 @@ from bot.services.decisions.presence_counted import counted_as
 from bot.services.decisions.reminding import may_remind
 from bot.services.people.at_meeting import roles_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.on_decision import check_cover_started, check_deputy_address, check_deputy_period, offices
+from bot.services.people.on_decision import (
+    check_cover_started,
+    check_deputy_address,
+    check_deputy_period,
+    check_only_named,
+    offices,
+)
 from bot.services.record.owing_votes import list_asked, unused_proxies
 from bot.services.record.withdrawals import check_free_to_end, check_withdrawal
-from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState
+from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState, Statement
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -28,6 +35,16 @@ if TYPE_CHECKING:
     from bot.services.decisions.presence_counted import Counted
     from bot.services.record.facts import DecisionFacts
     from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeputyVote:
+    """The vote or consensus response that the reader's deputy gave for them. `choice` is "" if it is secret."""
+
+    id: str
+    person: str
+    choice: str = ""
+    can_replace: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,6 +88,7 @@ class ReaderBrief:
     """The reader opened the decision, in a role that they have since left."""
     has_cover_ended: bool = False
     """The reader was a deputy on this decision, and can no longer vote or change their vote."""
+    deputy_vote: DeputyVote | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -125,9 +143,29 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         voted_for=own.seat if own is not None and own.capacity is Capacity.ALTERNATE else "",
         is_former_opener=reader == decision.opened_by and Role.OPENER not in roles,
         has_cover_ended=bool(acting) and check_deputy_period(tx, decision, terms, reader) is not None,
-        not_yet=None if seats or acting else unconfirmed or check_cover_started(tx, decision, terms, reader),
+        not_yet=None
+        if seats or acting
+        else unconfirmed
+        or check_cover_started(tx, decision, terms, reader)
+        or check_only_named(tx, decision, terms, reader),
+        deputy_vote=_find_deputy_vote(tx, facts, terms, reader, frozenset(seats) - barred),
         proxies_to_cast=_list_proxies_to_cast(tx, facts, reader) if is_open else (),
     )
+
+
+def _find_deputy_vote(
+    tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, voting_seats: frozenset[str]
+) -> DeputyVote | None:
+    decision = facts.decision
+    for vote in facts.consensus.values() if facts.consenting else facts.ballots:
+        if facts.holders.get(vote.seat) != reader or find_member_covered(tx, decision, vote) != reader:
+            continue
+        can_replace = vote.seat in voting_seats and can_replace_deputy_vote(tx, decision, terms, vote, reader)
+        if isinstance(vote, Statement):
+            return DeputyVote(id=vote.id, person=vote.person, choice=vote.kind.value, can_replace=can_replace)
+        choice = "" if terms.ballots.shown == "never" else vote.choice.value
+        return DeputyVote(id=vote.id, person=vote.cast_by, choice=choice, can_replace=can_replace)
+    return None
 
 
 def _list_proxies_to_cast(tx: Transaction, facts: DecisionFacts, reader: str) -> tuple[tuple[str, str], ...]:

@@ -15,6 +15,7 @@ from bot.rules.facts.record import EDITION, Channel
 from bot.services.common.cover import lasts, list_accepted_cover
 from bot.services.matters.interests import list_interests
 from bot.services.people.at_meeting import put_there
+from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.on_decision import doubled_seats
 from bot.services.people.recusals import as_conflict
 from bot.services.people.room import Room
@@ -97,16 +98,17 @@ def take_roll(
 
 
 def list_mandates(tx: Transaction, meeting: MeetingFacts) -> list[Mandate]:
-    """Return the deputies and proxies that are in force at a meeting."""
+    """Return the deputies and proxies that are in force at a meeting, and the named deputies who could attend."""
     at = judged_as_of(meeting.meeting, meeting.sitting.closed_at or tx.now())
-    return [mandate for mandate in list_accepted_cover(tx, meeting.body.id) if _is_in_force(meeting, mandate, at)]
+    cover = [*list_accepted_cover(tx, meeting.body.id), *list_ended_since(tx, meeting.meeting, meeting.sitting)]
+    return [mandate for mandate in cover if _is_in_force(meeting, mandate, at)]
 
 
 def assemble_roll(
     meeting: MeetingFacts, interests: Iterable[MatterInterest | ItemConflict] = (), mandates: Iterable[Mandate] = ()
 ) -> MeetingRoll:
     """Build the roll from facts that are already loaded. `mandates` must be in force."""
-    mandates = sorted(mandates, key=lambda mandate: (mandate.given_at, mandate.id))
+    mandates = sorted(mandates, key=lambda mandate: (not mandate.only_when_away, mandate.given_at, mandate.id))
     holders = meeting.holders
     electorate = tuple(Elector(seat=seat, person=person) for seat, person in holders.items())
     there = {seat: person for seat, person in meeting.there.items() if seat in holders}
@@ -133,14 +135,12 @@ def assemble_roll(
 
 
 def _is_in_force(meeting: MeetingFacts, mandate: Mandate, at: datetime) -> bool:
-    """Whether a mandate holds at the meeting. Once that is over, accepting or ending one changes nothing."""
-    if meeting.holders.get(mandate.seat) != mandate.given_by or not lasts(mandate, at, meeting.meeting.id):
+    """Whether an accepted mandate holds at the meeting. Once that is over, accepting one changes nothing."""
+    applies = mandate.only_when_away or lasts(mandate, at, meeting.meeting.id)
+    if meeting.holders.get(mandate.seat) != mandate.given_by or not applies:
         return False
-    if meeting.sitting.began_at is not None and meeting.sitting.closed_at is None:
-        return mandate.state is OfferState.ACCEPTED
-    ended_later = mandate.state is OfferState.ENDED and mandate.ended_at is not None and mandate.ended_at > at
-    accepted_by_then = mandate.answered_at is not None and mandate.answered_at <= at
-    return accepted_by_then and (mandate.state is OfferState.ACCEPTED or ended_later)
+    is_open = meeting.sitting.began_at is not None and meeting.sitting.closed_at is None
+    return is_open or (mandate.answered_at is not None and mandate.answered_at <= at)
 
 
 def _draft_motion(meeting: MeetingFacts) -> Decision:

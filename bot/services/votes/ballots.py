@@ -9,10 +9,16 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel, Choice
+from bot.services.alternates.deputy_votes import can_replace_deputy_vote, tell_member_covered
 from bot.services.alternates.offers import end_proxies_by, refresh_cover_messages
 from bot.services.common.crowds import is_crowd
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import notify, refresh_card, refresh_disputed_receipts, refresh_receipt
+from bot.services.common.messages import (
+    notify,
+    refresh_card,
+    refresh_disputed_receipts,
+    refresh_receipt,
+)
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.missed import vote_lost
@@ -117,8 +123,9 @@ def check_ballot(
     obstacle = check_timing("ballot", decision, tx.now()) or still_discussed(tx, terms, decision)
     obstacle = obstacle or check_voter_present(tx, decision, right.seat, person, by_hands=by_hands)
     obstacle = obstacle or _check_eligibility(tx, decision, terms, right, person, voted=has_voted)
-    # Voters may replace their own ballot, but not another person's, and may not vote in a second seat.
-    conflicting = in_other_seat if previous is None or has_voted else previous
+    # Voters may replace their own ballot or their deputy's, and may not vote in a second seat.
+    is_free = previous is None or has_voted or can_replace_deputy_vote(tx, decision, terms, previous, person)
+    conflicting = in_other_seat if is_free else previous
     if obstacle is None and conflicting is not None:
         obstacle = _explain_conflicting_ballot(terms, right, conflicting)
     return (right, previous) if obstacle is None else obstacle
@@ -172,7 +179,7 @@ def _log_and_notify(
     tx: Transaction, decision: Decision, ballot: CastBallotFact, previous: CastBallotFact | None
 ) -> BallotCast:
     """Log a stored ballot, queue the voter's receipt and a refresh of the card, and return the result."""
-    replaced = previous.choice if previous is not None and ballot.live else None
+    replaced = previous.choice if previous and previous.cast_by == ballot.cast_by and ballot.live else None
     facts = {"ballot": ballot.id, "seat": ballot.seat, "capacity": ballot.capacity.value, "choice": ballot.choice.value}
     log_entry = {**facts, "choice": tx.text(ballot.choice.value), "stands": ballot.live}
     log_entry |= {"reason": tx.text(ballot.reason)} if ballot.reason else {}
@@ -184,12 +191,18 @@ def _log_and_notify(
     refresh_card(tx, decision)
     receipt_data = {**facts, "replaced": replaced.value if replaced else None, "stands": ballot.live}
     notify(tx, "receipt", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=receipt_data)
+    if ballot.live:
+        tell_member_covered(tx, decision, ballot)
     if previous is None:
         tx.redraw(decision=decision.id, to=ballot.cast_by)
         if decision.channel is Channel.MEETING:
             refresh_disputed_receipts(tx, (vote for vote in tx.recorded_votes(decision.id) if vote.seat == ballot.seat))
     elif ballot.live:
         refresh_receipt(tx, previous)
+        if previous.cast_by != ballot.cast_by:
+            data = {"ballot": previous.id, "seat": previous.seat, "why": "member-voted"}
+            notify(tx, "ballot-void", decision, previous.cast_by, f"{decision.id}:{previous.id}", data=data)
+            refresh_cover_messages(tx, decision, ballot.seat)
     closes_at = (call_vote_if_opposed(tx, decision) if ballot.choice is Choice.AGAINST else None) or decision.closes_at
     return BallotCast(
         decision=decision.id,

@@ -10,9 +10,10 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.stages import can_block
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
+from bot.services.alternates.deputy_votes import can_replace_deputy_vote, tell_member_covered
 from bot.services.alternates.offers import refresh_cover_messages
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, notify, refresh_card, refresh_notification
+from bot.services.common.messages import announce, notify, refresh_card, refresh_deputy_vote, refresh_notification
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -124,7 +125,8 @@ def _check_may_answer(
     if not finding.met:
         return finding
     previous = _find_answer(tx, decision, right.seat)
-    if previous is not None and previous.person != command.act.person:
+    person = command.act.person
+    if previous and previous.person != person and not can_replace_deputy_vote(tx, decision, terms, previous, person):
         return not_met(terms, "seat-has-answered", "alternates", seat=right.seat)
     return None
 
@@ -138,7 +140,9 @@ def _store_answer(tx: Transaction, decision: Decision, terms: Terms, statement: 
     previous = _find_answer(tx, decision, statement.seat)
     if previous is not None:
         tx.end_statement(previous.id, "superseded")
+        refresh_deputy_vote(tx, previous)
     tx.add_statement(statement)
+    tell_member_covered(tx, decision, statement)
     facts = {"statement": statement.id, "seat": statement.seat, "capacity": statement.capacity.value}
     data = {**facts, "answer": statement.kind.value}
     logged_text = tx.text(statement.words) if statement.words else None
@@ -196,6 +200,7 @@ def move_to_vote(tx: Transaction, command: MoveToVote) -> VoteOpened | Refusal:
     announce(tx, "vote-opened", decision, {"by": command.act.person})
     refresh_card(tx, decision)
     for answer in tx.statements(decision.id):
+        refresh_deputy_vote(tx, answer)
         if answer.kind in {Said.CONCERN, Said.BLOCK} and answer.person != presiding.person:
             refresh_notification(
                 tx, "concern-raised", decision, presiding.person, answer.id, data={"statement": answer.id}

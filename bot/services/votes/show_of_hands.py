@@ -16,6 +16,7 @@ from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT, needs_reason
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice, Record
+from bot.services.alternates.deputy_votes import tell_member_covered
 from bot.services.alternates.offers import refresh_cover_messages
 from bot.services.common.fields import FieldErrors
 from bot.services.common.messages import refresh_card, refresh_notification
@@ -383,6 +384,7 @@ def _store_vote(tx: Transaction, decision: Decision, voter: Voter, choice: Choic
         refresh_notification(tx, "proxy-ballot", decision, voter.person, voter.proxy, data={"proxy": voter.proxy})
     else:
         tx.add_ballot(vote)
+        tell_member_covered(tx, decision, vote)
         refresh_cover_messages(tx, decision, voter.seat)
     recorded = RecordedVote(
         team=decision.team,

@@ -16,7 +16,7 @@ away-from = O
     .hint = Gadewch yn wag i ddechrau nawr.
 away-to = Hyd
     .hint = Y diwrnod olaf y byddwch yn absennol.
-    .standing = Y diwrnod olaf y byddwch yn absennol. Gadewch yn wag i enwi { $alternate } sefydlog.
+    .standing = Y diwrnod olaf y byddwch yn absennol. Gadewch yn wag os nad ydych yn gwybod eto.
 away-cover = Pwy fydd yn eich lle?
 away-cover-deputy = { CAP($alternate) }
     .gloss = Cydweithiwr yn eich lle, sy’n penderfynu sut i bleidleisio
@@ -24,6 +24,7 @@ away-cover-deputy = { CAP($alternate) }
 away-cover-proxy = Procsi
     .gloss = Aelod arall yn bwrw eich pleidlais ar eich rhan
 away-cover-none = Neb
+away-holder-unavailable = Ni all { $who } ddal y procsi hwn. Dewiswch aelod arall.
 away-no-holder = Ni all unrhyw aelod ddal eich procsi ar hyn o bryd.
 away-no-open-proxy = Mae angen eich cyfarwyddyd ar brocsi, felly dewiswch un bleidlais neu un cyfarfod{ $cited }.
 away-role = Rôl
@@ -104,10 +105,12 @@ cover-closed = Mae’r bleidlais wedi cau.
 span-meeting = Cyfarfod { $moment }
 span-period = Pob pleidlais a chyfarfod, { $first } i { $last }
 span-until = Pob pleidlais a chyfarfod hyd at { $last }
+span-open = Pob pleidlais a chyfarfod, o { $first } nes clywir yn wahanol
+span-named = Dim ond pan fydd yr aelod yn absennol
 span-standing = Pob pleidlais a chyfarfod, heb ddyddiad gorffen
 somebody-new = aelod arall
 mandate-alternate-accepted = Bydd { $who } yn dirprwyo ar eich rhan.
-    .note = Ar ôl i un ohonoch bleidleisio ar gynnig, ni all y llall.
+    .note = Cewch wybod am bob pleidlais ar eich rhan.
 mandate-proxy-accepted = Bydd { $who } yn dal eich procsi.
     .note = Os byddwch yn pleidleisio eich hun, eich pleidlais chi sy’n cyfrif.
 mandate-no-vote = Gall { Y($alternate) } fynychu a siarad, ond nid pleidleisio.
@@ -133,6 +136,70 @@ end-proxy-held = Dod i ben: procsi ar ran { $who }
 mandate-end-sure = Dod â hyn i ben?
     .text = Bydd yn dod i ben nawr a bydd y person arall yn cael gwybod. Ni fydd procsi ar bleidlais agored yn cyfrif. Mae pleidleisiau personol yn dal i gyfrif.
 
+## Naming a deputy
+
+naming-title = Enwi { $alternate }
+naming-deputy = { CAP($alternate) }
+    .hint = Dim ond pan fyddwch yn dweud eich bod yn absennol y bydd yn gweithredu ar eich rhan.
+naming-votes = { $count ->
+    [one] Dirprwyo yn y bleidlais agored hefyd
+   *[other] Dirprwyo yn y pleidleisiau agored hyn hefyd
+ }
+named-ask = Fyddwch chi’n { MEDDAL($alternate) } ar ran { $member }?
+named-effect = Cewch wybod bob tro y bydd { $first } yn absennol, a gallwch wrthod.
+named-held = Mae { $member } wedi eich enwi’n { MEDDAL($alternate) }.
+named-given = { $who } yw eich { $alternate }.
+    .note = Pan fydd angen rhywun yn eich lle, dewiswch Rwy’n absennol.
+button-named-end = Dod â’r trefniant i ben
+named-end-sure = Dod â hyn i ben?
+    .text = Daw dirprwyo ar gyfer cyfarfodydd a chyfnodau i ben hefyd, a chaiff y person arall wybod. Mae pleidleisiau sydd wedi’u bwrw yn dal i gyfrif.
+standing-ask = A ddylai { $who } weithredu dim ond pan fyddwch yn absennol?
+standing-now = Gall { $who } bleidleisio ar eich rhan unrhyw bryd, hyd yn oed os nad ydych yn absennol.
+button-standing-change = Dim ond os yn absennol
+button-standing-keep = Cadw fel y mae
+
+## While a member is away
+
+cover-presumed = Rydych eisoes wedi eich enwi, felly nid oes angen derbyn.
+deputy-voted = { $choice ->
+    [for] Mae { $who } wedi pleidleisio O blaid ar eich rhan.
+    [against] Mae { $who } wedi pleidleisio Yn erbyn ar eich rhan.
+    [agree] Mae { $who } wedi cytuno ar eich rhan.
+    [concern] Mae { $who } wedi codi pryder ar eich rhan.
+    [block] Mae { $who } wedi rhwystro hyn ar eich rhan.
+   *[abstain] Mae { $who } wedi ymatal ar eich rhan.
+ }
+deputy-responded = Mae { $who } wedi ymateb ar eich rhan.
+deputy-vote-replace = Gallwch ddisodli’r bleidlais hon cyn { $moment }.
+button-vote-myself = Pleidleisio fy hun
+void-member-voted = Mae pleidlais yr aelod wedi ei disodli.
+alternate-ended-ruling-changed = Mae’r dyfarniad ar fuddiant yr aelod wedi newid.
+button-back-again = Rwy’n ôl
+
+## An officer records an absence or ends cover
+
+button-record-absence = Cofnodi absenoldeb
+absence-member = Pwy sy’n absennol?
+    .hint = Os yw’r aelod wedi enwi rhywun, y person hwnnw fydd yn dirprwyo.
+absence-to = Hyd
+    .hint = Gadewch yn wag os nad ydych yn gwybod eto.
+officer-reason = Rheswm
+    .hint = Bydd yr aelod ac ail swyddog yn gweld hyn. Mae’n aros ar gofnod, felly peidiwch â chynnwys manylion meddygol.
+absence-not-yours = Ni allwch gofnodi absenoldeb yn y pwyllgor hwn. Gofynnwch i’r ysgrifennydd.
+absence-done = Rydych wedi cofnodi’r absenoldeb.
+absence-covered = Bydd { $who } yn dirprwyo.
+absence-uncovered = Ni fydd neb yn dirprwyo.
+absence-recorded = Mae { $by } wedi cofnodi bod { $member } yn absennol.
+    .own = Mae { $by } wedi cofnodi eich bod yn absennol.
+button-officer-end = Terfynu trefniant aelod
+ending-cover = Pa drefniant?
+    .hint = Mae unrhyw bleidleisiau sydd wedi’u bwrw yn dal i gyfrif.
+    .option = { $who } ar ran { $member }
+ending-nothing = Nid oes trefniant yma y gallwch ddod ag ef i ben.
+ending-done = Mae’r trefniant wedi dod i ben. Mae’r aelod wedi cael gwybod.
+officer-ended = Mae { $by } wedi dod â threfniant { $who } ar ran { $member } i ben.
+    .own = Mae { $by } wedi dod â threfniant { $who } ar eich rhan i ben.
+
 ## Casting a free proxy
 
 proxy-vote-for = Pleidlais brocsi ar ran { $member }
@@ -154,6 +221,7 @@ proxy-ballot-ended = Nid ydych yn dal y procsi hwn mwyach, ac nid yw’n cyfrif.
 ## The list of deputies and proxies
 
 acting-title = Pwy sydd yn lle pwy
+acting-other-committee = Pwyllgor arall
 acting-none = Nid oes gan neb { MEDDAL($alternate) } ar gyfer cyfarfod na chyfnod.
 acting-given-alternate = Eich { $alternate }: { $who }
 acting-given-proxy = Eich procsi: { $who }

@@ -16,7 +16,7 @@ away-from = From
     .hint = Leave blank to start now.
 away-to = To
     .hint = The last day you’re away.
-    .standing = The last day you’re away. Leave blank for a standing { $alternate }.
+    .standing = The last day you’re away. Leave blank if you don’t know yet.
 away-cover = Who will cover for you?
 away-cover-deputy = { CAP(A($alternate)) }
     .gloss = A colleague takes your place and decides how to vote
@@ -24,6 +24,7 @@ away-cover-deputy = { CAP(A($alternate)) }
 away-cover-proxy = A proxy
     .gloss = Another member casts your vote for you
 away-cover-none = No one
+away-holder-unavailable = { $who } can’t hold this proxy. Choose another member.
 away-no-holder = No member can hold your proxy at the moment.
 away-no-open-proxy = A proxy needs your instruction, so choose a single vote or meeting{ $cited }.
 away-role = Role
@@ -104,10 +105,12 @@ cover-closed = Voting has closed.
 span-meeting = Meeting on { $moment }
 span-period = All votes and meetings, { $first } to { $last }
 span-until = All votes and meetings until { $last }
+span-open = All votes and meetings, from { $first } until further notice
+span-named = Only when the member is away
 span-standing = All votes and meetings, with no end date
 somebody-new = another member
 mandate-alternate-accepted = { $who } will deputise for you.
-    .note = Once one of you has voted on a proposal, the other can’t.
+    .note = You’ll be told of each vote cast on your behalf.
 mandate-proxy-accepted = { $who } will hold your proxy.
     .note = If you vote yourself, your own vote counts instead.
 mandate-no-vote = The { $alternate } can attend and speak, but not vote.
@@ -133,6 +136,70 @@ end-proxy-held = End cover: proxy for { $who }
 mandate-end-sure = End this cover?
     .text = It ends now and the other person is told. Proxies on open votes will not count. Votes that have been cast in person still count.
 
+## Naming a deputy
+
+naming-title = Name your { $alternate }
+naming-deputy = { CAP($alternate) }
+    .hint = They act for you only when you say you’re away.
+naming-votes = { $count ->
+    [one] Also cover the open vote
+   *[other] Also cover these open votes
+ }
+named-ask = Will you be { $member }’s { $alternate }?
+named-effect = You’ll be told each time { $first } is away, and can decline.
+named-held = You’re { $member }’s named { $alternate }.
+named-given = { $who } is your named { $alternate }.
+    .note = When you need cover, choose I’m away.
+button-named-end = End arrangement
+named-end-sure = End this arrangement?
+    .text = Cover for meetings and periods ends with it, and the other person is told. Votes already cast still count.
+standing-ask = Should { $who } act only when you’re away?
+standing-now = { $who } can vote for you at any time, even if you’re not away.
+button-standing-change = Only when I’m away
+button-standing-keep = Keep as it is
+
+## While a member is away
+
+cover-presumed = You’re already named, so you don’t need to accept.
+deputy-voted = { $choice ->
+    [for] { $who } voted For on your behalf.
+    [against] { $who } voted Against on your behalf.
+    [agree] { $who } agreed on your behalf.
+    [concern] { $who } raised a concern on your behalf.
+    [block] { $who } blocked this on your behalf.
+   *[abstain] { $who } abstained on your behalf.
+ }
+deputy-responded = { $who } has responded on your behalf.
+deputy-vote-replace = You can replace this vote until { $moment }.
+button-vote-myself = Vote myself
+void-member-voted = The member’s own vote has replaced it.
+alternate-ended-ruling-changed = The ruling on the member’s interest has changed.
+button-back-again = I’m back
+
+## An officer records an absence or ends cover
+
+button-record-absence = Record absence
+absence-member = Who is away?
+    .hint = If they have named someone, that person covers for them.
+absence-to = To
+    .hint = Leave blank if you don’t know yet.
+officer-reason = Reason
+    .hint = The member and a second officer will see this. It stays on record, so leave out medical details.
+absence-not-yours = You can’t record an absence in this committee. Ask its secretary.
+absence-done = Absence recorded.
+absence-covered = { $who } will deputise.
+absence-uncovered = No one will deputise.
+absence-recorded = { $by } has recorded that { $member } is away.
+    .own = { $by } has recorded that you’re away.
+button-officer-end = End a member’s cover
+ending-cover = Which cover?
+    .hint = Any votes already cast still count.
+    .option = { $who } for { $member }
+ending-nothing = There is no cover here that you can end.
+ending-done = Cover ended. The member has been told.
+officer-ended = { $by } has ended { $who }’s cover for { $member }.
+    .own = { $by } has ended { $who }’s cover for you.
+
 ## Casting a free proxy
 
 proxy-vote-for = Proxy vote for { $member }
@@ -154,6 +221,7 @@ proxy-ballot-ended = You no longer hold this proxy, and it does not count.
 ## The list of deputies and proxies
 
 acting-title = Cover for members
+acting-other-committee = Another committee
 acting-none = No one has { A($alternate) } for a meeting or period.
 acting-given-alternate = Your { $alternate }: { $who }
 acting-given-proxy = Your proxy: { $who }

@@ -41,6 +41,11 @@ home-present = You’re marked as present
 
 home-member = member
 home-secretary = Secretary: { $committees }
+home-cover = Your cover
+home-covered = { $who } is covering for you
+home-covered-until = { $who } is covering for you until { $day }
+home-deputy-named = Named { $alternate } for { $who }
+home-deputy-from = { CAP($alternate) } for { $who } from { $day }
 home-deputy-until = { CAP($alternate) } for { $who } until { $day }
 home-deputy-on = { CAP($alternate) } for { $who } at the meeting on { $day }
 

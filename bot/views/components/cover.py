@@ -29,11 +29,27 @@ def span(words: Words, zone: str, held: datetime | None, begins: datetime | None
     if held is not None:
         return words.say("span-meeting", moment=words.deadline(held, zone))
     if ends is None:
-        return words.say("span-standing")
+        return words.say("span-open", first=words.past(begins, zone)) if begins else words.say("span-standing")
     last = words.past(ends - timedelta(microseconds=1), zone)
     if begins is None:
         return words.say("span-until", last=last)
     return words.say("span-period", first=words.past(begins, zone), last=last)
+
+
+def describe_scope(mandate: Mandate, held: datetime | None, zone: str, words: Words) -> str:
+    if mandate.only_when_away:
+        return words.say("span-named")
+    return span(words, zone, held, mandate.begins_at, mandate.ends_at)
+
+
+def back_button(mandate: str, words: Words) -> Block:
+    return button("away.back", words.say("button-back-again"), mandate)
+
+
+def remove_button(mandate: str, words: Words) -> Block:
+    """Return the button that takes a named deputy off the register, after asking."""
+    label, title, warning = map(words.say, ("button-named-end", "named-end-sure", "named-end-sure.text"))
+    return asking_first(button("mandate.end", label, mandate), title, warning, label, words.say("close-form"))
 
 
 def end_label(kind: str, side: str, name: str, member: str, words: Words) -> str:
@@ -46,11 +62,12 @@ def end_label(kind: str, side: str, name: str, member: str, words: Words) -> str
     )
 
 
-def end_button(mandate: str, label: str, words: Words) -> Block:
+def end_button(mandate: str, label: str, words: Words, text: str = "") -> Block:
     """Return the button that ends a mandate after asking. `label` is its accessibility label."""
-    end = button("mandate.end", words.say("button-mandate-end"), mandate, label)
+    text = text or words.say("button-mandate-end")
+    end = button("mandate.end", text, mandate, label)
     title, warning = words.say("mandate-end-sure"), words.say("mandate-end-sure.text")
-    return asking_first(end, title, warning, words.say("button-mandate-end"), words.say("close-form"))
+    return asking_first(end, title, warning, text, words.say("close-form"))
 
 
 def describe_cover(mandate: Mandate | VoteCover, terms: Terms, names: Mapping[str, str], words: Words) -> str:

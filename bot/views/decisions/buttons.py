@@ -57,7 +57,9 @@ def away(brief: DecisionBrief, words: Words) -> Block:
 
 
 def change(brief: DecisionBrief, words: Words) -> Block:
-    """Return the button that changes the reader's vote or consensus response."""
+    """Return the button that changes the reader's vote or consensus response, or replaces their deputy's."""
+    if brief.reader is not None and brief.reader.deputy_vote is not None:
+        return about(brief, "vote.change", words.say("button-vote-myself"), words)
     return about(
         brief, "vote.change", words.say("button-change-response" if brief.consenting else "button-change-vote"), words
     )

@@ -11,7 +11,7 @@ from bot.views.decisions.wording import clause_of, instruction, running
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
-    from bot.services.read_models.readers import ReaderBrief
+    from bot.services.read_models.readers import DeputyVote, ReaderBrief
     from storage.facts import LodgedProxy
 
 VOTES = ("vote", "change-vote")
@@ -54,6 +54,8 @@ def your_vote(brief: DecisionBrief, words: Words) -> list[str]:
         return [words.say("you-answered", answer=answer)]
     if reader.my_ballot is not None:
         return [describe_ballot(brief, reader.my_ballot[0], reader.voted_for, words)]
+    if reader.deputy_vote is not None:
+        return [describe_deputy_vote(brief, reader.deputy_vote, words)]
     owes = [words.say("you-owe-answer" if brief.consenting else "you-owe")] if reader.owes else []
     proxy = lodged(brief)
     if proxy is None or brief.consenting:
@@ -72,6 +74,11 @@ def describe_ballot(brief: DecisionBrief, choice: str, acting_for: str, words: W
     if acting_for:
         return words.say("you-voted-as-deputy", choice=str(choice), seat=sitting(brief, acting_for, words))
     return words.say("you-voted", choice=str(choice))
+
+
+def describe_deputy_vote(brief: DecisionBrief, vote: DeputyVote, words: Words) -> str:
+    who = by_names(brief, [vote.person], words)
+    return words.say("deputy-voted", who=who, choice=vote.choice) if vote.choice else words.say("you-voted-by", who=who)
 
 
 def find_own_response(brief: DecisionBrief) -> str:
@@ -103,6 +110,8 @@ def can_change_vote(brief: DecisionBrief) -> bool:
     reader = brief.reader
     if reader is None or reader.recused or not running(brief) or brief.needs_no_vote or brief.is_being_recorded:
         return False
+    if reader.deputy_vote is not None:
+        return reader.deputy_vote.can_replace
     if brief.consenting:
         return bool(find_own_response(brief))
     return reader.my_ballot is not None and (is_vote_changeable(brief) or reader.my_ballot[1] in brief.taken_down)

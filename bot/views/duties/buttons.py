@@ -81,7 +81,7 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "minutes-copies": (("minutes.copy", "button-copy-minutes"),),
     "minutes-release": (("minutes.release", "button-release-minutes"),),
     "sub-group": (("group.change", "button-group-change"), ("group.end", "button-group-end")),
-    "name-alternate": (("acting.name", "duty-alternate"),),
+    "name-alternate": (("deputy.name", "duty-alternate"),),
     "second": (("handover.agree", "button-handover-agree"), ("handover.decline", "button-handover-decline")),
     "check-address": (("address.review", "button-task-review"),),
     "appoint": (("members.appoint", "button-task-appoint"),),

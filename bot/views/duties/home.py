@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.duties.home import MAX_OVERDUE
 from bot.services.duties.home_sections import RUNNING
-from bot.text import Words, body_words, own
+from bot.text import Words, body_words, own, person
 from bot.views.bodies.setup import office_title
 from bot.views.components.blocks import (
     Block,
@@ -20,9 +20,10 @@ from bot.views.components.blocks import (
     section,
     select_menu,
 )
-from bot.views.components.cover import describe_cover
+from bot.views.components.cover import describe_cover, render_cover_rows
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import count_turnout
+from bot.views.decisions.titles import by_names
 from bot.views.decisions.translation import read_in
 from bot.views.decisions.vote_blocks import format_title, render_vote
 from bot.views.duties.buttons import render_remind_button, render_row_button
@@ -36,6 +37,7 @@ if TYPE_CHECKING:
     from bot.services.duties.home_sections import Deputising, HomeMeeting, HomeRole
     from bot.services.duties.lists import DutyLine
     from bot.services.read_models.decision import DecisionBrief
+    from storage.facts import Mandate
 
 ANY = "any"
 GO = "home.go"
@@ -59,6 +61,12 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
     ]
     overdue += [_render_show_all("overdue", len(brief.overdue), words)] if len(brief.overdue) > MAX_OVERDUE else []
     sections = {
+        "home-cover": [
+            _render_cover(mandate, role, brief.names, words, several=several)
+            for role in brief.roles
+            for mandate in role.given
+            if mandate.is_for_absence
+        ][:MAX_ROWS],
         "home-overdue": overdue,
         "home-open": [_render_open_vote(read_in(vote, words), words) for vote in brief.open_votes],
         "home-coming": [_render_meeting(entry, brief.names, words) for entry in brief.meetings if not entry.is_now],
@@ -104,6 +112,19 @@ def _render_to_do(brief: HomeBrief, words: Words, *, several: bool) -> list[Bloc
     return [header(words.say("home-to-do", count=count)), *blocks, *show_all]
 
 
+def _render_cover(mandate: Mandate, role: HomeRole, names: Mapping[str, str], words: Words, *, several: bool) -> Block:
+    """Render who covers for the reader now, with I'm back, or else cover that is planned or requested."""
+    if mandate.id not in role.in_force:
+        return render_cover_rows([mandate], role.terms, names, words)[0]
+    who = own(names.get(mandate.person, ""), MAX_NAME_LENGTH) or person(mandate.person)
+    day = words.past(mandate.ends_at - mandate.ends_at.resolution, role.terms.time_zone) if mandate.ends_at else ""
+    lead = words.say("home-covered-until" if day else "home-covered", who=who, day=day)
+    committee = own(role.body.name, MAX_COMMITTEE_LENGTH) if several else ""
+    return render_row(
+        [lead, committee], row_button("away.back", "button-back-again", mandate.id, committee or who, words)
+    )
+
+
 def _render_task(line: DutyLine, words: Words, *, several: bool) -> Block:
     lines = describe_task(line, words, several=several)
     if line.owed.to_rule is not None and not line.late:
@@ -125,7 +146,22 @@ def _render_open_vote(vote: DecisionBrief, words: Words) -> Block:
     title = format_title(vote, words)
     lines = [title, closes, words.say(key, voted=voted, total=total) if has_turnout else ""]
     lines += [words.say("you-are-recused", cited="")] if vote.reader is not None and vote.reader.recused else []
+    lines += _describe_vote_cover(vote, words)
     return render_row(lines, row_button("decision.needed", "button-details", vote.id, title, words))
+
+
+def _describe_vote_cover(vote: DecisionBrief, words: Words) -> list[str]:
+    """Say that the reader's deputy has voted, or who covers this one vote for them."""
+    reader = vote.reader
+    if reader is None or reader.my_ballot is not None:
+        return []
+    if reader.deputy_vote is not None:
+        key = "deputy-responded" if vote.consenting else "you-voted-by"
+        return [words.say(key, who=by_names(vote, [reader.deputy_vote.person], words))]
+    deputies = (n for n in vote.nominations if n.seat in reader.seats and n.state == "accepted" and not n.mandate)
+    proxies = (p for p in vote.proxies if p.grantor in reader.seats and p.state == "accepted" and not p.mandate)
+    cover = [*(("you-vote-by", n.person) for n in deputies), *(("you-lodged", p.holder_person) for p in proxies)]
+    return [words.say(key, who=by_names(vote, [who], words)) for key, who in cover]
 
 
 def _render_meeting(entry: HomeMeeting, names: Mapping[str, str], words: Words) -> Block:
@@ -192,7 +228,12 @@ def render_roles(roles: Sequence[HomeRole], names: Mapping[str, str], words: Wor
         secretary_of += [committee] if role.is_secretary else []
         if titles := _list_titles(role, words, is_brief=len(roles) > 1):
             facts.append(words.say("colon", label=committee, said=", ".join(titles)))
-        facts += [_describe_deputising(cover, role, names, words) for cover in role.deputises]
+        covered = {cover.member for cover in role.deputises if not cover.is_only_named}
+        shown = (cover for cover in role.deputises if not (cover.is_only_named and cover.member in covered))
+        facts += [_describe_deputising(cover, role, names, words) for cover in shown]
+        givers = (own(names.get(m.given_by, ""), MAX_NAME_LENGTH) or person(m.given_by) for m in role.proxies_held)
+        facts += [words.say("acting-held-proxy", who=giver) for giver in dict.fromkeys(givers)]
+        facts += [describe_cover(named, role.terms, names, words) for named in role.given if not named.is_for_absence]
     facts += [words.say("home-secretary", committees=", ".join(secretary_of))] if secretary_of else []
     return [context(join_facts(*facts))] if facts else []
 
@@ -201,6 +242,10 @@ def _describe_deputising(cover: Deputising, role: HomeRole, names: Mapping[str, 
     key, day, zone = "acting-held-alternate", "", role.terms.time_zone
     if cover.meeting is not None:
         key, day = "home-deputy-on", words.past(cover.meeting.held_at, zone)
+    elif cover.is_only_named:
+        key = "home-deputy-named"
+    elif cover.begins_at is not None:
+        key, day = "home-deputy-from", words.past(cover.begins_at, zone)
     elif cover.ends_at is not None:
         key, day = "home-deputy-until", words.past(cover.ends_at - cover.ends_at.resolution, zone)
     who = own(names.get(cover.member, ""), MAX_NAME_LENGTH) or words.say("actor-member")

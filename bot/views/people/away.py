@@ -1,4 +1,4 @@
-"""The "I'm away" form, and its private confirmation."""
+"""The "I'm away" and "Name your deputy" forms, and their private confirmation."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from bot.services.alternates.mandate_spans import MEETING, PERIOD
 from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, VOTE
 from bot.services.meetings.apologies import WORDS_LIMIT as MEETING_VIEWS_LIMIT
 from bot.services.votes.statements import WORDS_LIMIT as VOTE_VIEWS_LIMIT
-from bot.text import Words, body_words, own, strong, title_of
+from bot.text import Words, body_words, own, person, strong, title_of
 from bot.views.components import fields, form, pages
 from bot.views.components.blocks import Block, Message, context, message, section
-from bot.views.components.cover import describe_cover, list_proxy_warnings, render_cover_rows
+from bot.views.components.cover import MAX_ROWS, describe_cover, list_proxy_warnings, render_cover_rows
 from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
 from bot.views.meetings.items import item_title
@@ -25,6 +25,9 @@ if TYPE_CHECKING:
     from bot.services.read_models.away import Absence, AwayBrief
 
 FORM, CHANGE, END = "away.send", "away.change", "away.end"
+NAMING, NAMING_CHANGE = "deputy.name", "deputy.committee"
+UNTIL_BACK = "last.open"
+"""The action ID of the last day. In an earlier version's form, leaving that blank names a standing deputy."""
 VIEWS_ONLY = "views"
 """A preset like NO_ONE, for someone who came to share views. It gives the Chair the views field too."""
 MAX_NAME, MAX_TITLE = 70, 60
@@ -47,14 +50,14 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
         *render_cover_rows(away.cover, away.terms, away.names, words, END),
         *map(section, list_proxy_warnings(away.arrangements, away.names, words) if away.arrangements else ()),
         *_describe_vote_cover(away, words),
-        *_ask_dates(away, chosen, words),
+        *_ask_dates(away, chosen, words, entered),
         *_ask_cover(away, covers, chosen, words),
         *_explain_missing_cover(away, cover, words),
         *_ask_role(away, chosen, words),
         *(
             _ask_deputy(away, words, entered)
             if chosen == DEPUTY
-            else _ask_proxy(away, words)
+            else _ask_proxy(away, words, entered)
             if chosen == PROXY
             else ()
         ),
@@ -68,6 +71,28 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
     return form.modal(FORM, words.say("button-away"), blocks, submit=submit, close=words.say("close-form"), about=about)
 
 
+def render_naming_form(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> Block:
+    """Render "Name your deputy". `entered["votes"]` lists the open votes to tick, separated by commas."""
+    if (barred := away.barred or away.obstacles.get(DEPUTY)) is not None:
+        return pages.refusal(barred, away.terms, words)
+    own_words = body_words(away.terms)
+    field = question("person", "naming-deputy", words, own=own_words)
+    blocks = [
+        _ask_committee(away, words, NAMING_CHANGE),
+        *(context(describe_cover(mandate, away.terms, away.names, words)) for mandate in away.named[:MAX_ROWS]),
+        *_ask_role(away, DEPUTY, words),
+        *ask_for_person(field, words, entered, preset=entered.get("person", "")),
+        *fields.authority(away.terms, words),
+    ]
+    votes = [(vote.id, own(vote.title, MAX_TITLE), "") for vote in away.absences if vote.kind == VOTE]
+    if votes and away.terms.alternates is not None and away.terms.alternates.votes:
+        label = words.say("naming-votes", count=len(votes))
+        also = Field(name="votes", label=label, optional=True, action=f"votes.{away.body.id}")
+        blocks.append(form.ticked(also, votes, entered=entered.get("votes", "").split(",")))
+    title, submit = words.say("naming-title", **own_words), words.say("away-submit-deputy", **own_words)
+    return form.modal(NAMING, title, blocks, submit=submit, close=words.say("close-form"), about=away.body.id)
+
+
 def _list_covers(away: AwayBrief) -> list[str]:
     covers = [DEPUTY, PROXY] if away.holders else [DEPUTY]
     return [*(cover for cover in covers if cover not in away.obstacles), NO_ONE]
@@ -78,11 +103,11 @@ def _is_chair_covering(away: AwayBrief, cover: str) -> bool:
     return bool(away.stand_ins) or (away.terms.chair in away.seats and cover != NO_ONE)
 
 
-def _ask_committee(away: AwayBrief, words: Words) -> Block:
+def _ask_committee(away: AwayBrief, words: Words, action: str = CHANGE) -> Block:
     if len(away.committees) <= 1:
         return context(words.called(own(away.body.name, MAX_NAME)))
     choices = [(body_id, words.called(own(name, MAX_NAME))) for body_id, name in away.committees]
-    field = question("committee", "away-committee", words, action=CHANGE)
+    field = question("committee", "away-committee", words, action=action)
     return form.chosen(field, choices, entered=away.body.id, at_once=True)
 
 
@@ -108,12 +133,13 @@ def _describe_vote_cover(away: AwayBrief, words: Words) -> list[Block]:
     return [section(*lines)] if lines else []
 
 
-def _ask_dates(away: AwayBrief, cover: str, words: Words) -> list[Block]:
+def _ask_dates(away: AwayBrief, cover: str, words: Words, entered: Mapping[str, str]) -> list[Block]:
     if away.chosen.kind != PERIOD:
         return []
     hint = words.say("away-to.standing" if cover == DEPUTY else "away-to.hint", **body_words(away.terms))
-    last = Field(name="last", label=words.say("away-to"), hint=hint, optional=cover == DEPUTY)
-    return [form.day(question("first", "away-from", words, optional=True)), form.day(last)]
+    last = Field(name="last", label=words.say("away-to"), hint=hint, optional=cover == DEPUTY, action=UNTIL_BACK)
+    first = question("first", "away-from", words, optional=True)
+    return [form.day(field, entered=entered.get(field.name, "")) for field in (first, last)]
 
 
 def _ask_cover(away: AwayBrief, covers: list[str], chosen: str, words: Words) -> list[Block]:
@@ -152,7 +178,11 @@ def _ask_role(away: AwayBrief, cover: str, words: Words) -> list[Block]:
 def _ask_deputy(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> list[Block]:
     """Render the deputy fields. Slack keeps a selection by action ID, so each committee has its own ID."""
     field = question("person", "away-deputy", words, action=f"person.{away.body.id}", own=body_words(away.terms))
-    blocks = [*ask_for_person(field, words, entered, preset=away.last_deputy), *fields.authority(away.terms, words)]
+    named = away.named_deputy
+    preset = entered.get("person") or (named.person if named else away.last_deputy)
+    authority = named.authority if named and named.person == preset else None
+    answer = next((answer for answer, value in fields.AUTHORITY.items() if value is authority), "")
+    blocks = [*ask_for_person(field, words, entered, preset=preset), *fields.authority(away.terms, words, answer)]
     if away.deputy_count and away.chosen.kind == PERIOD:
         places = [(str(place), words.say("away-order.at", place=place)) for place in range(1, away.deputy_count + 1)]
         order = question("place", "away-order", words, own=body_words(away.terms))
@@ -160,14 +190,17 @@ def _ask_deputy(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> li
     return blocks
 
 
-def _ask_proxy(away: AwayBrief, words: Words) -> list[Block]:
+def _ask_proxy(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> list[Block]:
     rule = away.terms.proxies
     hint = "" if rule is None or rule.counts_as_present else words.say("away-proxy.no-quorum")
     holders = [(holder.person, fields.carrier(holder.name, holder.seat, words)) for holder in away.holders]
-    blocks = [form.one_of(Field(name="holder", label=words.say("away-proxy"), hint=hint), holders)]
+    wanted = entered.get("holder", "")
+    blocks = [form.one_of(Field(name="holder", label=words.say("away-proxy"), hint=hint), holders, entered=wanted)]
+    if wanted and wanted not in dict(holders):
+        blocks.append(context(words.say("away-holder-unavailable", who=person(wanted))))
     if away.chosen.kind == VOTE or (rule is not None and rule.must_be_instructed):
         is_secret = away.terms.ballots.shown == "never" if away.chosen.kind == VOTE else has_secret_ballots(away.terms)
-        blocks.append(fields.instruction(rule, words, is_secret=is_secret))
+        blocks.append(fields.instruction(rule, words, entered.get("instruction", ""), is_secret=is_secret))
     return blocks
 
 
@@ -201,6 +234,7 @@ def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
     if outcome.asked:
         name, first = name_both_ways(outcome.asked, outcome.asked_name)
         key = "away-covered" if outcome.is_covered else "away-requested"
+        key = "mandate-alternate-accepted" if outcome.is_covered and outcome.request else key
         lines.append(words.say(key, who=name))
         lines += [] if outcome.is_covered else [words.say("away-not-covered", first=first)]
         lines += [words.say("away-standing")] if outcome.is_standing else []

@@ -103,7 +103,15 @@ def alternate_offer(brief: DecisionBrief, data: Data, words: Words) -> Message |
     member, first = name_both_ways(offer.nominated_by, brief.names.get(offer.nominated_by, ""))
     subject = describe_vote(brief, words)
     if (state := get_request_state(brief, offer.seat, offer.state)) != "offered":
-        return render_outcome(describe_state("alternate", state, member, words), subject)
+        outcome = describe_state("alternate", state, member, words)
+        if (
+            data.get("presumed")
+            and state == "accepted"
+            and get_request_state(brief, offer.seat, "offered") == "offered"
+        ):
+            decline = button("alternate.decline", words.say("button-mandate-decline"), offer.id)
+            return render_outcome(outcome, subject, [words.say("cover-presumed")], actions("alternate", decline))
+        return render_outcome(outcome, subject)
     effects = [words.say("cover-effect-attend" if offer.authority is False else "cover-effect-deputy", first=first)]
     if member_barred(brief, offer.seat):
         effects.append(words.say("cover-member-barred", first=first))

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section
-from bot.views.components.cover import end_button, end_label, proxy_choices, span
+from bot.views.components.cover import back_button, end_button, end_label, proxy_choices, remove_button, span
 from bot.views.components.message_data import text_of
 from bot.views.decisions.wording import running
 from bot.views.people.cover_requests import (
@@ -38,6 +38,8 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Ask someone to be a deputy or proxy, or show how the request stands."""
     kind, state, facts = _get_kind(data), text_of(data, "state"), _read_facts(data)
     subject = _describe_mandate(data, words)
+    if data.get("only_when_away") and state in ("offered", "accepted"):
+        return _render_naming(data, words)
     if kind == "proxy":
         effects, private = describe_proxy(
             text_of(data, "choice"), facts["first"], words, is_free=bool(data.get("free"))
@@ -52,7 +54,34 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     outcome = describe_state(kind, state or "ended", facts["member"], words)
     if state != "accepted":
         return render_outcome(outcome, subject)
+    if data.get("presumed"):
+        decline = button("mandate.decline", words.say("button-mandate-decline"), text_of(data, "mandate"))
+        notes = [words.say("cover-presumed"), *_describe_authority(data, words)]
+        return render_outcome(outcome, subject, notes, actions("mandate", decline))
     return render_outcome(outcome, subject, _describe_authority(data, words), _render_end_row(data, "held", words))
+
+
+def _render_naming(data: Data, words: Words) -> Message:
+    facts, subject = _read_facts(data), _describe_mandate(data, words)
+    notes = [words.say("named-effect", **facts), *_describe_authority(data, words)]
+    if text_of(data, "state") == "accepted":
+        return render_outcome(words.say("named-held", **facts), subject, notes, _render_end_row(data, "held", words))
+    answers = render_answers("mandate", text_of(data, "mandate"), words)
+    return render_request(words.say("named-ask", **facts), subject, notes, answers)
+
+
+def standing_question(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
+    """Ask a member whether their standing deputy should act only when they are away, or show their answer."""
+    facts, mandate, committee = _read_facts(data), text_of(data, "mandate"), own(text_of(data, "body"), 100)
+    if text_of(data, "state") == "ended":
+        return _render_lines(words.say("mandate-alternate-ended-given", **facts), committee)
+    if text_of(data, "answer") == "changed":
+        return _render_lines(words.say("named-given", **facts), committee, words.say("named-given.note"))
+    change = button("standing.change", words.say("button-standing-change"), mandate)
+    if text_of(data, "answer"):
+        return _render_lines(words.say("standing-now", **facts), committee, rows=[actions("standing", change)])
+    row = actions("standing", change, button("standing.keep", words.say("button-standing-keep"), mandate))
+    return _render_lines(words.say("standing-ask", **facts), committee, words.say("standing-now", **facts), rows=[row])
 
 
 def render_own_request(brief: DecisionBrief | None, data: Data, words: Words) -> Message | None:
@@ -70,6 +99,7 @@ def render_own_request(brief: DecisionBrief | None, data: Data, words: Words) ->
         key = f"away-request-{state if state in ('accepted', 'declined') else 'ended'}"
         return render_outcome(lead, subject, [words.say(key, first=first)])
     notes = _warn_of_gap("away-cuts-short", data, words) or [words.say("away-not-covered", first=first)]
+    notes = [words.say("named-given.note")] if data.get("only_when_away") else notes
     notes += [words.say("away-signatory", first=first)] if data.get("signs") else []
     cancel = button("away.cancel", words.say("button-cancel-request"), request)
     return render_outcome(lead, subject, notes, actions("away", cancel))
@@ -100,14 +130,19 @@ def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     if state == "ended":
         return render_outcome(words.say(f"mandate-{kind}-ended-given", **facts), subject)
     if state != "declined":
-        notes = _describe_authority(data, words) or [words.say(f"mandate-{kind}-accepted.note")]
+        key = "named-given" if data.get("only_when_away") else f"mandate-{kind}-accepted"
+        notes = _describe_authority(data, words) or [words.say(f"{key}.note")]
         rows = [_render_end_row(data, "given", words)] if state == "accepted" else []
-        return render_outcome(words.say(f"mandate-{kind}-accepted", **facts), subject, notes, *rows)
+        return render_outcome(words.say(key, **facts), subject, notes, *rows)
+    return render_outcome(words.say("mandate-declined", **facts), subject, [], *_render_ask_another(data, words))
+
+
+def _render_ask_another(data: Data, words: Words) -> list[Block]:
     meeting = text_of(data, "meeting_id")
     target = f"meeting:{meeting}" if meeting else text_of(data, "body_id")
-    again = button("acting.name" if kind == "alternate" else "acting.proxy", words.say("button-ask-another"), target)
-    rows = [actions("mandate", again)] if target else []
-    return render_outcome(words.say("mandate-declined", **facts), subject, [], *rows)
+    action = "acting.name" if _get_kind(data) == "alternate" else "acting.proxy"
+    again = button("deputy.name" if data.get("only_when_away") else action, words.say("button-ask-another"), target)
+    return [actions("mandate", again)] if target else []
 
 
 def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
@@ -125,7 +160,9 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         notes += [words.say("mandate-proxy-stands")] if _get_kind(data) == "proxy" else []
     if text_of(data, "why") == "replaced":
         notes.append(words.say("mandate-ended-gap" if data.get("leaves_gap") else "mandate-ended-replaced"))
-    return render_outcome(outcome, _describe_mandate(data, words), notes)
+    has_backed_out = side == "-given" and text_of(data, "by") == text_of(data, "person")
+    rows = _render_ask_another(data, words) if has_backed_out else []
+    return render_outcome(outcome, _describe_mandate(data, words), notes, *rows)
 
 
 def return_asked(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
@@ -239,6 +276,7 @@ def _describe_mandate(data: Data, words: Words) -> Subject:
     moments = (text_of(data, name) for name in ("held_at", "begins_at", "ends_at"))
     held, begins, ends = (datetime.fromisoformat(moment) if moment else None for moment in moments)
     title = span(words, text_of(data, "zone") or HOME_ZONE, held, begins, ends)
+    title = words.say("span-named") if data.get("only_when_away") else title
     return Subject(title=title, details=[own(text_of(data, "body"), 100)])
 
 
@@ -263,5 +301,8 @@ def _describe_authority(data: Data, words: Words) -> list[str]:
 
 
 def _render_end_row(data: Data, side: str, words: Words) -> Block:
+    if data.get("only_when_away"):
+        return actions("mandate", remove_button(text_of(data, "mandate"), words))
     label = end_label(_get_kind(data), side, text_of(data, "name"), text_of(data, "member"), words)
-    return actions("mandate", end_button(text_of(data, "mandate"), label, words))
+    back = back_button(text_of(data, "mandate"), words) if side == "given" and data.get("begins_at") else None
+    return actions("mandate", back, end_button(text_of(data, "mandate"), label, words))

@@ -5,15 +5,29 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, own, person, strong, title_of
-from bot.views.components.blocks import Block, Message, actions, button, context, header, message, section
-from bot.views.components.cover import end_button, end_label, span
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    button,
+    context,
+    header,
+    message,
+    row_button,
+    section,
+    select_menu,
+)
+from bot.views.components.cover import describe_scope, end_button, end_label, remove_button
 from bot.views.people.names import name_both_ways
 
 if TYPE_CHECKING:
-    from bot.services.alternates.overview import ActingBrief, MandateLine
+    from bot.services.alternates.overview import ActingBrief, MandateLine, VoteCoverLine
 
+BUTTONS = "cover-list."
+"""The block ID of the buttons starts with this, and ends with the committee's ID."""
 MAX_MANDATES = 12
 MAX_OTHERS = 20
+MAX_COMMITTEES = 100
 
 
 def acting(brief: ActingBrief, words: Words) -> Message:
@@ -30,14 +44,37 @@ def acting(brief: ActingBrief, words: Words) -> Message:
             rejoin = button("return.ask", words.say("button-return-ask"), line.mandate.id)
             blocks.append(section(words.say("return-asked-between"), accessory=rejoin))
         lines += [lead, *details]
+    blocks += [_render_vote_cover(brief, cover, words) for cover in brief.for_votes[:MAX_MANDATES]]
     own_ids = {line.mandate.id for _, line in mine}
     others = [_describe_other(brief, line, words) for line in brief.named if line.mandate.id not in own_ids]
-    if not mine and not others:
+    if not (mine or others or brief.for_votes):
         others = [words.say("acting-none", **body_words(brief.terms))]
     blocks += [section(*others[start : start + MAX_OTHERS]) for start in range(0, len(others), MAX_OTHERS)]
-    if brief.seats:
-        blocks.append(actions("acting", button("away.open", words.say("button-away"), brief.body.id)))
+    blocks += _render_buttons(brief, words)
     return message([*lines, *others], blocks, rest=words.say("cut-list"))
+
+
+def _render_buttons(brief: ActingBrief, words: Words) -> list[Block]:
+    offered = (
+        ("away.open", "button-away", brief.seats),
+        ("deputy.name", "naming-title", brief.seats and brief.terms.alternates),
+        ("absence.record", "button-record-absence", brief.can_record),
+        ("cover.end", "button-officer-end", brief.endable),
+    )
+    own_words = body_words(brief.terms)
+    row = [button(action, words.say(key, **own_words), brief.body.id) for action, key, applies in offered if applies]
+    if others := [button("acting.show", words.called(own(name, 60)), ident) for ident, name in brief.committees]:
+        row.append(select_menu(words.say("acting-other-committee"), *others[:MAX_COMMITTEES]))
+    return [actions(f"{BUTTONS}{brief.body.id}", *row)] if row else []
+
+
+def _render_vote_cover(brief: ActingBrief, cover: VoteCoverLine, words: Words) -> Block:
+    who = name_both_ways(cover.person, brief.names.get(cover.person, ""))[0]
+    lead = words.say(f"acting-given-{cover.kind}", who=who, **body_words(brief.terms))
+    key, kind = ("button-proxy-revoke", "proxy") if cover.kind == "proxy" else ("button-mandate-end", "nomination")
+    cancel = row_button("away.cancel", key, f"{kind}:{cover.id}", cover.ref, words)
+    state = words.say("acting-state-offered") if cover.state == "offered" else ""
+    return section(strong(lead), words.say("away-vote", title=cover.ref), state, accessory=cancel)
 
 
 def _describe_own(brief: ActingBrief, line: MandateLine, side: str, words: Words) -> list[str]:
@@ -71,11 +108,16 @@ def _describe_other(brief: ActingBrief, line: MandateLine, words: Words) -> str:
 
 def _describe_span(brief: ActingBrief, line: MandateLine, words: Words) -> str:
     mandate = line.mandate
-    covers = span(words, brief.terms.time_zone, line.held_at, mandate.begins_at, mandate.ends_at)
+    covers = describe_scope(mandate, line.held_at, brief.terms.time_zone, words)
     return words.say("acting-no-vote", span=covers) if mandate.authority is False else covers
 
 
 def _render_end_button(brief: ActingBrief, line: MandateLine, side: str, words: Words) -> Block:
     mandate = line.mandate
+    if mandate.only_when_away:
+        return remove_button(mandate.id, words)
     name, member = (brief.names.get(who, "") for who in (mandate.person, mandate.given_by))
+    if (mandate.kind, side) == ("proxy", "given"):
+        label = words.say("button-proxy-revoke")
+        return end_button(mandate.id, words.say("button-about", label=label, ref=own(name, 40)), words, label)
     return end_button(mandate.id, end_label(mandate.kind, side, name, member, words), words)

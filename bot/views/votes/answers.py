@@ -88,7 +88,7 @@ def _is_unvoted(brief: DecisionBrief) -> bool:
 
 def _describe_deputy(brief: DecisionBrief, offer: Nomination | None, who: str, words: Words) -> str:
     """Tell a member what has come of their deputy's acceptance."""
-    if offer is not None and offer.state == "ended":
+    if offer is not None and offer.state in ("ended", "declined"):
         return words.say("mandate-alternate-ended-given", who=who)
     if brief.reader is not None and brief.reader.my_ballot is not None:
         return words.say("request-voted")
@@ -102,7 +102,7 @@ def _has_answered(brief: DecisionBrief, seat: str) -> bool:
 
 
 def _ask_deputy_to_vote(brief: DecisionBrief, offer: Nomination, words: Words) -> Message:
-    if offer.state == "ended":
+    if offer.state in ("ended", "declined"):
         return render_notice(brief, words, [words.say("alternate-ended", seat=sitting(brief, offer.seat, words))])
     if not running(brief) or _has_answered(brief, offer.seat):
         return spent(brief, {}, words)

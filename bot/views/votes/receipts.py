@@ -16,11 +16,13 @@ from bot.views.decisions.readers import (
     can_change_vote,
     can_vote,
     describe_ballot,
+    describe_deputy_vote,
     is_vote_changeable,
     may_fall,
     since_cast,
     what_you_can_do,
 )
+from bot.views.decisions.titles import by_names
 from bot.views.decisions.vote_blocks import render_notice, render_title, summarise
 from bot.views.decisions.wording import running
 from bot.views.votes.recorded_votes import recorded_receipt
@@ -83,6 +85,22 @@ def _render_next_proxy(brief: DecisionBrief, words: Words) -> list[Block]:
         section(strong(words.say("receipt-proxy-uncast", member=own(name, 60) or words.say("somebody-new")))),
         actions(f"proxyvote.{proxy}", *proxy_choices(proxy, brief.ref, words, name), others),
     ]
+
+
+def deputy_voted(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Tell a member that their deputy has voted, and whether they can replace that vote."""
+    key = "deputy-responded" if brief.consenting else "you-voted-by"
+    lead = words.say(key, who=by_names(brief, [text_of(data, "person")], words))
+    vote = brief.reader.deputy_vote if brief.reader else None
+    if vote is None or vote.id != text_of(data, "vote"):
+        is_member = brief.reader is not None and bool(brief.reader.seats)
+        return render_notice(brief, words, [lead, words.say("receipt-ended") if is_member else ""])
+    can_replace = can_change_vote(brief)
+    notes = [words.say("deputy-vote-replace", moment=closing_time(brief, words))] if can_replace else []
+    rows = _render_buttons(brief, words, can_change=can_replace, changing=False)
+    return render_notice(
+        brief, words, [describe_deputy_vote(brief, vote, words), *notes], *rows, summary=[lead, *notes]
+    )
 
 
 def _list_next_steps(brief: DecisionBrief, words: Words) -> list[str]:

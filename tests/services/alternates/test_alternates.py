@@ -43,14 +43,14 @@ async def test_a_nominated_alternate_who_accepts_votes_in_the_seat(world):
     assert (vote.seat, vote.capacity) == ("dental", Capacity.ALTERNATE)
 
 
-async def test_the_alternates_vote_stands_against_the_member_who_is_told_why(world):
+async def test_the_alternate_can_change_their_vote_until_the_member_replaces_it(world):
     decision = await world.opened()
     await answer(world, await nominate(world, decision))
     await world.vote(decision, COLLEAGUE, Choice.AGAINST)
-    finding = refused(await world.vote(decision, "dental"), "alternate-has-voted", "3.2.2")
-    assert finding.facts == {"seat": "dental", "person": COLLEAGUE}
-    assert len(await world.look(lambda tx: tx.ballots(decision))) == 1
     assert (await world.vote(decision, COLLEAGUE, Choice.FOR)).replaced is Choice.AGAINST
+    assert (await world.vote(decision, "dental")).capacity is Capacity.SELF
+    assert [ballot.cast_by for ballot in await world.look(lambda tx: tx.ballots(decision))] == [PEOPLE["dental"]]
+    refused(await world.vote(decision, COLLEAGUE), "principal-has-voted", "3.2.2")
 
 
 async def test_the_members_own_vote_stands_against_the_alternate(world):

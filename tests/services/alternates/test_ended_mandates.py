@@ -42,7 +42,7 @@ async def test_either_side_ends_it_and_what_was_voted_stands(world, by):
     refused(await end(world, given, "gp"), "not-the-mandate", "3.2.2")
     assert isinstance(await end(world, given, by), MandateEnded)
     refused(await world.vote(open_still, COLLEAGUE), "no-seat", "2.2")
-    refused(await world.vote(voted, "dental"), "alternate-has-voted", "3.2.2")
+    refused(await world.vote(voted, COLLEAGUE), "cover-period-over", "3.2.2")
     refused(await end(world, given, by), "offer-ended", "3.2.2")
     assert not await world.look(lambda tx: tx.nominations(decision=open_still)) or await world.opened()
     closed = await world.close(voted)

@@ -46,7 +46,7 @@ async def test_with_a_standing_alternate_both_are_asked_and_either_may_act_first
     await world.vote(decision, "dental")
     refused(await world.vote(decision, COLLEAGUE), "principal-has-voted", "3.2.2")
     await world.vote(other, COLLEAGUE)
-    refused(await world.vote(other, "dental"), "alternate-has-voted", "3.2.2")
+    assert (await world.vote(other, "dental")).capacity == "self"
 
 
 async def test_of_several_alternates_of_a_seat_the_first_to_act_acts(world):

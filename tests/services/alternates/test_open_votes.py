@@ -26,7 +26,7 @@ async def test_from_today_the_alternate_is_asked_for_a_vote_on_what_is_open_toda
     asked = [p["decision"] for p in await either.parcels("alternate-answered") if p["to"] == COLLEAGUE]
     assert asked == [decision]
     assert (await either.vote(decision, COLLEAGUE)).seat == "dental"
-    refused(await either.vote(decision, "dental"), "alternate-has-voted", "3.2.2")
+    assert (await either.vote(decision, "dental")).capacity == "self"
     assert await acting(either, voted) == []
 
 

@@ -17,7 +17,7 @@ async def test_a_deputy_for_some_days_and_a_proxy_whose_holder_chooses(demo, vis
     window.number = 800
     now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     last = (now + timedelta(days=6)).date().isoformat()
-    await window.type("/quorate alternate")
+    await window.type("/quorate away on leave")
     await window.fill(person="Dr Ffion Morris")
     await window.picture("acting-name-standing")
     await window.fill(last=last)
@@ -32,7 +32,7 @@ async def test_a_deputy_for_some_days_and_a_proxy_whose_holder_chooses(demo, vis
     await window.sees("You’re deputising for")
     await window.become("Anita Desai")
     await window.go("cluster")
-    await window.type("/quorate proxy")
+    await window.type("/quorate proxy next week")
     await window.fill(holder="Bethan Rowlands", last=last)
     await window.picture("acting-proxy-form")
     await window.send()

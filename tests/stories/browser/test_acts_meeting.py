@@ -26,7 +26,7 @@ def before_it(day: str) -> tuple[Step, ...]:
         "nature": "My practice would hold them.",
     }
     return (
-        Step(who=OPTICIAN, types="/quorate alternate", fills={"person": STAND_IN}, sees=("Request sent to",)),
+        Step(who=OPTICIAN, types="/quorate away on leave", fills={"person": STAND_IN}, sees=("Request sent to",)),
         Step(
             who=STAND_IN,
             at=MESSAGES,

@@ -41,12 +41,31 @@ OUTSIDER = {
 
 MEETING_PROXY = {"cover": "A proxy", "holder": CARRIER}
 PROXY = MEETING_PROXY | {"instruction": "For"}
+LIST, UNWELL = ("Cover for members",), {"member": OPTICIAN, "reason": "Unwell"}
 STANDING_IN = (
     Step(who=PHARMACIST, on=CARD, taps="away.open", fills=PROXY, sees=("Request sent to",)),
     Step(who=CARRIER, at=MESSAGES, on=("Will you be", PHARMACIST), taps="proxy.accept", sees=("You’re", "proxy.")),
     Step(who=PHARMACIST, at=MESSAGES, on=("holds your proxy",), taps="proxy.revoke"),
     Step(who=CARRIER, at=MESSAGES, sees=("request has ended",)),
     Step(who=OPTICIAN, types="/quorate alternate", fills={"person": STAND_IN}, sees=("Request sent to",)),
+    Step(who=STAND_IN, at=MESSAGES, on=("Will you be",), taps="mandate.accept", sees=("named deputy",)),
+    Step(who=SECRETARY, types="/quorate acting", sees=("Cover for members",)),
+    Step(who=SECRETARY, on=LIST, taps="absence.record", fills=UNWELL, sees=("Absence recorded",)),
+    Step(
+        who=OPTICIAN, at=MESSAGES, on=("recorded that you’re away",), taps="away.back", sees=("no longer deputising",)
+    ),
+    Step(who=SECRETARY, on=LIST, taps="cover.end", fills={"cover": STAND_IN, "reason": "Moved"}, sees=("Cover ended",)),
+    Step(who=SECRETARY, on=LIST, taps="acting.show", shows=("Pan Cluster",)),
+    Step(who=LEAD, types="/quorate acting", sees=("Cover for members",)),
+    Step(
+        who=LEAD,
+        on=LIST,
+        taps="deputy.name",
+        keeps=True,
+        fills={"committee": "Pan Cluster"},
+        shows=("Name your alternate",),
+    ),
+    Step(who=OPTICIAN, types="/quorate deputy @Ffion next week", sends=True, sees=("Request sent to",)),
     Step(who=STAND_IN, at=MESSAGES, on=("Can you deputise",), taps="mandate.accept", sees=("You’re deputising",)),
     Step(who=OPTICIAN, types="/quorate acting", sees=("Cover for members", STAND_IN)),
     Step(who=OPTICIAN, on=("Cover for members", STAND_IN), taps="mandate.end", sure=True),
@@ -59,7 +78,7 @@ STANDING_IN = (
         taps="away.cancel",
         sees=("Request cancelled",),
     ),
-    Step(who=OPTICIAN, types="/quorate alternate", sends=True, sees=("Request sent to", "no end date")),
+    Step(who=OPTICIAN, types="/quorate away on leave", sends=True, sees=("Request sent to",)),
     Step(who=STAND_IN, at=MESSAGES, on=("Can you deputise",), taps="mandate.decline", sees=("You declined",)),
     Step(who=OPTICIAN, at=MESSAGES, on=("can’t cover for you",), taps="acting.name", shows=("Ask deputy",)),
     Step(who=PHARMACIST, types="/quorate apologies", fills=MEETING_PROXY, sees=("Apologies sent for",)),

@@ -1,0 +1,77 @@
+"""End a member's absence: the cover ends, votes already cast stand, and a named deputy stays named."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from bot.rules.facts.findings import Refusal
+from bot.services.alternates.mandate_answers import MandateEnded, end, found_mandate
+from bot.services.alternates.returns import AskToReturn, ReturnAsked, ask_to_return
+from bot.services.common.cover import ENDED_ON_REQUEST, is_current, is_in_force, list_cover_at, list_meeting_cover
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.meetings.apologies import sent_apologies
+from bot.services.meetings.attendance import NoteSelf, note_self
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.seats import judged_as_of
+from storage.facts import Act, Mandate, PresenceState, SittingState
+from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ComeBack:
+    """`mandate` is the cover for the absence."""
+
+    act: Act
+    mandate: str
+
+
+def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked | Refusal:
+    """End all the member's cover for this absence, and withdraw the apologies that it sent.
+
+    If the deputy is in the member's place at a meeting, ask the chair instead, because a seat passes back only
+    between items.
+    """
+    mandate = tx.mandate(command.mandate)
+    if mandate is None or mandate.given_by != command.act.person or mandate.begins_at is None:
+        return refuse_unknown("no-such-offer")
+    running, meetings = lock_running_meeting(tx, mandate.body), lock_meetings_ahead(tx, mandate.body)
+    if (locked := found_mandate(tx, mandate.id)) is None:
+        return refuse_unknown("no-such-offer")
+    mandate, body = locked
+    if not is_current(tx, mandate):
+        return refuse_in(tx, "mandate-end", not_met(tx.terms(body.terms), "cover-over", "alternates"), body=body.id)
+    in_force = [m for m in list_cover_at(tx, body.id, tx.now()) if m.given_by == mandate.given_by and m.is_for_absence]
+    ending = in_force if mandate in in_force else [mandate]
+    for cover in ending:
+        if running is not None and cover in in_force and running.there.get(cover.seat) == cover.person:
+            return ask_to_return(tx, AskToReturn(act=command.act, mandate=cover.id))
+    for cover in ending:
+        end(tx, body, cover, ENDED_ON_REQUEST, keeps_votes=True)
+    for meeting in meetings:
+        if _were_apologies_for(tx, meeting, ending):
+            note_self(tx, NoteSelf(act=command.act, meeting=meeting.meeting.id, state=PresenceState.EXPECTED))
+    return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat)
+
+
+def _were_apologies_for(tx: Transaction, meeting: MeetingFacts, ended: list[Mandate]) -> bool:
+    """Return whether the member has sent apologies for a meeting in these periods, and has no other cover for it."""
+    member, others = tx.act.person, list_meeting_cover(tx, meeting.meeting, with_requests=True)
+    if any(cover.given_by == member and cover.is_for_absence for cover in others):
+        return False
+    is_in_period = any(cover.ends_at and is_in_force(cover, meeting.meeting.held_at) for cover in ended)
+    return is_in_period and sent_apologies(tx, meeting, member)
+
+
+def lock_running_meeting(tx: Transaction, body: str) -> MeetingFacts | None:
+    """Return the meeting that is under way, unless it is only being written up afterwards."""
+    meeting = load_meeting(tx, meeting_id) if (meeting_id := tx.sitting_now(body)) else None
+    now = tx.now()
+    return meeting if meeting is not None and judged_as_of(meeting.meeting, now) == now else None
+
+
+def lock_meetings_ahead(tx: Transaction, body: str) -> list[MeetingFacts]:
+    """Return the meetings that have not started. Lock them before the mandates, as when a motion is put."""
+    meetings = (load_meeting(tx, meeting.id) for meeting in tx.meetings(body, after=tx.now()))
+    return [meeting for meeting in meetings if meeting is not None and meeting.sitting.state is SittingState.CALLED]

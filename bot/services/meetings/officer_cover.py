@@ -1,0 +1,250 @@
+"""Let an officer start or end a member's cover. They give a reason, and the member and a second officer are told."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.services.alternates.mandate_answers import MandateEnded, end, list_ending_with
+from bot.services.alternates.mandate_spans import PERIOD, UNTIL_BACK, Span, meet, read_span, span_of
+from bot.services.alternates.mandates import cannot_act, seat_in, start_cover
+from bot.services.alternates.nominations import seat_settled
+from bot.services.alternates.offers import end_nomination
+from bot.services.alternates.overview import list_officer_roles
+from bot.services.common.cover import ENDED_ON_REQUEST, lasts, list_current_cover
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.messages import notify_about_body, refresh_card
+from bot.services.common.permissions import check_role, check_timing, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.meetings.absences import AbsenceRecorded
+from bot.services.meetings.apologies import ask_absent, sent_apologies
+from bot.services.meetings.attendance import note, noted
+from bot.services.meetings.coming_back import lock_meetings_ahead, lock_running_meeting
+from bot.services.people.at_meeting import change
+from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.on_decision import acting_for, seats_of
+from bot.services.people.places import in_charge
+from storage.facts import (
+    Act,
+    Body,
+    Decision,
+    DecisionState,
+    Mandate,
+    MandateKind,
+    Nomination,
+    OfferState,
+    PresenceState,
+)
+from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordAbsence:
+    """`first` and `last` are ISO dates. Without them, the absence starts now and lasts until the member is back."""
+
+    act: Act
+    body: str
+    member: str
+    reason: str
+    first: str = ""
+    last: str = ""
+
+    @property
+    def scope(self) -> str:
+        return PERIOD if self.last else UNTIL_BACK
+
+    @property
+    def meeting(self) -> str:
+        return ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EndCoverAsOfficer:
+    """`cover` is the ID of a mandate, or of a deputy's nomination for one vote."""
+
+    act: Act
+    cover: str
+    reason: str
+
+
+def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded | Refusal | FieldErrors:
+    """Record that a member is away: their own deputy covers, and their apologies are sent.
+
+    The officer never chooses the deputy, because that would let them give away the member's vote.
+    """
+    body = tx.body(command.body)
+    if body is None:
+        return refuse_unknown("no-such-body")
+    terms = tx.terms(body.terms)
+    if (finding := check_role("absence-recording", list_officer_roles(tx, body, tx.act.person), terms)) is not None:
+        return refuse_in(tx, "absence-recording", finding, body=body.id)
+    ahead = lock_meetings_ahead(tx, body.id)
+    tx.lock_mandates(body.id)
+    seat, reason = seat_in(tx, body, terms, command.member), _read_reason(command.reason)
+    if isinstance(seat, Finding) or command.member == command.act.person:
+        return FieldErrors(errors={"member": Finding(code="absent-not-a-member", met=False, reading="entry")})
+    span = read_span(tx, body, command, tx.now(), standing=True)
+    if isinstance(span, FieldErrors):
+        return span
+    if isinstance(reason, FieldErrors):
+        return reason
+    meetings = [meeting for meeting in ahead if span.ends_at and meet(tx, span, Span(meeting=meeting.meeting.id))]
+    deputy = _choose_deputy(tx, body, seat, span, has_meetings=bool(meetings))
+    if isinstance(deputy, Finding):
+        return FieldErrors(errors={"member": deputy})
+
+    cover = start_cover(tx, body, _build_cover(tx, deputy, span)).mandate if deputy else ""
+    for meeting in meetings:
+        _send_apologies(tx, meeting, seat, command.member)
+    period = {name: at.isoformat() for name, at in (("begins_at", span.begins_at), ("ends_at", span.ends_at)) if at}
+    facts = {"given_by": command.member, "person": deputy.person if deputy else "", "mandate": cover, **period}
+    tx.log(body.id, "slack:absence:recorded", {**facts, "of_seat": seat, "reason": tx.text(reason)})
+    _tell(tx, "absence-recorded", body, {**facts, "reason": reason})
+    apologies = tuple(meeting.meeting.held_at for meeting in meetings)
+    return AbsenceRecorded(zone=terms.time_zone, asked=facts["person"], is_covered=bool(cover), apologies=apologies)
+
+
+def _read_reason(typed: str) -> str | FieldErrors:
+    reason = clean_text(typed, lines=True)
+    error = check_words(reason, name="reason", limit=REASON_LIMIT)
+    return reason if error is None else FieldErrors(errors={"reason": error})
+
+
+def _choose_deputy(
+    tx: Transaction, body: Body, seat: str, span: Span, *, has_meetings: bool
+) -> Mandate | Finding | None:
+    """Return the member's first deputy who is free, None if only apologies can be sent, or why nothing can be."""
+    own = [mandate for mandate in list_current_cover(tx, body.id) if mandate.seat == seat]
+    if any(mandate.begins_at and meet(tx, span_of(mandate), span) for mandate in own):
+        return Finding(code="absent-already-covered", met=False, reading="entry")
+    named = [mandate for mandate in own if not mandate.is_for_absence]
+    obstacles = [cannot_act(tx, body, seat, mandate.person, span, but=mandate.id) for mandate in named]
+    deputy = next((mandate for mandate, obstacle in zip(named, obstacles, strict=True) if obstacle is None), None)
+    if deputy is not None and deputy.person == tx.act.person:
+        return Finding(code="absent-own-cover", met=False, reading="entry")
+    if deputy is None and not has_meetings:
+        return next(iter(obstacles), Finding(code="absent-no-deputy", met=False, reading="entry"))
+    return deputy
+
+
+def _build_cover(tx: Transaction, named: Mandate, span: Span) -> Mandate:
+    return Mandate(
+        team=named.team,
+        id=tx.new_id(),
+        body=named.body,
+        kind=MandateKind.ALTERNATE,
+        seat=named.seat,
+        person=named.person,
+        given_by=named.given_by,
+        given_at=tx.now(),
+        authority=named.authority,
+        rank=named.rank,
+        begins_at=span.begins_at,
+        ends_at=span.ends_at,
+        recorded_by=tx.act.person,
+    )
+
+
+def _send_apologies(tx: Transaction, meeting: MeetingFacts, seat: str, member: str) -> None:
+    if not sent_apologies(tx, meeting, member):
+        meeting = meeting if meeting.stored else change(tx, meeting, called_at=tx.now())
+        note(tx, meeting, seat, member, PresenceState.APOLOGIES, tx.now())
+        ask_absent(tx, meeting, seat, member)
+        noted(tx, meeting)
+
+
+def end_cover_as_officer(tx: Transaction, command: EndCoverAsOfficer) -> MandateEnded | Refusal | FieldErrors:
+    """End someone else's cover, or remove their named deputy. Votes already cast stand, including by proxy."""
+    cover = tx.mandate(command.cover) or tx.nomination(command.cover)
+    body = tx.body(cover.body) if cover else None
+    if cover is None or body is None:
+        return refuse_unknown("no-such-offer")
+    roles = list_officer_roles(tx, body, command.act.person)
+    if (finding := check_role("cover-ending", roles, tx.terms(body.terms))) is not None:
+        return refuse_in(tx, "cover-ending", finding, body=body.id)
+    if isinstance(reason := _read_reason(command.reason), FieldErrors):
+        return reason
+    if isinstance(cover, Mandate):
+        member, kind, finding = cover.given_by, cover.kind, _end_mandate(tx, body, cover)
+    else:
+        member, kind, finding = cover.nominated_by, MandateKind.ALTERNATE, _end_nomination(tx, body, cover)
+    if finding is not None:
+        return refuse_in(tx, "cover-ending", finding, body=body.id)
+    facts = {"cover": cover.id, "given_by": member, "person": cover.person}
+    tx.log(body.id, "slack:cover:ended-by-officer", {**facts, "of_seat": cover.seat, "reason": tx.text(reason)})
+    _tell(tx, "cover-ended-by-officer", body, {**facts, "reason": reason})
+    return MandateEnded(mandate=cover.id, body=body.id, kind=kind, seat=cover.seat)
+
+
+def _end_mandate(tx: Transaction, body: Body, mandate: Mandate) -> Finding | None:
+    meeting, terms = lock_running_meeting(tx, body.id), tx.terms(body.terms)
+    tx.lock_mandates(body.id)
+    mandate = tx.mandate(mandate.id) or mandate
+    if mandate.state not in LIVE_OFFER_STATES:
+        return not_met(terms, "cover-over", "alternates")
+    ending = list_ending_with(tx, mandate)
+    if meeting is not None and not any(_applies_at(meeting, cover) for cover in ending):
+        meeting = None
+    if meeting is not None:
+        seats = (*meeting.seats_of(tx.act.person), *(s for s, who in meeting.there.items() if who == tx.act.person))
+        if not meeting.terms.voters.isdisjoint(seats):
+            return not_met(terms, "cover-in-own-meeting", "alternates")
+    for decision in tx.unsettled(body.id):
+        if _has_vote(tx, decision) and any(_applies_to(tx, decision, cover) for cover in ending):
+            return not_met(terms, "cover-in-own-vote", "alternates", ref=decision.ref)
+    for cover in ending:
+        end(tx, body, cover, ENDED_ON_REQUEST, keeps_votes=True)
+    if meeting is not None and meeting.there.get(mandate.seat) == mandate.person:
+        note(tx, meeting, mandate.seat, mandate.person, PresenceState.LEFT, tx.now())
+        noted(tx, meeting)
+    return None
+
+
+def _end_nomination(tx: Transaction, body: Body, nomination: Nomination) -> Finding | None:
+    decision, terms = tx.lock_decision(nomination.decision or "", exclusive=True), tx.terms(body.terms)
+    nomination = tx.nomination(nomination.id) or nomination
+    if decision is None or nomination.state not in LIVE_OFFER_STATES or check_timing("ballot", decision, tx.now()):
+        return not_met(terms, "cover-over", "alternates")
+    if _has_vote(tx, decision):
+        return not_met(terms, "cover-in-own-vote", "alternates", ref=decision.ref)
+    if (finding := seat_settled(tx, decision, terms, nomination.seat)) is None:
+        end_nomination(tx, decision, nomination, ENDED_ON_REQUEST)
+        refresh_card(tx, decision)
+    return finding
+
+
+def _has_vote(tx: Transaction, decision: Decision) -> bool:
+    """Return whether the officer has a vote on an open decision. Being ruled out makes them no more impartial."""
+    if decision.state is not DecisionState.OPEN:
+        return False
+    seats = (*seats_of(tx, decision, tx.act.person), *acting_for(tx, decision, tx.act.person))
+    return not tx.terms_on(decision).voters.isdisjoint(seats)
+
+
+def _applies_at(meeting: MeetingFacts, cover: Mandate) -> bool:
+    """Return whether cover is for this meeting, or is what lets a deputy sit there."""
+    if cover.only_when_away:
+        return meeting.there.get(cover.seat) != cover.given_by
+    return lasts(cover, meeting.meeting.held_at, meeting.meeting.id)
+
+
+def _applies_to(tx: Transaction, decision: Decision, cover: Mandate) -> bool:
+    """Return whether cover applies to an open vote, or will before it closes."""
+    applied = {offer.mandate for offer in tx.nominations(decision=decision.id) if offer.state is OfferState.ACCEPTED}
+    applied |= {proxy.mandate for proxy in tx.proxies(decision.id) if proxy.state is OfferState.ACCEPTED}
+    starts_in_time = bool(cover.begins_at and decision.closes_at and cover.begins_at < decision.closes_at)
+    return cover.id in applied or starts_in_time
+
+
+def _tell(tx: Transaction, kind: str, body: Body, facts: dict[str, str]) -> None:
+    """Tell the member and a second officer: a secretary or, failing that, the first who may take the chair."""
+    terms, holders = tx.terms(body.terms), tx.holders(body.id)
+    people = {"member": facts["given_by"], "name": facts["person"], "officer": tx.act.person}
+    officers = (*sorted(in_charge(tx, body.id, terms)[1]), *map(holders.get, terms.may_preside))
+    second = next((officer for officer in officers if officer and officer not in people.values()), "")
+    names = {key: user.name if (user := tx.person(person)) else "" for key, person in people.items()}
+    data = {**facts, **names, "by": tx.act.person, "body": body.name, "body_id": body.id, "zone": terms.time_zone}
+    about = tx.new_id()
+    for person in filter(None, (facts["given_by"], second)):
+        notify_about_body(tx, kind, body, person, about, data={**data, "to": person})

@@ -1,0 +1,119 @@
+"""Read the words after `/quorate away`, `proxy` or `alternate`. They only preset a form, so a doubt is left blank."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from datetime import date
+from zoneinfo import ZoneInfo
+
+from bot.rules.parsing.days import day_typed
+from bot.rules.parsing.references import body_typed, decision_typed, telling
+from bot.services.people.in_body import bodies_for, may_sit
+from bot.services.people.names import plain_name
+from bot.services.people.outside_people import find_people_of
+from bot.services.votes.my_votes import MeantQuery, meant
+from storage.facts import Act, Body, PersonKind
+from storage.transaction import Transaction
+
+_MENTION = re.compile(r"<@(\w+)(?:\|[^>]*)?>")
+_CHOICES = {
+    "against": r"\b(?:against|yn erbyn)\b",
+    "abstain": r"\b(?:abstain|ymatal)\b",
+    "for": r"\bfor\W*$|\b(?:in favour|o blaid)\b",  # Not the "for" in "for the meeting".
+}
+_NEGATION = re.compile(r"\b(?:not|never|don.?t|ddim|nid|peidio)\b")
+_DAY = re.compile(r"\b(?:\d{4}-\d\d-\d\d|\d\d?/\d\d?(?:/\d{2,4})?|\d\d?(?:st|nd|rd|th)? [a-z]{3,}(?: \d{4})?)\b")
+_FROM, _UNTIL = re.compile(r"\b(?:from|o)\b"), re.compile(r"\b(?:until|till|to|tan|hyd)\b")
+_PERIOD = re.compile(r"\b(?:until|till|tan|weeks?|months?|leave|holiday|wythnos|gwyliau)\b")
+_REFERENCE = re.compile(r"\S+-\d{4}-\d+|<?https?://\S+")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TypedCoverQuery:
+    """`wants_member` says whether a typed name is a member's, as for a proxy. None allows anyone."""
+
+    act: Act
+    text: str
+    channel: str = ""
+    wants_member: bool | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TypedCover:
+    """`key` is a committee's short name, `vote` a decision's ID, and `first` and `last` are ISO dates."""
+
+    key: str = ""
+    vote: str = ""
+    person: str = ""
+    is_member: bool = False
+    instruction: str = ""
+    is_period: bool = False
+    first: str = ""
+    last: str = ""
+
+
+def read_typed_cover(tx: Transaction, query: TypedCoverQuery) -> TypedCover:
+    bodies = bodies_for(tx, query.act.person)
+    if not bodies or tx.body_by_key(body_typed(query.text)) is not None:
+        return TypedCover(key=body_typed(query.text))
+    text = _REFERENCE.sub(" ", _MENTION.sub(" ", query.text)).casefold()
+    key = next((body.key for body in bodies if body.key in telling(text)), "")
+    here = [body for body in bodies if (body.key == key if key else body.channel == query.channel)] or [*bodies]
+    members = {person for body in here for person in tx.holders(body.id).values() if person}
+    days = _read_days(text, tx.now().astimezone(ZoneInfo(tx.terms(here[0].terms).time_zone)).date())
+    mention = _MENTION.search(query.text)
+    person = mention[1] if mention else _find_person(tx, _DAY.sub(" ", text), here, members, query)
+    choices = [choice for choice, pattern in _CHOICES.items() if re.search(pattern, _mark_mentions(query.text))]
+    return TypedCover(
+        key=key,
+        vote=_find_vote(tx, query),
+        person=person,
+        is_member=person in members,
+        instruction=choices[0] if len(choices) == 1 and not _NEGATION.search(text) else "",
+        is_period=any(days) or bool(_PERIOD.search(text)),
+        first=days[0],
+        last=days[1],
+    )
+
+
+def _mark_mentions(text: str) -> str:
+    return _MENTION.sub("someone", text).casefold()
+
+
+def _find_vote(tx: Transaction, query: TypedCoverQuery) -> str:
+    """Return the ID of the vote that was named. An unknown one keeps its reference, so that no other is preset."""
+    typed = " ".join(_REFERENCE.findall(query.text))
+    named = decision_typed(typed)
+    if not (named.refs or named.card):
+        return ""
+    vote = meant(tx, MeantQuery(act=query.act, typed=typed, channel=query.channel))
+    return vote if isinstance(vote, str) else typed
+
+
+def _read_days(text: str, today: date) -> tuple[str, str]:
+    """Return the first and last day. A date without a year is the next such day."""
+    days = []
+    for typed in _DAY.findall(text):
+        years = (f"{typed}{'/' if '/' in typed else ' '}{year}" for year in (today.year, today.year + 1))
+        days += [day.isoformat() for day in map(day_typed, (typed, *years)) if day and day >= today][:1]
+    if len(days) != 1:
+        return (days[0] if days[0] <= days[-1] else "", days[-1]) if days else ("", "")
+    if _UNTIL.search(text):
+        return "", days[0]
+    return days[0], "" if _FROM.search(text) else days[0]
+
+
+def _find_person(tx: Transaction, text: str, bodies: list[Body], members: set[str], query: TypedCoverQuery) -> str:
+    """Return the one person whose name has most of the typed words, or "" if several match equally well."""
+    typed = set(plain_name(" ".join(telling(text)).replace("_", " ")).split())
+    known = members.union(*(find_people_of(tx, body, query.act.person) for body in bodies))
+    scores = {
+        user.id: len(typed.intersection(plain_name(user.name).split()))
+        for user in tx.everybody()
+        if may_sit(user) and user.id != query.act.person and (user.kind is not PersonKind.OUTSIDE or user.id in known)
+    }
+    top = max(scores.values(), default=0)
+    best = [person for person, score in scores.items() if score == top > 0]
+    best = [person for person in best if (person in members) == query.wants_member] or best
+    return best[0] if len(best) == 1 else ""

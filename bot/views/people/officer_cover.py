@@ -1,0 +1,102 @@
+"""An officer's forms for recording an absence and ending cover, and the messages that report them."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from bot.services.alternates.overview import ActingBrief, MandateLine, VoteCoverLine
+from bot.services.common.fields import REASON_LIMIT
+from bot.services.meetings.absences import AbsenceRecorded
+from bot.services.read_models.decision import DecisionBrief
+from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
+from bot.views.components import form
+from bot.views.components.blocks import Block, Message, actions, button, context, message, note, quote, rich, section
+from bot.views.components.cover import back_button, describe_scope, span
+from bot.views.components.form import question
+from bot.views.components.message_data import Data, text_of
+from bot.views.people.names import name_both_ways
+
+RECORD, END = "absence.record", "cover.end"
+MAX_COMMITTEE, MAX_NAME, MAX_RADIO_BUTTONS = 100, 25, 10
+
+
+def render_absence_form(brief: ActingBrief, words: Words) -> Block:
+    blocks = [
+        form.one_of(question("member", "absence-member", words), brief.members),
+        form.day(question("first", "away-from", words, optional=True)),
+        form.day(question("last", "absence-to", words, optional=True)),
+    ]
+    return _render_form(RECORD, words.say("button-record-absence"), blocks, brief, words)
+
+
+def render_ending_form(brief: ActingBrief, words: Words) -> Block:
+    field, choices = question("cover", "ending-cover", words), [_describe(line, brief, words) for line in brief.endable]
+    if len(choices) <= MAX_RADIO_BUTTONS:
+        block = form.picked(field, choices)
+    else:
+        block = form.chosen(field, [(value, f"{who} · {scope.rpartition(', ')[2]}") for value, who, scope in choices])
+    return _render_form(END, words.say("button-mandate-end"), [block], brief, words)
+
+
+def _render_form(callback_id: str, title: str, fields: list[Block], brief: ActingBrief, words: Words) -> Block:
+    reason = form.typed(question("reason", "officer-reason", words), lines=True, most=REASON_LIMIT)
+    blocks = [context(words.called(own(brief.body.name, MAX_COMMITTEE))), *fields, reason]
+    return form.modal(callback_id, title, blocks, submit=title, close=words.say("close-form"), about=brief.body.id)
+
+
+def _describe(line: MandateLine | VoteCoverLine, brief: ActingBrief, words: Words) -> tuple[str, str, str]:
+    if isinstance(line, VoteCoverLine):
+        value, people, scope = line.id, (line.person, line.member), words.say("away-vote", title=line.ref)
+    else:
+        value, people = line.mandate.id, (line.mandate.person, line.mandate.given_by)
+        scope = describe_scope(line.mandate, line.held_at, brief.terms.time_zone, words)
+    who, member = (own(brief.names.get(ident, ident), MAX_NAME) for ident in people)
+    return value, words.say("ending-cover.option", who=who, member=member), scope
+
+
+def render_absence_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
+    lines = [words.say("absence-done"), _describe_deputy(person(outcome.asked) if outcome.asked else "", words)]
+    if outcome.apologies:
+        days = words.listing(words.due(held_at, outcome.zone) for held_at in outcome.apologies)
+        lines.append(words.say("away-apologies-sent", days=days))
+    return note(lines)
+
+
+def _describe_deputy(who: str, words: Words) -> str:
+    return words.say("absence-covered", who=who) if who else words.say("absence-uncovered")
+
+
+def absence_recorded(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
+    """Tell a member, or a second officer, that an officer has recorded the member as away."""
+    begins, ends = (
+        datetime.fromisoformat(at) if (at := text_of(data, key)) else None for key in ("begins_at", "ends_at")
+    )
+    mandate = text_of(data, "mandate")
+    notes = [
+        span(words, text_of(data, "zone") or HOME_ZONE, None, begins, ends),
+        _describe_deputy(_read_names(data)["who"] if mandate else "", words),
+    ]
+    return _render_report("absence-recorded", data, words, notes, back_button(mandate, words) if mandate else None)
+
+
+def cover_ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
+    """Tell a member, or a second officer, that an officer has ended the member's cover."""
+    again = button("away.open", words.say("button-arrange-cover"), text_of(data, "body_id") or "any")
+    return _render_report("officer-ended", data, words, [words.say("mandate-votes-count")], again)
+
+
+def _render_report(key: str, data: Data, words: Words, notes: list[str], for_member: Block | None) -> Message:
+    """Render what an officer did. The reason may be personal, so it is left out of notifications and emails."""
+    is_member = text_of(data, "to") == text_of(data, "given_by")
+    lead = words.say(f"{key}.own" if is_member else key, **_read_names(data))
+    notes, reason = (
+        [own(text_of(data, "body"), MAX_COMMITTEE), *notes],
+        own_lines(text_of(data, "reason"), REASON_LIMIT),
+    )
+    blocks = [section(strong(lead), *notes), *([rich(quote(reason))] if reason else [])]
+    return message([lead, *notes], [*blocks, *([actions("cover", for_member)] if is_member and for_member else [])])
+
+
+def _read_names(data: Data) -> dict[str, str]:
+    keys = {"who": ("person", "name"), "member": ("given_by", "member"), "by": ("by", "officer")}
+    return {fact: name_both_ways(text_of(data, ident), text_of(data, name))[0] for fact, (ident, name) in keys.items()}

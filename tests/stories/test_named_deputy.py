@@ -1,0 +1,76 @@
+"""A member names a deputy, goes away, replaces a vote and comes back: in Slack, and on the web page."""
+
+from __future__ import annotations
+
+from tests.databases import sqlite_url
+from tests.outside.phone import Phone
+from tests.stories.test_away import CHAIR, DEPUTY, HOLDER, MEMBER, away
+from tests.stories.workspace import open_workspace, shown
+
+__all__ = ["away"]
+SECRETARY = "U0SECRETARY"
+
+
+async def read_home(away, user):
+    return str(await away.slack.home(user))
+
+
+async def test_a_member_names_a_deputy_goes_away_and_comes_back(away):
+    workspace = away.workspace
+    await away.enter(MEMBER, "/alternate")
+    assert away.slack.view(MEMBER)["title"] == "Name your deputy"
+    await away.send(MEMBER, person=DEPUTY)
+    await workspace.answer(DEPUTY, "Will you be Siân Maddocks’s deputy?", "mandate.accept")
+    await workspace.told(MEMBER, "Dr Ffion Morris is your named deputy")
+    assert "Your deputy: Dr Ffion Morris" in await read_home(away, MEMBER)
+    assert "Named deputy for Siân Maddocks" in await read_home(away, DEPUTY)
+    await away.enter(MEMBER, "/apologies")
+    assert away.presets(MEMBER)[1:] == [away.targets["meeting"], "deputy"]
+    await away.choose(MEMBER, miss="period")
+    await away.send(MEMBER)
+    await workspace.answer(DEPUTY, "Your vote is needed", "vote.for")
+    await workspace.answer(MEMBER, "Dr Ffion Morris voted For on your behalf", "vote.change")
+    await workspace.until(lambda: "vote.against" in str(away.slack.dms(MEMBER)[-1]), "the vote buttons")
+    await workspace.answer(MEMBER, "voted For on your behalf", "vote.against")
+    await workspace.told(MEMBER, "You voted Against")
+    await workspace.told(DEPUTY, "own vote has replaced it")
+    assert "Dr Ffion Morris is covering for you" in await read_home(away, MEMBER)
+    await away.slack.press_view(MEMBER, "away.back", home=True)
+    await workspace.told(DEPUTY, "You’re no longer deputising")
+    assert "covering for you" not in await read_home(away, MEMBER)
+
+    await away.enter(SECRETARY, "absence.record BODY")
+    await away.send(SECRETARY, member=MEMBER, reason="In hospital")
+    report = await workspace.told(CHAIR, "Mair Hopkin has recorded that Siân Maddocks is away")
+    assert ("hospital" in shown(report), "hospital" in report["text"]) == (True, False)
+
+
+async def test_commands_fill_in_the_form_and_do_nothing_until_it_is_sent(away):
+    for typed in ("@Bethan against", f"<@{HOLDER}|bethan> against", f"{away.decision.ref} bethan rowlands against"):
+        await away.enter(MEMBER, f"/proxy {typed}")
+        presets = [
+            away.fields(MEMBER)[name]["element"]["initial_option"]["value"] for name in ("holder", "instruction")
+        ]
+        assert (away.presets(MEMBER)[1], presets) == (away.targets["vote"], [HOLDER, "against"]), typed
+    assert await away.stored() == {}
+    await away.send(MEMBER)
+    await away.enter(MEMBER, "/acting")
+    assert "Cancel proxy" in str(await away.confirmed(MEMBER, "Your proxy: Bethan Rowlands"))
+    await away.enter(MEMBER, "/deputy @Ffion")
+    await away.send(MEMBER)
+    await away.workspace.answer(DEPUTY, "Will you be Siân Maddocks’s deputy?", "mandate.accept")
+    assert (await away.stored())["deputies"] == [(MEMBER, DEPUTY, "accepted")]
+
+
+async def test_a_member_by_email_does_the_same_on_the_page(tmp_path):
+    async with open_workspace(sqlite_url(tmp_path), with_email=True) as demo:
+        phone = Phone(demo)
+        await phone.sign_in()
+        await phone.follow("Settings")
+        await phone.press(next(b for b in phone.page.buttons if "Deputies and proxies" in f"{b.label} {b.attributes}"))
+        await phone.press("Name your deputy")
+        await phone.press("Add someone by email")
+        await phone.press("Ask deputy", {"Deputy (full name)": "Ann Lee", "Email address": "ann@example.org"})
+        deputy = Phone(demo)
+        await deputy.sign_in(email="ann@example.org")
+        raise AssertionError(deputy.page.text, [b.label for b in deputy.page.buttons])
