@@ -192,3 +192,24 @@ def test_only_the_cover_module_and_the_commands_that_change_cover_read_it_unfilt
         "bot/services/alternates/mandates.py",
         "bot/services/bodies/terms_versions.py",
     }, "Ask bot/services/common/cover.py, because storage also returns cover that is over."
+
+
+INTEREST_READERS = {
+    # The answers: a matter's interests, who is ruled out, what awaits a ruling, and the engine's input.
+    *("matters/interests", "people/recusals", "record/rules_input", "people/confidence"),
+    # They store entries and rulings, or keep the requests up to date.
+    *("conflicts/subjects", "matters/entries", "agenda/item_interests", "people/ruling_requests"),
+    *("decisions/matter_interests", "decisions/ruling_effects", "decisions/successors", "decisions/urgent"),
+    # They show or prefetch the record.
+    *("interests/register", "interests/publication_notices", "duties/reading_ahead", "people/missed"),
+    *("read_models/items", "read_models/minutes_editions", "read_models/outside"),
+    *("registers/decisions", "registers/interests", "registers/overlooked_rulings", "registers/taking_part"),
+}
+
+
+def test_only_the_listed_modules_read_interests_and_rulings_directly():
+    reads = re.compile(r"\btx\.((item_|matter_)?conflict(s|s_of)?|matter_rulings)\b")
+    readers = {_name(path) for path in SOURCES if reads.search(path.read_text(encoding="utf-8"))}
+    assert readers == {f"bot/services/{name}.py" for name in INTEREST_READERS}, (
+        "Ask bot/services/people/recusals.py, because storage also returns interests that were withdrawn."
+    )

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.services.decisions.matter_interests import apply_to_decision, ask_for_ruling, join_matters
+from bot.compat.conflicts import enter_conflict
+from bot.services.decisions.matter_interests import apply_to_decision, join_matters
 from bot.services.decisions.money import carry_spending
 from bot.services.decisions.ruling_effects import carry_out_ruling
 from storage.facts import Conflict, Decision, ItemConflict
@@ -34,7 +35,7 @@ def bring_conflict(
     """Store `copy` on a decision, with the ruling of `was` if it has one. `source` goes in the audit log."""
     copy = replace(copy, interest=None)
     if was.ruling is None or was.ruled_by is None or was.ruled_at is None:
-        ask_for_ruling(tx, decision, copy)
+        enter_conflict(tx, decision, copy)
         return
     tx.add_conflict(copy)
     data = {"conflict": copy.id, "of_seat": copy.seat, **source}

@@ -11,6 +11,7 @@ from bot.services.people.seated import Seated, SeatedQuery, seated
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.register import BriefQuery, brief
+from bot.services.read_models.ruling_request import REQUEST_KINDS, ItemRequest, RequestQuery, read_ruling_request
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
 from bot.views.messages import AT_MEETINGS, KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
 from storage.facts import Act
@@ -19,7 +20,7 @@ if TYPE_CHECKING:
     from storage.facts import OutboxMessage
     from storage.store import Store
 
-About = DecisionBrief | MeetingBrief | Seated
+About = DecisionBrief | MeetingBrief | Seated | ItemRequest
 """The subjects that a message can have, apart from a daily digest."""
 
 
@@ -37,7 +38,10 @@ async def load_message_data(
         digest_brief = await store.read(digest, digest_query(act, parcel.data))
         return digest_brief, language or await store.read(language_of, LanguageQuery(act=act))
     about: About | None = None
-    if parcel.decision:
+    if parcel.kind in REQUEST_KINDS:
+        request = RequestQuery(act=act, conflict=str(parcel.data.get("conflict", "")), owed=owed)
+        about = await store.read(read_ruling_request, request)
+    elif parcel.decision:
         with_forecast = parcel.kind not in KINDS_WITHOUT_FORECAST
         # A deputy's receipt names the member. Other receipts name no one, and are sent in bursts.
         by_name = parcel.kind in KINDS_NEEDING_NAMES or parcel.data.get("capacity") == "alternate"

@@ -232,6 +232,7 @@ conflict-kind-professional = Proffesiynol
 declared-send-alternate = rhaid ymneilltuo; caiff { $alternate } bleidleisio yn lle’r aelod
 declared-speak = caiff siarad yn unig
 declared-take-part = caiff bleidleisio
+declared-in-error = datganwyd ar gam a’i dynnu’n ôl
 declared-withdraw = rhaid ymneilltuo
 interest-none-declared = Dim i’w ddatgan
 interest-not-yet = Dim cofnod yn y gofrestr eto

@@ -235,6 +235,7 @@ conflict-kind-professional = Professional
 declared-send-alternate = must withdraw; { A($alternate) } can vote instead
 declared-speak = can speak only
 declared-take-part = can vote
+declared-in-error = declared in error and withdrawn
 declared-withdraw = must withdraw
 interest-none-declared = Nothing to declare
 interest-not-yet = No register entry yet

@@ -14,6 +14,7 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.read_models.register import BriefQuery, brief
+from bot.services.read_models.ruling_request import REQUEST_KINDS
 from bot.services.web.own_messages import OwnMessageQuery, SubjectQuery, find_own_message, list_own_messages
 from bot.services.web.parts import OwnQuery, list_secretaries
 from bot.text import own, person
@@ -154,7 +155,10 @@ class Reader:
         if is_cleared or not any(message.kind in kinds for kinds in (RENDER, AT_MEETINGS, RENDER_DAILY)):
             return []
         is_loaded = loaded is not None and (message.decision or message.kind in AT_MEETINGS)
+        is_loaded = is_loaded and message.kind not in REQUEST_KINDS
         about = loaded if is_loaded else (await load_message_data(self.store, message, owed=False))[0]
+        if about is None and message.kind in REQUEST_KINDS:
+            return []
         shown = render(message.kind, about, message.data, (self.words,))
         blocks = shown.blocks if shown else []
         is_refusal = message.kind == "refusal"

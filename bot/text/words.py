@@ -32,7 +32,7 @@ _OUTCOME_BY_ACT = {
     **dict.fromkeys(("consensus", "nomination-answer", "proxy-answer", "mandate-answer"), "refused-response"),
     **dict.fromkeys(("conflict", "item-conflict", "interest", "nothing-declared"), "refused-declaration"),
     **dict.fromkeys(("ruling", "item-ruling"), "refused-ruling"),
-    **dict.fromkeys(("nomination", "proxy", "alternate-naming", "proxy-for-a-time"), "refused-request"),
+    **dict.fromkeys(("nomination", "proxy", "alternate-naming", "proxy-for-a-time", "in-error"), "refused-request"),
     "ballot-change": "refused-vote-change",
     "recording": "refused-vote-for-member",
     "show-of-hands": "refused-hands",

@@ -34,12 +34,13 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from bot.services.people.seated import Seated
+    from bot.services.read_models.ruling_request import ItemRequest
     from bot.services.reminders.digests import DigestLine
     from bot.services.reminders.emails import Envelope
     from bot.text import Words
     from bot.views.components.message_data import Data
 
-    Subject = DecisionBrief | MeetingBrief | Seated | DigestBrief | None
+    Subject = DecisionBrief | MeetingBrief | Seated | ItemRequest | DigestBrief | None
 
 IN_FULL = frozenset({
     "reminder", "vote-asked", "vote-opened", "nudge", "receipt", "recorded-receipt", "proxy-receipt", "ballot-void",

@@ -63,6 +63,7 @@ if TYPE_CHECKING:
     from bot.services.people.seated import Seated
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.read_models.ruling_request import ItemRequest
     from bot.services.reminders.digests import DigestBrief
     from bot.text import Words
 
@@ -280,7 +281,7 @@ RENDER_EXPIRED = dict.fromkeys(
 
 def render(
     kind: str,
-    brief: DecisionBrief | MeetingBrief | Seated | DigestBrief | None,
+    brief: DecisionBrief | MeetingBrief | Seated | ItemRequest | DigestBrief | None,
     data: Mapping[str, object],
     tongues: tuple[Words, ...],
     *,

@@ -103,7 +103,7 @@ _STORIES = {
         /publish publish.preview publish.start publish.stop interests.publication interest.withhold interest.allow
     """,
     "test_an_interest_is_declared_read_and_used_on_a_decision": """
-        /declare interest.about interest.nothing interest.use
+        /declare conflict.in-error conflict.in-error.agree interest.about interest.nothing interest.use
     """,
     "test_a_ruling_applies_to_the_next_vote_until_the_lead_changes_it": "ruling.change ruling.change+",
     "test_the_lead_records_what_was_committed_before_a_refusal": "money.committed money.committed+",

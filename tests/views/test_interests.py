@@ -157,7 +157,17 @@ def test_a_ruling_on_an_item_is_asked_for_without_naming_confidential_business_i
     assert ("Hafan" in asked.text, "sister" in asked.text) == (False, False)
     ruled = RENDER["item-ruling"](None, data | {"ruling": "speak"}, SAY)
     assert read(ruled.blocks)[0] == "You ruled that @U0GP can speak but not vote."
-    assert _labels(ruled.blocks) == _labels(asked.blocks)
+    assert _labels(ruled.blocks) == ["Can vote", "Must withdraw", "Let a deputy vote instead"]
+
+
+@pytest.mark.parametrize(
+    ("votes", "about", "preset"), [(1, "", "vote:D0"), (2, "", None), (2, "vote", None), (2, "vote:D1", "vote:D1")]
+)
+def test_a_vote_is_preselected_only_if_it_was_named_or_is_the_only_one(votes, about, preset):
+    options = i.options(votes=tuple(i.open_vote(id=f"D{n}") for n in range(votes)))
+    view = render_form(options, SAY, {"about": about})
+    assert view["blocks"][1]["element"].get("initial_option", {}).get("value") == preset
+    assert {"kind", "nature"} <= set(_names(view))
 
 
 def test_somebody_of_several_bodies_says_which():

@@ -19,6 +19,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.on_decisions import ConflictRuled, RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import ItemConflictRuled, RuleOnItem, rule_on_item
+from bot.services.conflicts.withdrawing import AnswerWithdrawal, InterestWithdrawal, answer_withdrawal
 from bot.services.console import commands
 from bot.services.console.commands import FinishItem, SetProgress, TakeStep, finish_item, set_progress, take_step
 from bot.services.console.reading import read_console
@@ -61,7 +62,7 @@ from bot.views.meetings.consensus_question import read_reply, render_questions
 from bot.views.minutes import drafted
 from bot.views.votes.decision_forms import describe_proxies_against, field_errors
 from bot.views.votes.refused import knowing
-from storage.facts import Conflict, ItemState
+from storage.facts import Conflict, InError, ItemState
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -93,6 +94,7 @@ class Mistake:
 
 _NOTICES: Mapping[type, str] = {
     ConflictRuled: "run-ruling-done",
+    InterestWithdrawal: "run-ruling-done",
     ItemConflictRuled: "run-ruling-done",
     MinutesApproved: "minutes-approved-done",
     MinutesSent: "minutes-sent-done",
@@ -228,6 +230,9 @@ def _plan_declarations(_console: Console, tap: Interaction, _words: Words) -> Pl
 
 def _plan_ruling(console: Console, tap: Interaction, _words: Words) -> Plan:
     conflict, choice = console.step.conflict, tap.entered("ruling")
+    if conflict is not None and choice in (InError.AGREED, InError.REFUSED):
+        answer = AnswerWithdrawal(act=tap.act, conflict=conflict.id, agree=choice == InError.AGREED)
+        return Call(answer_withdrawal, answer)
     if conflict is None or choice not in tuple(Ruling):
         return None
     if isinstance(conflict, Conflict):

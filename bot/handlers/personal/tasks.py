@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.duties.single_task import RemindOwners, TaskQuery, find_request, find_task, remind_owners
 from bot.services.read_models.register import BriefQuery, brief
+from bot.services.read_models.ruling_request import RequestQuery, read_ruling_request
 from bot.views.components import home_pages
 from bot.views.components.blocks import note
 from bot.views.components.form import modal
@@ -22,10 +23,10 @@ if TYPE_CHECKING:
 
 _LIST = "page.duties"
 _COVER_TASKS = frozenset({"answer-mandate", "answer-mandate-proxy"})
+_RULING_TASKS = {"rule-on-conflict": "conflict-ruling", "rule-on-item": "item-ruling"}
 _REQUESTS = {
     "vote": ("reminder", "seat"),
     "consent": ("reminder", "seat"),
-    "rule-on-conflict": ("conflict-ruling", "conflict"),
     "answer-nomination": ("alternate-offer", "nomination"),
     "answer-proxy": ("proxy-offer", "proxy"),
     "vote-proxy": ("proxy-ballot", "proxy"),
@@ -54,6 +55,10 @@ async def _render_task(desk: HandlerContext, tap: Interaction, *, has_acted: boo
         request = render("proposal-made" if name == "proposal" else "petition-due", None, current.proposal, (words,))
     elif name in _COVER_TASKS and (data := await desk.read(find_request, task_query)):
         request = render("mandate-offer", None, data, (words,))
+    elif name in _RULING_TASKS and (current is not None or has_acted):
+        asked = RequestQuery(act=tap.act, conflict=key.rpartition(":")[2], owed=current is not None)
+        if (subject := await desk.read(read_ruling_request, asked)) is not None:
+            request = render(_RULING_TASKS[name], subject, {"conflict": asked.conflict}, (words,))
     elif name in _REQUESTS and (current is not None or has_acted):
         kind, field = _REQUESTS[name]
         query = BriefQuery(act=tap.act, decision=decision, reader=tap.act.person, owed=current is not None)

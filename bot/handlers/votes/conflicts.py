@@ -10,34 +10,42 @@ from bot.handlers.votes.declaring import open_form
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.abstaining import AskedToAbstain, AskToAbstain, ask_to_abstain
 from bot.services.conflicts.changed_rulings import ChangeRuling, RulingQuery, change_ruling, find_ruling_to_change
-from bot.services.conflicts.declaration_options import DeclarationQuery
-from bot.services.conflicts.on_decisions import (
-    RuleOnConflict,
-    rule_on_conflict,
-)
-from bot.services.conflicts.on_items import (
-    RuleOnItem,
-    rule_on_item,
+from bot.services.conflicts.declaration_options import DeclarationQuery, SubjectQuery, find_name
+from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
+from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
+from bot.services.conflicts.withdrawing import (
+    AnswerWithdrawal,
+    InterestWithdrawal,
+    WithdrawInterest,
+    answer_withdrawal,
+    withdraw_interest,
 )
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.services.read_models.register import BriefQuery, brief
-from bot.text import person
+from bot.text import own, person
 from bot.views.components import pages
+from bot.views.components.blocks import note
+from bot.views.decisions.in_error import AGREE, ASK, REFUSE
 from bot.views.people.declaration_form import MEETING
 from bot.views.votes import abstaining, earlier_rulings
+from storage.facts import InError
 
-_RULINGS = {f"conflict.rule.{ruling.value}": ruling for ruling in Ruling}
+_RULINGS = {f"{subject}.rule.{ruling.value}": ruling for subject in ("conflict", "item") for ruling in Ruling}
 
 
 async def rule(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Record a ruling on an interest declared in a vote. Changing an earlier ruling may need a reason first."""
+    """Record a ruling on an interest. Changing an earlier ruling may need a reason first."""
     ruling = _RULINGS[tap.name]
     if await _ask_for_reason(desk, tap, ruling):
         return None
     on_run_meeting = tap.view.get("callback_id") == RUN
     act = tap.act_on_page if on_run_meeting else tap.act
-    result = await desk.run(rule_on_conflict, RuleOnConflict(act=act, conflict=tap.value, ruling=ruling))
+    result = await (
+        desk.run(rule_on_item, RuleOnItem(act=act, conflict=tap.value, ruling=ruling))
+        if tap.name.startswith("item.")
+        else desk.run(rule_on_conflict, RuleOnConflict(act=act, conflict=tap.value, ruling=ruling))
+    )
     if on_run_meeting:
         await refresh_current_modal(desk, tap, result, "run-ruling-done")
     return None
@@ -66,9 +74,6 @@ async def submit_ruling_form(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_form(desk, tap, await desk.run(change_ruling, command), "change-ruling-done")
 
 
-_ITEM_RULINGS = {f"item.rule.{ruling.value}": ruling for ruling in Ruling}
-
-
 async def ask_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open "Declare an interest" for an agenda item of the button's meeting, or of the next one."""
     query = DeclarationQuery(act=tap.act, meeting=tap.value, channel=tap.channel)
@@ -76,10 +81,23 @@ async def ask_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-async def rule_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
-    ruling = _ITEM_RULINGS[tap.name]
-    if not await _ask_for_reason(desk, tap, ruling):
-        await desk.run(rule_on_item, RuleOnItem(act=tap.act, conflict=tap.value, ruling=ruling))
+async def ask_to_withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Ask to withdraw an interest that was declared in error, and say who must agree."""
+    result = await desk.run(withdraw_interest, WithdrawInterest(act=tap.act, conflict=tap.value))
+    if isinstance(result, InterestWithdrawal):
+        words = await desk.words(tap)
+        if result.asked is not None:
+            who = own(await desk.read(find_name, SubjectQuery(act=tap.act, id=result.asked))) or person(result.asked)
+            outcome = words.say("in-error-sent", who=who)
+        else:
+            outcome = words.say("in-error-agreed" if result.state is InError.AGREED else "interest-done.no-one")
+        reply = note([outcome])
+        await desk.send_ephemeral(tap, reply.text, reply.blocks)
+    return None
+
+
+async def answer_request_to_withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.run(answer_withdrawal, AnswerWithdrawal(act=tap.act, conflict=tap.value, agree=tap.name == AGREE))
     return None
 
 
@@ -120,7 +138,8 @@ ACTIONS = {
     "abstain.ask": ask_abstain,
     **dict.fromkeys(_RULINGS, rule),
     "item.conflict": ask_for_item,
-    **dict.fromkeys(_ITEM_RULINGS, rule_for_item),
+    ASK: ask_to_withdraw,
+    **dict.fromkeys((AGREE, REFUSE), answer_request_to_withdraw),
     "ruling.change": open_ruling_form,
 }
 VIEWS = {

@@ -14,6 +14,7 @@ from bot.services.conflicts.declaration_options import (
     SubjectQuery,
     check_vote,
     find_name,
+    find_title,
     is_confidential,
     read_declaration_options,
 )
@@ -31,7 +32,7 @@ from bot.services.interests.open_votes import OpenVote, OpenVotesQuery, list_ope
 from bot.services.read_models.register import BriefQuery, brief
 from bot.text import own, person, stress
 from bot.views.components import fields, pages
-from bot.views.decisions.open_votes import FIELD, NO_VOTE, render_confirmation, render_problems
+from bot.views.decisions.open_votes import FIELD, NO_VOTE, DeclaredIn, render_confirmation, render_problems
 from bot.views.people import interests
 from bot.views.people.declaration_form import CALLBACK, MEETING, REGISTER, VOTE, render_form
 
@@ -77,7 +78,7 @@ async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
         return await _submit_earlier_form(desk, tap)
     scope, _, subject = tap.entered("about").partition(":")
     body = tap.entered("body") or tap.value
-    if body != tap.value or (scope == MEETING) != ("item" in tap.all_entered):
+    if body != tap.value or not scope or (scope == MEETING) != ("item" in tap.all_entered):
         # The form was submitted before it could be redrawn for the latest choice.
         return {"response_action": "update", "view": await _render_as_entered(desk, tap)}
     entry = DeclareInterest(act=tap.act, body=body, **read_register_fields(tap))
@@ -157,14 +158,30 @@ async def record(
         lines += _describe_entry(stored, entry, words)
     if any(isinstance(result, Refusal) for result in results):
         return {"response_action": "update", "view": render_problems(lines, words)}
-    return await confirm(desk, tap, lines, offer_votes=tap.entered("kind") != NOTHING)
+    return await confirm(desk, tap, lines, offer_votes=tap.entered("kind") != NOTHING, results=results)
 
 
-async def confirm(desk: HandlerContext, tap: Interaction, lines: list[str], *, offer_votes: bool = True) -> Answer:
+async def confirm(
+    desk: HandlerContext,
+    tap: Interaction,
+    lines: list[str],
+    *,
+    offer_votes: bool = True,
+    results: Sequence[object] = (),
+) -> Answer:
     """Close the form and show its outcome, with the open votes that still have no declaration from this person."""
     votes = await read_open_votes(desk, tap) if offer_votes else ()
-    uncovered = [vote for vote in votes if not vote.declared]
-    return await desk.confirm(tap, render_confirmation(list(dict.fromkeys(lines)), uncovered, await desk.words(tap)))
+    uncovered, declared = [vote for vote in votes if not vote.declared], []
+    for result in results:
+        if isinstance(result, ConflictDeclared | ItemConflictDeclared):
+            is_vote = isinstance(result, ConflictDeclared)
+            query = SubjectQuery(
+                act=tap.act, id=result.decision if isinstance(result, ConflictDeclared) else result.item
+            )
+            title, is_secret = await desk.read(find_title, query), await desk.read(is_confidential, query)
+            declared.append(DeclaredIn(result.conflict, title, is_vote=is_vote, is_confidential=is_secret))
+    receipt = render_confirmation(list(dict.fromkeys(lines)), uncovered, await desk.words(tap), declared)
+    return await desk.confirm(tap, receipt)
 
 
 async def read_open_votes(desk: HandlerContext, tap: Interaction) -> tuple[OpenVote, ...]:

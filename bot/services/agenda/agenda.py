@@ -45,6 +45,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.matter_links import NewBusiness
 from storage.facts import Act, Agreement, Consent, ItemKind, ItemState, SittingState
 from storage.queries.inbox import service_result
@@ -270,6 +271,7 @@ def leave_out(tx: Transaction, command: LeaveOut) -> LeftOut | Refusal:
 def leave_off(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> LeftOut:
     """Record that the acting user left an item off, and tell the people concerned."""
     tx.update_item(item.id, state=ItemState.NOT_TAKEN, settled_at=tx.now(), left_off_by=tx.act.person)
+    redraw_item_requests(tx, house, item.id)
     place_item(tx, item)
     tx.log(house.body.id, "slack:agenda:item-left-out", {"item": item.id})
 

@@ -19,6 +19,7 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.in_body import acting_in
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import redraw_invited
+from bot.services.people.recusals import list_declared_at
 from bot.services.people.stays import load_attendance
 from storage.facts import Act, ItemKind, ItemState, SittingState
 from storage.facts.around_meetings import NothingDeclared
@@ -82,7 +83,7 @@ def declare_nothing(tx: Transaction, command: DeclareNothing) -> DeclaredNothing
 
 def _check_not_answered(tx: Transaction, meeting: MeetingFacts, seat: str) -> Finding | None:
     """Return a finding if the seat has already declared an interest, or that it has nothing to declare."""
-    if any(conflict.seat == seat and not conflict.raised_by for conflict in tx.item_conflicts(meeting.meeting.id)):
+    if any(conflict.seat == seat for conflict in list_declared_at(tx, meeting.meeting.id)):
         return not_met(meeting.terms, "declared-something", "declaring", seat=seat)
     if any(nil_return.seat == seat for nil_return in tx.nothing_declared(meeting.meeting.id)):
         return not_met(meeting.terms, "declared-nothing-already", "declaring", seat=seat)
@@ -92,9 +93,7 @@ def _check_not_answered(tx: Transaction, meeting: MeetingFacts, seat: str) -> Fi
 def answered_seats(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
     """Return the seats that have declared an interest in an item, or that they have nothing to declare."""
     nil_returns = {nil_return.seat for nil_return in tx.nothing_declared(house.meeting.id)}
-    return frozenset(
-        nil_returns | {conflict.seat for conflict in tx.item_conflicts(house.meeting.id) if not conflict.raised_by}
-    )
+    return frozenset(nil_returns | {conflict.seat for conflict in list_declared_at(tx, house.meeting.id)})
 
 
 def silent_seats(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:

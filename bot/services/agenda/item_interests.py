@@ -6,12 +6,11 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.services.matters.entries import choose_seat, copy_fields
-from bot.services.matters.interests import get_interest_id, list_interests
+from bot.services.matters.interests import MatterInterest, get_interest_id, list_interests
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.item_rulings import asked_to_rule
-from bot.services.people.ruling_requests import refresh_item_requests
 from bot.services.record.ruling_notices import announce_earlier_ruling
-from storage.facts import ItemConflict, ItemKind, ItemState, SittingState
+from storage.facts import InError, ItemConflict, ItemKind, ItemState, SittingState
 
 if TYPE_CHECKING:
     from storage.facts import AgendaItem
@@ -40,9 +39,7 @@ def apply_to_item(tx: Transaction, item: AgendaItem, *, announce: bool = True) -
     for interest in sorted(interests, key=lambda interest: interest.ruling is None):
         entry = entries.get(interest.id)
         seat = choose_seat(interest.seat, meeting.seats_of(interest.declared_by))
-        # A ratification asks for a missing ruling only if its answer depends on it.
-        is_wanted = interest.ruling is not None or item.kind is ItemKind.MATTER
-        if entry is None and is_wanted and seat in meeting.terms.seat_ids:
+        if entry is None and _needs_entry(tx, item, interest) and seat in meeting.terms.seat_ids:
             fields = copy_fields(tx, interest, is_confidential=item.confidential is not None)
             entry = ItemConflict(**fields, body=item.body, meeting=item.meeting, item=item.id, seat=seat)
             entry = replace(entry, ruling=interest.ruling, ruled_by=interest.ruled_by, ruled_at=interest.ruled_at)
@@ -57,9 +54,17 @@ def apply_to_item(tx: Transaction, item: AgendaItem, *, announce: bool = True) -
             and interest.ruling
             and interest.ruled_by
             and interest.ruled_at
-            and entry.ruling is not interest.ruling
+            and (entry.ruling, entry.in_error) != (interest.ruling, interest.in_error)
         ):
             tx.rule_item_conflict(entry.id, interest.ruling, interest.ruled_by, interest.ruled_at)
             data = {"conflict": entry.id, "item": item.id, "of_seat": entry.seat, "ruling": interest.ruling.value}
             tx.log(item.body, "slack:item-conflict:ruled", data)
-            refresh_item_requests(tx, meeting, item, replace(entry, ruling=interest.ruling, ruled_by=interest.ruled_by))
+            if entry.in_error is not interest.in_error:
+                tx.mark_in_error(entry, interest.in_error)
+
+
+def _needs_entry(tx: Transaction, item: AgendaItem, interest: MatterInterest) -> bool:
+    """A ruling that a vote lacks is requested on that vote, and only if its ratification depends on it."""
+    if interest.ruling is not None or item.kind is ItemKind.MATTER:
+        return interest.in_error is not InError.AGREED
+    return all(get_interest_id(entry) != interest.id for entry in tx.conflicts(item.decision))

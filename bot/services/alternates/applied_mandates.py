@@ -17,7 +17,7 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.people.in_body import may_sit
 from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.on_decision import get_seat_holders
-from bot.services.people.recusals import Recusals, recusals_on
+from bot.services.people.recusals import Recusals, list_asked_about, recusals_on
 from bot.services.people.seats import judged_as_of
 from storage.facts import Act, DecisionState, LodgedProxy, Mandate, MandateKind, Nomination, OfferState
 
@@ -190,7 +190,7 @@ def _is_needed(tx: Transaction, decision: Decision, mandate: Mandate) -> bool:
         return False
     ruled = recusals_on(tx, decision.id)
     if mandate.kind is MandateKind.ALTERNATE:
-        is_ruler = any(conflict.seat == seat and conflict.asked == person for conflict in tx.conflicts(decision.id))
+        is_ruler = person in list_asked_about(tx, decision.id, seat)
         return not is_ruler and seat not in ruled.barred({seat: person}, acting=True)
     holder = mandate.holder or ""
     if {seat, holder} & ruled.barred({seat: mandate.given_by, holder: person}) or proxies_of(tx, decision, holder):

@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import may_send
 from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
-from bot.rules.facts.record import Ruling
 from bot.services.alternates.offers import end_nomination, nominations_for
 from bot.services.common.cover import list_cover_at, list_meeting_cover, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
@@ -18,7 +17,7 @@ from bot.services.people.came import sent_enough
 from bot.services.people.in_body import may_sit
 from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.meeting_hours import dispersed
-from bot.services.people.recusals import recusals_on
+from bot.services.people.recusals import recusals_on, recusals_on_item
 from bot.services.people.seats import judged_as_of
 from bot.services.people.unconfirmed_alternates import latest, unsent
 from storage.facts import DecisionState, MandateKind, Nomination, OfferState
@@ -177,12 +176,7 @@ def _check_seat_free(tx: Transaction, meeting: MeetingFacts, seat: str, person: 
 
 def _is_replaced_by_ruling(tx: Transaction, meeting: MeetingFacts, seat: str, open_votes: tuple[Decision, ...]) -> bool:
     """Return whether a ruling on the current business tells the member to withdraw and send an alternate."""
-    rulings = (
-        conflict.ruling
-        for conflict in tx.item_conflicts(meeting.meeting.id, meeting.sitting.item)
-        if conflict.seat == seat
-    )
-    return Ruling.SEND_ALTERNATE in rulings or any(
+    return seat in recusals_on_item(tx, meeting, meeting.sitting.item).for_alternates or any(
         seat in recusals_on(tx, vote.id).for_alternates for vote in open_votes
     )
 

@@ -15,7 +15,7 @@ from bot.services.people.in_body import may_sit
 from bot.services.people.names import plain_name
 from bot.services.people.on_decision import seat_held
 from bot.services.people.places import offices_of
-from bot.services.people.recusals import recusals_on
+from bot.services.people.recusals import list_asked_about, recusals_on
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -92,4 +92,4 @@ def _list_unavailable(tx: Transaction, decision: Decision, terms: Terms, seat: s
     electors = (elector for elector in tx.electorate(decision.id) if elector.seat in terms.seat_by_id)
     sat = {elector.person for elector in electors if not may_deputise_from(terms, elector.seat, seat)}
     acting = {n.person for n in tx.nominations(decision=decision.id) if n.seat != seat and n.state in LIVE_OFFER_STATES}
-    return sat | acting | {conflict.asked for conflict in tx.conflicts(decision.id) if conflict.seat == seat}
+    return sat | acting | list_asked_about(tx, decision.id, seat)

@@ -20,7 +20,7 @@ from bot.services.interests.suggestions import suggest_to_alternate
 from bot.services.people.address_checks import request_address_checks
 from bot.services.people.in_body import may_sit
 from bot.services.people.on_decision import seat_held
-from bot.services.people.recusals import recusals_on
+from bot.services.people.recusals import list_asked_about, recusals_on
 from bot.services.people.seats import signs_for
 from storage.facts import Act, DecisionState, Mandate, Nomination, OfferState
 from storage.queries.inbox import service_result
@@ -175,7 +175,7 @@ def _check_rulings(tx: Transaction, decision: Decision, terms: Terms, nomination
     let_in = seat in ruled.for_alternates
     if seat in ruled.barred({seat: person}, acting=True) or (nomination.nominated_by in ruled.people and not let_in):
         return not_met(terms, "recused", "conflicts", by=seat)
-    if any(conflict.seat == seat and conflict.asked == person for conflict in tx.conflicts(decision.id)):
+    if person in list_asked_about(tx, decision.id, seat):
         return not_met(terms, "rules-on-the-seat", "conflicts", person=person, seat=seat)
     return None
 

@@ -12,6 +12,7 @@ from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.at_meeting import after_votes, load_meeting, refresh_panel
+from bot.services.people.presiding import in_the_chair, rank_officers
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState, Presence, PresenceState
 from storage.queries.inbox import service_result
 
@@ -125,12 +126,10 @@ def answer_return(tx: Transaction, command: AnswerReturn) -> ReturnAnswered | Re
 
 def presiding_at(tx: Transaction, body: Body, terms: Terms, meeting: str, *, but: str) -> str:
     """Return the person in the chair, or the next officer if that is `but`. Return "" if there is no one."""
-    sitting, holders = tx.sitting(meeting), tx.holders(body.id)
-    present = tx.present_seats(meeting)
-    seats = [sitting.presiding] if sitting is not None and sitting.presiding else []
-    candidates = [*(present.get(seat, holders.get(seat)) for seat in (*seats, *terms.may_preside))]
-    candidates += list(tx.officers(body.id, "secretariat"))
-    return next((person for person in candidates if person is not None and person != but), "")
+    present = tx.present_seats(meeting).items()
+    officers = sorted(rank_officers(terms, tx.holders(body.id), present), key=lambda place: place not in present)
+    candidates = [person for _, person in (*filter(None, [in_the_chair(tx, meeting)]), *officers)]
+    return next((person for person in (*candidates, *tx.officers(body.id, "secretariat")) if person != but), "")
 
 
 def _lock_mandate(tx: Transaction, mandate_id: str) -> tuple[Mandate, Body, str] | None:

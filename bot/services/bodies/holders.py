@@ -15,9 +15,9 @@ from bot.services.decisions.successors import reseat_interests
 from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_hours import dispersed
-from bot.services.people.ruling_requests import forward_body_requests
 from bot.services.people.seats import BY_TERMS
 from bot.services.petitions.single_requests import reassign_requests
+from bot.services.record.awaited_rulings import forward_all_requests
 from bot.services.record.signatories import to_be_signed
 from storage.facts import (
     Act,
@@ -137,7 +137,7 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
     has_successor = why in ("succeeded", BY_TERMS)
     reassign_requests(tx, appointment.body, leaver=appointment.person, has_successor=has_successor)
     if not has_successor:  # A successor is asked on taking the place.
-        forward_body_requests(tx, appointment.body)
+        forward_all_requests(tx, appointment.body)
 
 
 def _leave_meeting(tx: Transaction, appointment: Appointment) -> None:
@@ -246,7 +246,7 @@ def _take_place(tx: Transaction, appointment: Appointment) -> None:
             tx.attend(appointment.body, appointment.place, appointment.person)
         case PlaceKind.OFFICE:
             tx.name_officer(appointment.body, appointment.place, appointment.person)
-    forward_body_requests(tx, appointment.body)
+    forward_all_requests(tx, appointment.body)
     reassign_requests(tx, appointment.body)
     refresh_handover_requests(tx, appointment.body, appointment.person)
 

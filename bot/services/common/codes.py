@@ -368,6 +368,9 @@ CODES: Mapping[str, str] = {
     # --- conflicts -----------------------------------------------------------------------------------
     "ruled-to-leave": "A ruling excludes the member from taking any part. Facts: seat.",
     "ruling-needs-reason": "A ruling that applied on an earlier occasion of the matter is changed only with a reason.",
+    "interest-withdrawn": "The interest has been withdrawn as declared in error.",
+    "interest-stands": "The request to withdraw the interest was refused, or was never made.",
+    "interest-business-over": "An interest can be withdrawn only while a ruling on it can be given.",
     "ruling-unchanged": "The new ruling is the one that already applies.",
     "nothing-to-rule-on": "The matter has no open vote and no pending agenda item.",
     "ruling-own-conflict": "No one can rule on their own interest. Facts: seat.",

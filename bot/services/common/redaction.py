@@ -67,7 +67,7 @@ _PUBLIC_FIELDS = {
     "PutBrief": "decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few",
     "Answered": "answer meeting vote finding people",
     "ConflictBrief": """
-        id seat declared_by kind declared_at ruling ruled_by ruled_at asked asked_as of_member raised_by
+        id seat declared_by kind declared_at ruling ruled_by ruled_at asked asked_as of_member raised_by in_error rulers
     """,
     "Counted": "meeting seat person by how held_at answer about",
     "DeputyVote": "id person",

@@ -3,31 +3,22 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.messages import get_body
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.conflicts.abstention_told import called, called_item, tell_abstention
-from bot.services.conflicts.on_decisions import not_his_to_rule
-from bot.services.conflicts.on_items import copied, not_to_rule, open_under
-from bot.services.conflicts.own_rulings import members_decide
+from bot.services.common.refusals import refuse_unknown
+from bot.services.conflicts.ruling import check_can_rule
+from bot.services.conflicts.subjects import Subject, load_item, load_vote
 from bot.services.decisions.matter_interests import record_ruling
-from bot.services.decisions.ruling_effects import carry_out_ruling
-from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at
-from bot.services.people.on_decision import get_seat_holders
-from bot.services.people.recusals import recusals_on, recusals_on_item
-from bot.services.people.room import room_of
-from storage.facts import Act, Conflict, ItemConflict, SittingState
+from bot.services.people.presiding import Presiding
+from storage.facts import Act
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import AgendaItem
     from storage.transaction import Transaction
 
 KIND = "indirect"
@@ -57,16 +48,22 @@ class AskedToAbstain:
 
 def ask_to_abstain(tx: Transaction, command: AskToAbstain) -> AskedToAbstain | Refusal | FieldErrors:
     """Rule that a member may speak but not vote on a decision or agenda item, as if they had declared a conflict."""
-    item = tx.item(command.about)
-    if item is None:
-        return _ask_on_decision(tx, command)
-    meeting = load_meeting(tx, item.meeting)
-    item = tx.item(command.about)
-    return (
-        refuse_unknown("no-such-meeting-here")
-        if meeting is None or item is None
-        else _ask_on_item(tx, command, meeting, item)
-    )
+    subject: Subject[Any] | None = load_item(tx, command.about) or load_vote(tx, command.about)
+    if subject is None:
+        return refuse_unknown("no-such-decision")
+    seat, person, reason = command.seat, subject.find_occupant(command.seat), clean_text(command.reason, lines=True)
+    entry = replace(subject.make_entry(seat, person or "", KIND, reason), raised_by=tx.act.person)
+    if (finding := members_decide(subject.terms, seat) or check_can_rule(tx, subject, entry)) is not None:
+        return subject.refuse("ruling", finding)
+    barred = subject.load_occasion().recusals.barred({seat: person})
+    if (errors := _validate_request(subject.terms, command, person, barred)) is not None:
+        return errors
+    subject.store(entry, Presiding(person=tx.act.person))
+    subject.log("abstention-asked", {"conflict": entry.id, "of_seat": seat, "reason": tx.text(reason)})
+    subject.apply_ruling(entry, Ruling.SPEAK)
+    record_ruling(tx, subject.record, entry, Ruling.SPEAK)
+    subject.tell_abstention(entry)
+    return AskedToAbstain(about=subject.record.id, seat=seat, person=entry.declared_by)
 
 
 def _validate_request(
@@ -80,71 +77,6 @@ def _validate_request(
     return wrong_fields(errors)
 
 
-def _ask_on_decision(tx: Transaction, command: AskToAbstain) -> AskedToAbstain | Refusal | FieldErrors:
-    decision = tx.lock_decision(command.about, exclusive=True)
-    if decision is None:
-        return refuse_unknown("no-such-decision")
-    now, terms, room = tx.now(), tx.terms_on(decision), room_of(tx, decision)
-    member = get_seat_holders(tx, decision, tx.electorate(decision.id)).get(command.seat)
-    person = member if room is None else room.there.get(command.seat, member)
-    conflict = Conflict(
-        team=tx.team,
-        id=tx.new_id(),
-        decision=decision.id,
-        seat=command.seat,
-        declared_by=person or "",
-        kind=KIND,
-        nature=clean_text(command.reason, lines=True),
-        declared_at=now,
-        bars_seat=person == member,
-        raised_by=tx.act.person,
-    )
-    finding = members_decide(terms, command.seat) or not_his_to_rule(tx, decision, conflict, now)
-    if finding is not None:
-        return refuse(tx, "ruling", finding, decision)
-    if (errors := _validate_request(terms, command, person, recusals_on(tx, decision.id).seats)) is not None:
-        return errors
-    tx.add_conflict(replace(conflict, asked=tx.act.person))
-    data = {"conflict": conflict.id, "of_seat": conflict.seat, "reason": tx.text(conflict.nature)}
-    tx.log(decision.body, "slack:conflict:abstention-asked", data, decision=decision.id)
-    carry_out_ruling(tx, decision, conflict, Ruling.SPEAK, by=tx.act.person, at=now, told=conflict.declared_by)
-    record_ruling(tx, decision, conflict, Ruling.SPEAK)
-    tell_abstention(tx, get_body(tx, decision), terms, conflict, called(decision))
-    return AskedToAbstain(about=decision.id, seat=conflict.seat, person=conflict.declared_by)
-
-
-def _ask_on_item(
-    tx: Transaction, command: AskToAbstain, meeting: MeetingFacts, item: AgendaItem
-) -> AskedToAbstain | Refusal | FieldErrors:
-    now, member = tx.now(), meeting.holders.get(command.seat)
-    conflict = ItemConflict(
-        team=tx.team,
-        id=tx.new_id(),
-        body=meeting.body.id,
-        meeting=meeting.meeting.id,
-        item=item.id,
-        seat=command.seat,
-        declared_by=meeting.there.get(command.seat) or member or "",
-        kind=KIND,
-        nature=clean_text(command.reason, lines=True),
-        declared_at=now,
-        raised_by=tx.act.person,
-    )
-    if (finding := members_decide(meeting.terms, command.seat) or not_to_rule(tx, meeting, item, conflict)) is not None:
-        return refuse_at(tx, "ruling", finding, meeting)
-    barred = recusals_on_item(tx, meeting, item.id).barred({command.seat: conflict.declared_by})
-    if (errors := _validate_request(meeting.terms, command, conflict.declared_by or None, barred)) is not None:
-        return errors
-    by = tx.act.person
-    tx.add_item_conflict(replace(conflict, asked=by, ruling=Ruling.SPEAK, ruled_by=by, ruled_at=now))
-    data = {"conflict": conflict.id, "item": item.id, "of_seat": conflict.seat, "reason": tx.text(conflict.nature)}
-    tx.log(meeting.body.id, "slack:item-conflict:abstention-asked", data)
-    for decision in open_under(tx, meeting, item):
-        copy = copied(tx, decision, conflict)
-        tx.add_conflict(copy)
-        carry_out_ruling(tx, decision, copy, Ruling.SPEAK, by=by, at=now, told=conflict.declared_by)
-    record_ruling(tx, item, conflict, Ruling.SPEAK)
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)
-    tell_abstention(tx, meeting.body, meeting.terms, conflict, called_item(item))
-    return AskedToAbstain(about=item.id, seat=conflict.seat, person=conflict.declared_by)
+def members_decide(terms: Terms, seat: str) -> Finding | None:
+    """Return a finding if the terms let members decide for themselves, so the chair cannot ask them to abstain."""
+    return not_met(terms, "members-decide", "conflicts", seat=seat) if terms.conflicts.members_decide else None

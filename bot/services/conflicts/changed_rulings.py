@@ -10,9 +10,10 @@ from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, c
 from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.on_decisions import ConflictRuled, RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import ItemConflictRuled, RuleOnItem, rule_on_item
+from bot.services.conflicts.ruling import check_can_rule
 from bot.services.conflicts.standing_rulings import find_pending_entry, get_occasion, is_reason_needed
+from bot.services.conflicts.subjects import load_subject
 from bot.services.people.confidence import decision_told, item_told
-from bot.services.record.ruling_notices import find_ruler
 from storage.facts import Act, Conflict, Decision
 
 if TYPE_CHECKING:
@@ -60,7 +61,8 @@ def find_ruling_to_change(tx: Transaction, query: RulingQuery) -> RulingToChange
     if entry is None or entry.ruling is None or occasion is None or body is None:
         return None
     person = query.act.person
-    if find_ruler(tx, entry) != person:
+    subject = load_subject(tx, entry, lock=False)
+    if subject.terms.conflicts.members_decide or check_can_rule(tx, subject, entry) is not None:
         return None
     shown = decision_told(tx, occasion, person) if isinstance(occasion, Decision) else item_told(tx, occasion, person)
     return RulingToChange(

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.conflicts.items_ahead import ItemToDeclareOn, list_items
 from bot.services.interests.open_votes import OpenVote, OpenVotesQuery, check_can_declare, list_open_votes
+from bot.services.people.confidence import decision_told, item_told
 from bot.services.people.in_body import bodies_for, those_presiding
 from bot.services.people.presets import rank_committees
 from storage.facts import Act
@@ -94,6 +95,14 @@ def is_confidential(tx: Transaction, query: SubjectQuery) -> bool:
     """Return whether this vote or agenda item is confidential."""
     subject = tx.decision(query.id) or tx.item(query.id)
     return subject is not None and subject.confidential is not None
+
+
+def find_title(tx: Transaction, query: SubjectQuery) -> str:
+    """Return the title of this vote or agenda item, as the person may see it."""
+    if (decision := tx.decision(query.id)) is not None:
+        return decision_told(tx, decision, query.act.person).title
+    item = tx.item(query.id)
+    return "" if item is None else item_told(tx, item, query.act.person).title
 
 
 def find_name(tx: Transaction, query: SubjectQuery) -> str:

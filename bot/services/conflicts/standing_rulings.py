@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.item_interests import is_item_pending
 from bot.services.common.permissions import not_met
-from bot.services.matters.interests import get_interest_id
+from bot.services.matters.interests import find_entry, get_interest_id, list_entries
 from storage.facts import Conflict, Decision, DecisionState
 
 if TYPE_CHECKING:
@@ -23,17 +23,18 @@ def get_occasion(tx: Transaction, entry: Conflict | ItemConflict) -> Decision | 
 
 def find_pending_entry(tx: Transaction, entry_id: str) -> Conflict | ItemConflict | None:
     """Return the same interest's entry on an open vote or, failing that, on a pending agenda item."""
-    entry = tx.conflict(entry_id) or tx.item_conflict(entry_id)
+    entry = find_entry(tx, entry_id)
     occasion = None if entry is None else get_occasion(tx, entry)
     if entry is None or occasion is None:
         return None
-    pending = [sibling for sibling in _list_entries(tx, occasion.matter, entry) if _is_pending(tx, sibling)]
+    entries = list_entries(tx, occasion.matter, get_interest_id(entry))
+    pending = [sibling for sibling in entries if _is_pending(tx, sibling)]
     return min(pending, key=lambda sibling: (not isinstance(sibling, Conflict), sibling.id != entry_id), default=None)
 
 
 def is_reason_needed(tx: Transaction, matter: str, entry: Conflict | ItemConflict) -> bool:
     """Return whether changing a ruling needs a reason, because it applied to a vote or item that is over."""
-    entries = _list_entries(tx, matter, entry)
+    entries = list_entries(tx, matter, get_interest_id(entry))
     return entry.ruling is not None and any(sibling.ruling and not _is_pending(tx, sibling) for sibling in entries)
 
 
@@ -44,10 +45,6 @@ def check_reason(
     if reason or ruling is entry.ruling or not is_reason_needed(tx, matter, entry):
         return None
     return not_met(terms, "ruling-needs-reason", "conflicts")
-
-
-def _list_entries(tx: Transaction, matter: str, entry: Conflict | ItemConflict) -> list[Conflict | ItemConflict]:
-    return [sibling for sibling in tx.matter_conflicts(matter) if get_interest_id(sibling) == get_interest_id(entry)]
 
 
 def _is_pending(tx: Transaction, entry: Conflict | ItemConflict) -> bool:

@@ -18,6 +18,7 @@ from bot.services.people.chair_order import rank_chairs
 from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.meeting_hours import long_past
 from bot.services.people.presiding import presider, presiding_over
+from bot.services.people.recusals import list_unanswered, list_unanswered_at
 from bot.services.record.dispute_stage import still_in_dispute
 from bot.services.record.disputes import disputed
 from bot.services.record.outcomes import ended, opened_again, put_before
@@ -84,7 +85,7 @@ def find_step(tx: Transaction, meeting: MeetingFacts) -> MeetingStep:
         step.stage.value,
         step.item,
         step.decision,
-        step.conflict.id if step.conflict else "",
+        f"{step.conflict.id}{step.conflict.in_error or ''}" if step.conflict else "",
         len(tx.tabled_at(meeting.meeting.id)),
         (item.motion_text, item.motion_cost) if item and step.stage is Stage.MOTION else None,
         sorted(meeting.there.items()) if step.stage in _COUNTS_THOSE_PRESENT else None,
@@ -128,8 +129,10 @@ def _find_vote_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, vo
 
 def _find_motion_ruling(tx: Transaction, motion: Decision, meeting: MeetingFacts | None = None) -> MeetingStep | None:
     """Return the first ruling that is awaited on a motion. With `meeting`, skip those that no one present can give."""
-    for conflict in tx.conflicts(motion.id):
-        ruler = None if conflict.ruling else presiding_over(tx, motion, tx.terms_on(motion), conflict).person
+    for conflict in list_unanswered(tx, motion.id):
+        if conflict.ruling is not None and motion.closed_at is not None:
+            continue
+        ruler = presiding_over(tx, motion, tx.terms_on(motion), conflict).person
         if ruler and (meeting is None or _is_present(tx, meeting, ruler)):
             return MeetingStep(stage=Stage.RULING, decision=motion.id, conflict=conflict, actor=ruler)
     return None
@@ -186,8 +189,8 @@ def _find_business(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> 
 
 
 def _find_item_ruling(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> MeetingStep | None:
-    for conflict in tx.item_conflicts(meeting.meeting.id, item.id) if item.state is ItemState.ACCEPTED else ():
-        ruler = None if conflict.ruling else asked_to_rule(tx, meeting, conflict)
+    for conflict in list_unanswered_at(tx, meeting.meeting.id, item.id) if item.state is ItemState.ACCEPTED else ():
+        ruler = asked_to_rule(tx, meeting, conflict)
         if ruler and _is_present(tx, meeting, ruler):
             return MeetingStep(stage=Stage.RULING, conflict=conflict, actor=ruler)
     return None

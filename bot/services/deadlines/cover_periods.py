@@ -9,7 +9,7 @@ from bot.services.alternates.mandate_messages import retire_lapsed_requests
 from bot.services.alternates.offers import end_nomination, end_proxy
 from bot.services.common.messages import notify, refresh_card
 from bot.services.people.on_decision import find_expired_mandate
-from bot.services.people.ruling_requests import forward_body_requests
+from bot.services.record.awaited_rulings import forward_all_requests
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, OfferState
@@ -31,7 +31,7 @@ def update_cover(tx: Transaction, command: BeginMandates) -> bool:
     for decision, nominations in ended:
         _ask_members_again(tx, decision, nominations)
     retire_lapsed_requests(tx, command.body)
-    forward_body_requests(tx, command.body)
+    forward_all_requests(tx, command.body)
     return True
 
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.services.agenda.item_interests import apply_to_item
-from bot.services.common.messages import notify, refresh_card
+from bot.services.common.messages import refresh_card
 from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.ruling_effects import carry_out_ruling, redraw_receipts, rule_after_close, too_late_to_rule
 from bot.services.decisions.successors import can_bar_seat
@@ -20,9 +20,10 @@ from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.people.on_decision import seats_of
 from bot.services.people.presiding import Presiding, presiding_over
 from bot.services.people.ruling_requests import forward_requests
+from bot.services.record.awaited_rulings import forward_awaited
 from bot.services.record.ruling_notices import announce_earlier_ruling
 from bot.services.votes.calling import call_vote_if_opposed, start_as_vote_if_contested
-from storage.facts import Conflict, DecisionState, ItemConflict, MatterRuling
+from storage.facts import Conflict, DecisionState, InError, ItemConflict, MatterRuling
 
 if TYPE_CHECKING:
     from bot.rules.facts.record import Ruling
@@ -51,12 +52,15 @@ def record_ruling(
     if reason:
         data = {"conflict": entry.id, "interest": interest, "ruling": ruling.value, "reason": tx.text(reason)}
         tx.log(body, "slack:conflict:ruling-changed", data)
-    apply_interests(tx, matter)
+    _apply_to_open_occasions(tx, matter)
     for decision in _lock_decisions(tx, matter, DecisionState.CLOSED):
         for conflict in tx.conflicts(decision.id):
             if get_interest_id(conflict) == interest and too_late_to_rule(tx, decision, conflict, tx.now()) is None:
+                if entry.in_error is InError.AGREED:
+                    tx.mark_in_error(conflict, InError.AGREED)
                 rule_after_close(tx, decision, conflict, ruling, tx.now())
         end_due_tie(tx, EndTie(act=tx.act, decision=decision.id))  # The ruling may take the casting vote away.
+    request_rulings(tx, matter)
 
 
 def join_matters(tx: Transaction, source: str, target: str) -> None:
@@ -68,6 +72,19 @@ def join_matters(tx: Transaction, source: str, target: str) -> None:
 
 def apply_interests(tx: Transaction, matter: str) -> None:
     """Bring every vote and agenda item of a matter that is not over up to date with its interests."""
+    _apply_to_open_occasions(tx, matter)
+    request_rulings(tx, matter)
+
+
+def request_rulings(tx: Transaction, matter: str) -> None:
+    """Send each of a matter's outstanding requests to the people who can now answer it."""
+    decisions = tx.matter_decisions(matter)
+    if occasions := decisions or tx.matter_items(matter):
+        forward_requests(tx, occasions[0].body, matter)
+        forward_awaited(tx, decisions)
+
+
+def _apply_to_open_occasions(tx: Transaction, matter: str) -> None:
     for item in tx.matter_items(matter):
         apply_to_item(tx, item, announce=False)
     for decision in _lock_decisions(tx, matter, DecisionState.OPEN):
@@ -76,7 +93,6 @@ def apply_interests(tx: Transaction, matter: str) -> None:
             call_vote_if_opposed(tx, decision)
             if decision.channel is Channel.MEETING:
                 start_as_vote_if_contested(tx, decision)
-    forward_requests(tx, tx.matter_conflicts(matter))
 
 
 def _lock_decisions(tx: Transaction, matter: str, state: DecisionState) -> list[Decision]:
@@ -100,9 +116,13 @@ def apply_to_decision(tx: Transaction, decision: Decision) -> None:
             and interest.ruling
             and interest.ruled_by
             and interest.ruled_at
-            and conflict.ruling is not interest.ruling
+            and (conflict.ruling, conflict.in_error) != (interest.ruling, interest.in_error)
         ):
+            if conflict.in_error is not interest.in_error:
+                tx.mark_in_error(conflict, interest.in_error)
             carry_out_ruling(tx, decision, conflict, interest.ruling, by=interest.ruled_by, at=interest.ruled_at)
+    if added:
+        forward_requests(tx, decision.body, decision.matter)
     if added and decision.channel is Channel.REMOTE and tx.now() < (decision.closes_at or tx.now()):
         for conflict in tx.conflicts(decision.id):
             if conflict.id in added:
@@ -115,14 +135,14 @@ def _add_to_decision(tx: Transaction, decision: Decision, interest: MatterIntere
     is_alone = terms.channels[decision.channel].alone
     # No one else votes on a chair's action, so it waits for no ruling on anyone else.
     is_irrelevant = is_alone and interest.ruling is None and interest.declared_by != decision.opened_by
-    if seat not in terms.seat_ids or is_irrelevant:
+    if seat not in terms.seat_ids or is_irrelevant or interest.in_error is InError.AGREED:
         return None
     fields = copy_fields(tx, interest, is_confidential=decision.confidential is not None)
     conflict = Conflict(
         **fields, decision=decision.id, seat=seat, bars_seat=can_bar_seat(tx, decision, seat, interest.declared_by)
     )
     if interest.ruling is None and not is_alone:
-        ask_for_ruling(tx, decision, conflict)
+        store_declaration(tx, decision, conflict, presiding_over(tx, decision, terms, conflict))
         return conflict
     asked = presiding_over(tx, decision, terms, conflict).person if interest.ruling is None else None
     tx.add_conflict(replace(conflict, asked=asked))
@@ -131,17 +151,12 @@ def _add_to_decision(tx: Transaction, decision: Decision, interest: MatterIntere
     return conflict
 
 
-def ask_for_ruling(tx: Transaction, decision: Decision, conflict: Conflict) -> Presiding:
-    """Store an interest in a decision, and ask the person who presides over it to rule."""
-    presiding = presiding_over(tx, decision, tx.terms_on(decision), conflict)
-    tx.add_conflict(replace(conflict, asked=presiding.person))
+def store_declaration(tx: Transaction, decision: Decision, conflict: Conflict, ruler: Presiding) -> None:
+    """Store and log an interest in a decision that has no ruling yet, and refresh the messages that mention it."""
+    tx.add_conflict(replace(conflict, asked=ruler.person))
     facts = {"conflict": conflict.id, "seat": conflict.seat, "kind": conflict.kind}
-    data = {**facts, "nature": tx.text(conflict.nature), "asked": presiding.person, "as": presiding.as_what}
+    data = {**facts, "nature": tx.text(conflict.nature), "asked": ruler.person, "as": ruler.as_what}
     tx.log(decision.body, "slack:conflict:declared", data, decision=decision.id)
     tx.redraw(decision=decision.id, to=conflict.declared_by)
     redraw_receipts(tx, decision, conflict)
-    if presiding.person is not None:
-        request = {**facts, "as": presiding.as_what}
-        notify(tx, "conflict-ruling", decision, presiding.person, conflict.id, data=request)
     refresh_card(tx, decision)
-    return presiding

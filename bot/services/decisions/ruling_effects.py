@@ -19,7 +19,8 @@ from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
 from bot.services.people.recusals import Recusals, find_stopped_deputies, recusals_on
-from bot.services.record.awaited_rulings import awaited, redraw_ruling, redraw_rulings
+from bot.services.people.ruling_requests import redraw_requests
+from bot.services.record.awaited_rulings import awaited, redraw_rulings
 from bot.services.record.facts import CONSENSUS_ANSWERS
 from bot.services.record.outcomes import outcome_now, overtaken
 from bot.services.record.rules_input import load_facts
@@ -51,8 +52,7 @@ def carry_out_ruling(
     data = {"conflict": conflict.id, "ruling": ruling.value, "voided": list(voided), "of_seat": conflict.seat}
     tx.log(decision.body, "slack:conflict:ruled", data, decision=decision.id)
     refresh_card(tx, decision)
-    for entry in tx.conflicts(decision.id):
-        redraw_ruling(tx, decision, entry)  # each request shows its effect on the count, which has changed
+    redraw_requests(tx, decision.body, tx.conflicts(decision.id))  # Each shows its effect on the count.
     redraw_receipts(tx, decision, conflict)
     tx.redraw(key=f"matter-told:{decision.id}:{conflict.declared_by}")  # A ruling can hide a confidential proposal.
     return voided

@@ -13,7 +13,7 @@ from bot.services.common.messages import get_body
 from bot.services.common.outside_copies import select_outside
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import when_awake
-from bot.services.people.presiding import presiding_over
+from bot.services.people.presiding import list_vote_rulers
 from bot.services.record.awaited_rulings import missing_rulings
 from bot.services.record.owing_votes import list_other_deputies, owing, reminder_key, unused_proxies
 from bot.services.record.rules_input import load_facts
@@ -168,8 +168,9 @@ def queue_vote_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, sl
     if is_large := is_crowd(reminders):
         remind_all(tx, facts.decision, slot)
     for conflict in () if is_large else missing_rulings(facts):
-        if (person := presiding_over(tx, facts.decision, terms, conflict).person) is not None:
-            reminders.append(Asked("conflict-ruling", conflict.id, person, {"conflict": conflict.id}))
+        for rank, person in enumerate(list_vote_rulers(tx, facts.decision, conflict)):
+            about = f"{conflict.id}:{person}" if rank else conflict.id
+            reminders.append(Asked("conflict-ruling", about, person, {"conflict": conflict.id}))
     for reminder in select_direct(tx, reminders) if is_large else reminders:
         queue_vote_reminder(tx, facts.decision, reminder, slot, _choose_send_time(tx, facts.decision, reminder.person))
     return len(reminders)

@@ -13,7 +13,7 @@ from bot.services.decisions.signature import signatories
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, on_decision
 from bot.services.duties.disputed_results import list_dispute_tasks
 from bot.services.people.places import in_charge
-from bot.services.people.presiding import presider, presiding_over
+from bot.services.people.presiding import list_vote_rulers, presider
 from bot.services.people.seats import seated_under
 from bot.services.record.approvals import APPROVAL, approvals_missing
 from bot.services.record.awaited_rulings import answered, awaited, to_rule, unanswered
@@ -83,8 +83,8 @@ def _list_decision_duties(here: BodyThatDay, terms: Terms, facts: DecisionFacts)
         yield _build_signature_duty(here, terms, facts)
     pending = answered(here.tx, facts)
     for conflict in awaited(here.tx, facts):
-        person = presiding_over(here.tx, decision, terms, conflict).person
-        owners = () if person is None else (person,)
+        if not (owners := list_vote_rulers(here.tx, decision, conflict)):
+            continue
         since = None if pending is None else pending.answer.at
         duty = _build_duty(here, decision, "rule-after-close", owners, terms.conflicts.clause, asked=since)
         key, ruling = f"{duty.name}:{decision.id}:{conflict.id}", to_rule(here.tx, facts, conflict.id)

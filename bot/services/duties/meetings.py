@@ -23,6 +23,7 @@ from bot.services.duties.calendar import dated
 from bot.services.duties.duty import NO_DAY
 from bot.services.duties.owners import MEMBERS
 from bot.services.people.at_meeting import days_off
+from bot.services.people.recusals import list_declared_at
 from storage.facts import ItemKind, MandateKind, MinutesState, SittingState
 
 if TYPE_CHECKING:
@@ -108,7 +109,7 @@ def _build_declare_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | 
         return None
     nil_returns = here.tx.nothing_declared(meeting.id)
     answered = {person for answer in nil_returns for person in (answer.person, here.holders.get(answer.seat))}
-    answered |= {conflict.declared_by for conflict in here.tx.item_conflicts(meeting.id) if not conflict.raised_by}
+    answered |= {conflict.declared_by for conflict in list_declared_at(here.tx, meeting.id)}
     silent = tuple(person for person in here.members if person not in answered)
     if not silent:
         return None

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import asks_for_authority
+from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
-from bot.services.agenda.items import too_late
 from bot.services.bodies.appointing_rights import has_lapsed
 from bot.services.bodies.handovers import seconders
 from bot.services.common.cover import list_cover_requests
@@ -17,12 +17,14 @@ from bot.services.duties.meetings import LAST
 from bot.services.duties.reading_ahead import find_matter, list_occasion_ids
 from bot.services.people.address_checks import list_confirmers, list_waiting
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.item_rulings import asked_to_rule
+from bot.services.people.item_rulings import is_open_to_ruling
+from bot.services.people.presiding import list_item_rulers
+from bot.services.people.recusals import list_unanswered_at
 from bot.services.people.unconfirmed_alternates import doubted
 from bot.services.petitions.single_requests import list_answerers
 from bot.services.record.matter_questions import list_possible_reviewers, select_reviewers
 from bot.services.setup.checks import others, terms_of
-from storage.facts import DraftState, ItemKind, MandateKind, SittingState
+from storage.facts import DraftState, ItemState, MandateKind, SittingState
 from storage.facts.proposals import BY_MEETING
 
 if TYPE_CHECKING:
@@ -41,7 +43,7 @@ def on_offers(here: BodyThatDay) -> Iterator[Duty]:
     yield from _list_proposal_duties(here)
     for meeting in here.meetings:
         sitting = here.sittings.get(meeting.id)
-        if sitting is not None and sitting.state in OPEN:
+        if sitting is not None and (sitting.state in OPEN or _may_have_ratified(here, meeting)):
             yield from _rulings(here, meeting)
     for meeting in [held for held in here.meetings if _has_begun(here, held)][-LAST:]:
         yield from _list_deputy_checks(here, meeting)
@@ -128,23 +130,36 @@ def _list_cover_requests(here: BodyThatDay) -> Iterator[Duty]:
             )
 
 
+def _may_have_ratified(here: BodyThatDay, meeting: Meeting) -> bool:
+    """Return whether a decision from before a meeting has no ratification recorded, which a ruling could hold up."""
+    return any(
+        decision.closed_at is not None
+        and decision.closed_at <= meeting.held_at
+        and decision.outcome is not None
+        and Waiting.RATIFICATION in decision.outcome.waiting_for
+        and here.tx.ratification(decision.id) is None
+        for decision in here.tx.unsettled(here.body.id)
+    )
+
+
 def _rulings(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
     """Yield a duty to rule on each interest declared in an agenda item, until the item has been taken."""
-    waiting = [conflict for conflict in here.tx.item_conflicts(meeting.id) if conflict.ruling is None]
+    waiting = list_unanswered_at(here.tx, meeting.id)
     facts = load_meeting(here.tx, meeting.id, lock=False) if waiting else None
     if facts is None:
         return
     items = {item.id: item for item in here.tx.items(meeting.id)}
     for conflict in waiting:
         item = items[conflict.item]
-        if item.kind is not ItemKind.RATIFICATION and too_late(facts, item) is not None:
+        if item.state is ItemState.NOT_TAKEN or not is_open_to_ruling(here.tx, facts, item, conflict):
             continue
-        person = asked_to_rule(here.tx, facts, conflict)
+        if not (rulers := list_item_rulers(here.tx, facts, conflict)):
+            continue
         yield here.owed(
             "rule-on-item",
             conflict.id,
             max(here.day(meeting.held_at), here.day(conflict.declared_at)),
-            () if person is None else (person,),
+            rulers,
             "rule-on-item",
             since=conflict.declared_at,
             subject=conflict.id,

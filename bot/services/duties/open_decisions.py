@@ -7,8 +7,10 @@ from typing import TYPE_CHECKING, Unpack
 
 from bot.services.duties.body_that_day import on_decision
 from bot.services.duties.duty import IS_URGENT, NO_DAY
+from bot.services.matters.interests import awaits_answer
 from bot.services.people.attendance import load_attendance_list
-from bot.services.people.presiding import presider, presiding_over
+from bot.services.people.presiding import list_vote_rulers, presider
+from bot.services.people.recusals import list_unanswered
 from bot.services.people.seats import seated_under
 from bot.services.record.awaited_rulings import to_rule
 from bot.services.record.owing_votes import act_owed, list_other_deputies, owing, unused_proxies
@@ -48,7 +50,7 @@ def on_open(here: BodyThatDay) -> Iterator[Duty]:
 def _has_overdue_answer(here: BodyThatDay, decision: Decision) -> bool:
     """Return whether a ruling, or the answer to an offer, is overdue. Nothing else can be while a vote is open."""
     tx = here.tx
-    asked = [conflict.declared_at for conflict in tx.conflicts(decision.id) if conflict.ruling is None]
+    asked = [conflict.declared_at for conflict in list_unanswered(tx, decision.id) if conflict.ruling is None]
     asked += [offer.nominated_at for offer in tx.nominations(decision=decision.id) if offer.state is OfferState.OFFERED]
     asked += [offer.lodged_at for offer in tx.proxies(decision.id) if offer.state is OfferState.OFFERED]
     return bool(asked) and here.end(here.within(min(asked))) <= here.now
@@ -62,11 +64,8 @@ def _list_involved(tx: Transaction, terms: Terms, decision: Decision) -> Iterato
     yield from (proxy.holder_person for proxy in tx.proxies(decision.id))
     if (tabled := tx.tabled(decision.id)) is not None:
         yield from load_attendance_list(tx, tabled.meeting).listed.values()
-    yield from (
-        presiding_over(tx, decision, terms, conflict).person
-        for conflict in tx.conflicts(decision.id)
-        if not conflict.ruling
-    )
+    for conflict in list_unanswered(tx, decision.id):
+        yield from list_vote_rulers(tx, decision, conflict)
 
 
 def _list_vote_duties(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Duty]:
@@ -98,10 +97,9 @@ def _get_ladder(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Ladder
 
 def _list_ruling_duties(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Duty]:
     for conflict in facts.conflicts:
-        if conflict.ruling is None:
-            person = presiding_over(here.tx, facts.decision, terms, conflict).person
-            by = _answer_deadline(here, facts, conflict.declared_at)
-            owners = () if person is None else (person,)
+        if awaits_answer(conflict) and (owners := list_vote_rulers(here.tx, facts.decision, conflict)):
+            closes = facts.decision.closes_at or NO_DAY
+            by = closes if conflict.ruling else _answer_deadline(here, facts, conflict.declared_at)
             duty = _build_duty(
                 here, facts, "rule-on-conflict", owners, by, about=conflict.id, clause=terms.conflicts.clause
             )

@@ -11,6 +11,7 @@ from bot.services.common.permissions import check_timing
 from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_for
 from bot.services.people.on_decision import right_to_vote
+from bot.services.people.recusals import has_declared
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -57,7 +58,7 @@ def list_open_votes(tx: Transaction, query: OpenVotesQuery) -> tuple[OpenVote, .
             title=decision_told(tx, decision, person).title,
             committee=body.name,
             own_ruling=tx.terms_on(decision).conflicts.members_decide,
-            declared=any(conflict.declared_by == person for conflict in tx.conflicts(decision.id)),
+            declared=has_declared(tx, decision.id, person),
             body=body.id,
             confidential=decision.confidential is not None,
         )

@@ -18,7 +18,7 @@ from bot.services.matters.interests import get_interest_id
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.people.in_body import acting_in, bodies_for, members, roles_in, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
-from storage.facts import Act, Conflict
+from storage.facts import Act, Conflict, InError
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -217,10 +217,11 @@ class DeclaredOn:
 
 def declared_on(tx: Transaction, body: Body) -> tuple[DeclaredOn, ...]:
     """List the committee's declarations, newest first. An interest appears once for each ruling that it has had."""
-    entries: dict[tuple[str, Ruling | None], Conflict | ItemConflict] = {}
+    entries: dict[tuple[str, Ruling | InError | None], Conflict | ItemConflict] = {}
     stored: list[Conflict | ItemConflict] = [*tx.item_conflicts_of(body.id), *tx.conflicts_of(body.id)]
     for entry in sorted(stored, key=lambda entry: entry.interest is not None):
-        entries.setdefault((get_interest_id(entry), entry.ruling), entry)
+        answer = InError.AGREED if entry.in_error is InError.AGREED else entry.ruling
+        entries.setdefault((get_interest_id(entry), answer), entry)
     ruled = {interest for interest, ruling in entries if ruling is not None}
     described = (
         _describe(tx, entry) for (interest, ruling), entry in entries.items() if ruling or interest not in ruled

@@ -8,6 +8,7 @@ from bot.rules.terms.interests import concerns
 from bot.services.common.messages import notify
 from bot.services.interests.form import day_in, stands
 from bot.services.people.on_decision import get_seat_holders
+from bot.services.people.recusals import has_declared
 from storage.facts import DecisionState, OfferState
 
 if TYPE_CHECKING:
@@ -80,7 +81,7 @@ def _suggest_all(tx: Transaction, decision: Decision, interests: tuple[Interest,
 
 def _suggest(tx: Transaction, decision: Decision, interest: Interest, seat: str, person: str) -> bool:
     """Send the reminder once. Return False if the person has already declared an interest in this decision."""
-    if any(conflict.declared_by == person for conflict in tx.conflicts(decision.id)):
+    if has_declared(tx, decision.id, person):
         return False
     data = {
         "interest": interest.id,

@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from storage.facts import InError
+
 if TYPE_CHECKING:
     from datetime import datetime
 
@@ -32,6 +34,7 @@ class MatterInterest:
     ruled_at: datetime | None = None
     reason: str = ""
     """Why an earlier ruling was changed to this one."""
+    in_error: InError | None = None
 
     @property
     def recuses(self) -> bool:
@@ -52,12 +55,36 @@ def list_interests(tx: Transaction, matter: str) -> tuple[MatterInterest, ...]:
             interests[interest.id] = _with_ruling(interest, entry)
     for ruling in tx.matter_rulings(matter):
         interests[ruling.interest] = replace(_with_ruling(interests[ruling.interest], ruling), reason=ruling.reason)
+    for withdrawn in {get_interest_id(entry) for entry in entries if entry.in_error is InError.AGREED}:
+        interest = interests[withdrawn]
+        # An earlier vote can still turn out to need a ruling. If that bars the member, the interest applies again.
+        interests[withdrawn] = replace(interest, in_error=None if interest.recuses else InError.AGREED)
     return tuple(interests.values())
 
 
 def list_ruled_out(tx: Transaction, matter: str) -> frozenset[str]:
     """Return the people whom a ruling on their own interest stops from voting on a matter."""
     return frozenset(interest.declared_by for interest in list_interests(tx, matter) if interest.recuses)
+
+
+def find_interest(tx: Transaction, matter: str, entry: Conflict | ItemConflict) -> MatterInterest:
+    """Return how an entry's interest stands now. The entry itself stops changing once its occasion is over."""
+    same = (interest for interest in list_interests(tx, matter) if interest.id == get_interest_id(entry))
+    return next(same, None) or _as_interest(entry)
+
+
+def list_entries(tx: Transaction, matter: str, interest: str) -> list[Conflict | ItemConflict]:
+    """Return each occasion's entry for one interest: those on agenda items, then those on votes, oldest first."""
+    return [entry for entry in tx.matter_conflicts(matter) if get_interest_id(entry) == interest]
+
+
+def find_entry(tx: Transaction, entry_id: str) -> Conflict | ItemConflict | None:
+    return tx.conflict(entry_id) or tx.item_conflict(entry_id)
+
+
+def awaits_answer(entry: Conflict | ItemConflict) -> bool:
+    """Return whether an interest needs a ruling, or an answer to the request to withdraw it."""
+    return entry.ruling is None or entry.in_error is InError.ASKED
 
 
 def get_interest_id(entry: Conflict | ItemConflict) -> str:
@@ -78,4 +105,5 @@ def _as_interest(entry: Conflict | ItemConflict) -> MatterInterest:
         nature=entry.nature,
         declared_at=entry.declared_at,
         raised_by=entry.raised_by,
+        in_error=entry.in_error,
     )

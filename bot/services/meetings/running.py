@@ -42,6 +42,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.meeting_notices import show_as_over
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import A_WORD, decided_under, ended, led_to, list_motions
 from bot.services.record.ratification_meetings import name_next_meeting
@@ -261,6 +262,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
 def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> None:
     """Post a summary in the channel, announce the draft minutes, and send the secretariat the minutes as files."""
     announce_at(tx, "meeting-over", meeting)
+    redraw_item_requests(tx, meeting)
     secretariat = tx.officers(meeting.body.id, SECRETARIAT)
     for person in dict.fromkeys((closer, *secretariat)):
         tell_at(tx, "minutes-ready", meeting, person)

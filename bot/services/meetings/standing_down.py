@@ -23,6 +23,7 @@ from bot.services.people.at_meeting import (
     tell_at,
 )
 from bot.services.people.meeting_notices import noticed, show_as_over
+from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
 from storage.facts import Act, Agreement, Consent, SittingState
 from storage.queries.inbox import service_result
@@ -89,6 +90,7 @@ def _cancel_meeting(tx: Transaction, meeting: MeetingFacts, required: tuple[str,
     tx.log(meeting.body.id, "slack:meeting:stood-down", {"meeting": meeting.meeting.id, "reason": reason})
     announce_at(tx, "meeting-stood-down", meeting)
     show_as_over(tx, meeting)
+    redraw_item_requests(tx, meeting)
     guests = (invitation.person for invitation in tx.invitations(meeting.meeting.id))
     for person in dict.fromkeys((*noticed(tx, meeting), *guests)):
         tell_at(tx, "meeting-stood-down", meeting, person)

@@ -8,21 +8,15 @@ from bot.services.common.cover import list_current_cover, list_meeting_cover
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.occasion import list_named_deputies
-from bot.services.people.presiding import find_away
+from bot.services.people.presiding import find_away, rank_officers
 from storage.transaction import Transaction
 
 
 def rank_chairs(meeting: MeetingFacts, people: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
-    """Return each (seat, person) who takes the chair without being chosen by the meeting, in order.
-
-    The office holders come first, in person, and then the Chair's nominated member or deputy.
-    """
-    terms, places = meeting.terms, list(people)
+    """Return each (seat, person) among these who takes the chair without being chosen by the meeting, in order."""
+    places, presiding = list(people), meeting.sitting.presiding
     members = {seat: person for seat, person in places if person == meeting.holders.get(seat)}
-    nominated = meeting.put_there & {meeting.sitting.presiding}
-    ranked = [(seat, members[seat]) for seat in (*terms.may_preside, *nominated) if seat in members]
-    ranked += [place for seat in terms.may_preside if seat != terms.vice_chair for place in places if place[0] == seat]
-    return list(dict.fromkeys(ranked))
+    return rank_officers(meeting.terms, members, places, presiding if presiding in meeting.put_there else "")
 
 
 def find_absentees(tx: Transaction, meeting: MeetingFacts) -> set[str]:

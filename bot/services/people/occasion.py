@@ -10,11 +10,11 @@ from bot.services.common.cover import list_cover_at, list_meeting_cover
 from bot.services.people.at_meeting import named_for
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.recusals import Recusals, recusals_on, recusals_on_item
+from bot.services.people.recusals import Recusals, find_interested, recusals_on, recusals_on_item
 from bot.services.people.room import room_of
 from bot.services.people.seats import seated_under
 from bot.services.people.unconfirmed_alternates import unsent
-from storage.facts import Decision, MandateKind, OfferState
+from storage.facts import Decision, MandateKind, OfferState, PlaceKind
 from storage.transaction import Transaction
 
 
@@ -31,8 +31,10 @@ class Occasion:
     chair: tuple[str, str] | None
     deputies: tuple[tuple[str, str], ...]
     powerless: frozenset[tuple[str, str]]
-    """The deputies who are unconfirmed, or who cover for their member today but not on this occasion."""
+    """Those who are unconfirmed, cover today but not on this occasion, or attended in a role that has since ended."""
     recusals: Recusals
+    interested: frozenset[str]
+    """The people whose interest in the matter rules them out or awaits a ruling."""
 
     @classmethod
     def for_vote(cls, tx: Transaction, decision: Decision, terms: Terms, chair: tuple[str, str] | None) -> Occasion:
@@ -45,27 +47,43 @@ class Occasion:
             present=None if room is None else frozenset(room.there.values()),
             chair=chair,
             deputies=tuple((named.seat, named.person) for named in nominations if named.state is OfferState.ACCEPTED),
-            powerless=frozenset() if room is None else unsent(tx, room.meeting),
+            powerless=frozenset() if room is None else _find_powerless(tx, decision.body, room.meeting, room.there),
             recusals=recusals_on(tx, decision.id),
+            interested=find_interested(tx, decision),
         )
 
     @classmethod
     def for_item(cls, tx: Transaction, meeting: MeetingFacts, item: str) -> Occasion:
         meeting, body = meeting.at_item(item), meeting.body.id
+        listed = next((row for row in tx.items(meeting.meeting.id) if row.id == item), None)
         acting = [(seat, person) for seat, person in meeting.there.items() if person != meeting.holders.get(seat)]
         deputies = [*acting, *list_named_deputies(tx, meeting)]
         today = [(cover.seat, cover.person) for cover in list_cover_at(tx, body, tx.now(), MandateKind.ALTERNATE)]
         return cls(
             body=body,
             terms=meeting.terms,
-            holders=meeting.holders,
+            holders=meeting.in_post,
             secretaries=tuple(tx.officers(body, SECRETARIAT)),
             present=None if meeting.sitting.began_at is None else frozenset(meeting.there.values()),
             chair=None if meeting.presider is None else (meeting.chair_seat, meeting.presider),
             deputies=tuple(dict.fromkeys((*deputies, *today))),
-            powerless=unsent(tx, meeting.meeting.id) | frozenset(today).difference(deputies),
+            powerless=_find_powerless(tx, body, meeting.meeting.id, meeting.there)
+            | frozenset(today).difference(deputies),
             recusals=recusals_on_item(tx, meeting, item),
+            interested=frozenset() if listed is None else find_interested(tx, listed),
         )
+
+
+def _find_powerless(tx: Transaction, body: str, meeting: str, present: Mapping[str, str]) -> frozenset[tuple[str, str]]:
+    """Return the unconfirmed deputies at a meeting, and those who attended as or for a member who has since left."""
+    holders = tx.holders(body)
+    others = {(seat, person) for seat, person in present.items() if person != holders.get(seat)}
+    sitting = tx.sitting(meeting) if others else None
+    if sitting is None or sitting.began_at is None:
+        return unsent(tx, meeting)
+    ended = (post for post in tx.appointments(body) if post.ended_at and post.ended_at >= sitting.began_at)
+    vacated = {post.place for post in ended if post.kind is PlaceKind.SEAT and post.person != holders.get(post.place)}
+    return unsent(tx, meeting) | {(seat, person) for seat, person in others if seat in vacated}
 
 
 def list_named_deputies(tx: Transaction, meeting: MeetingFacts) -> list[tuple[str, str]]:

@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.record import Channel, Ruling
+from bot.rules.facts.record import Channel
 from bot.services.common.cover import list_cover_at
 from bot.services.people.occasion import Occasion
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.recusals import Recusals, recusals
+from bot.services.people.recusals import Recusals, find_recusal_range
 from bot.services.people.seats import seated_under
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Collection, Iterable, Mapping
 
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
@@ -43,24 +43,18 @@ def presider(tx: Transaction, decision: Decision, terms: Terms) -> Presider | No
 
     After the close, prefer someone whom no pending ruling could bar, because a casting vote is given only once.
     """
-    conflicts = tx.conflicts(decision.id)
-    unruled = [entry for entry in conflicts if entry.ruling is None] if decision.state is DecisionState.CLOSED else []
-    supposed = (*conflicts, *(replace(entry, ruling=Ruling.WITHDRAW) for entry in unruled))
-    free = _find_free_presider(tx, decision, terms, recusals(supposed)) if unruled else None
-    return free or _find_free_presider(tx, decision, terms, recusals(conflicts))
+    ruled, at_worst = find_recusal_range(tx, decision.id)
+    is_in_doubt = decision.state is DecisionState.CLOSED and at_worst != ruled
+    free = _find_free_presider(tx, decision, terms, at_worst) if is_in_doubt else None
+    return free or _find_free_presider(tx, decision, terms, ruled)
 
 
 def _find_free_presider(tx: Transaction, decision: Decision, terms: Terms, ruled: Recusals) -> Presider | None:
     holders = seated_under(tx, decision.body, terms)
     there = presides_there(tx, decision)
     barred = ruled.barred({**holders, **dict([there] if there else [])})
-    if there is not None and there[0] not in barred:
-        return Presider(seat=there[0], person=there[1])
-    for seat in terms.may_preside:
-        person = holders.get(seat)
-        if person is not None and seat not in barred:
-            return Presider(seat=seat, person=person)
-    return None
+    places = (*filter(None, [there]), *rank_officers(terms, holders))
+    return next((Presider(seat=seat, person=person) for seat, person in places if seat not in barred), None)
 
 
 def in_the_chair(tx: Transaction, meeting: str) -> tuple[str, str] | None:
@@ -94,23 +88,34 @@ def choose_ruler(occasion: Occasion, interest: Conflict | ItemConflict) -> Presi
     return next(first_asked, able[0] if able else Presiding(person=None))
 
 
-def _list_eligible(occasion: Occasion, interest: Conflict | ItemConflict | None = None) -> list[Presiding]:
-    """List who could rule: the meeting's chair, the Chair, the Vice Chair, the Chair's deputy, then the secretaries.
+def rank_officers(
+    terms: Terms, members: Mapping[str, str | None], deputies: Collection[tuple[str, str]] = (), nominated: str = ""
+) -> list[tuple[str, str]]:
+    """Return (seat, person) for the Chair, the Vice Chair, the Chair's nominated member, then the Chair's deputy.
 
-    Members and deputies who are present come first. No one rules if they declared the interest, hold or act in its
-    seat, or are recused. Nor does an unconfirmed deputy, because a ruling can remove votes.
+    This is the order in which people take the chair, and in which its duties pass.
+    """
+    ranked = [(seat, person) for seat in (*terms.may_preside, nominated) if (person := members.get(seat))]
+    chairs = (seat for seat in terms.may_preside if seat != terms.vice_chair)
+    return list(dict.fromkeys([*ranked, *(place for seat in chairs for place in deputies if place[0] == seat)]))
+
+
+def _list_eligible(occasion: Occasion, interest: Conflict | ItemConflict | None = None) -> list[Presiding]:
+    """List who could rule: the meeting's chair, the officers in order, then the secretaries.
+
+    Members and deputies who are present come first. No one rules if they, or the member for whom they act, have an
+    interest that no ruling has cleared. Nor does an unconfirmed deputy, because a ruling can remove votes.
     """
     terms, holders = occasion.terms, occasion.holders
-    barred = occasion.recusals.seats.union([interest.seat] if interest else [])
-    never = {None, *occasion.recusals.people, *map(holders.get, barred)}
+    barred, never = occasion.recusals.seats, occasion.recusals.people
     if interest is not None:
-        never |= {interest.declared_by, *(person for seat, person in occasion.deputies if seat == interest.seat)}
-    officers = [*filter(None, [occasion.chair]), *((seat, holders.get(seat)) for seat in terms.may_preside)]
-    places = [(seat, person, _get_office(terms, seat)) for seat, person in officers]
-    places += [(seat, person, "alternate") for seat, person in occasion.deputies if seat == terms.chair]
+        barred |= {interest.seat, *(seat for seat, person in holders.items() if person in occasion.interested)}
+        never |= {interest.declared_by, *occasion.interested}
+        never |= {person for seat, person in occasion.deputies if seat == interest.seat}
+    never |= {person for seat in barred if (person := holders.get(seat))}
     rulers = [
-        Presiding(person=person, as_what=role)
-        for seat, person, role in places
+        Presiding(person=person, as_what=_get_capacity(occasion, seat, person))
+        for seat, person in (*filter(None, [occasion.chair]), *rank_officers(terms, holders, occasion.deputies))
         if seat not in barred and (seat, person) not in occasion.powerless
     ]
     rulers.sort(key=lambda ruler: _is_absent(occasion, ruler))
@@ -122,7 +127,7 @@ def _is_absent(occasion: Occasion, ruler: Presiding) -> bool:
     return occasion.present is not None and ruler.as_what != SECRETARIAT and ruler.person not in occasion.present
 
 
-def _list_rulers(tx: Transaction, occasion: Occasion, interest: Conflict | ItemConflict) -> tuple[str, ...]:
+def list_rulers(tx: Transaction, occasion: Occasion, interest: Conflict | ItemConflict) -> tuple[str, ...]:
     """Return who rules and, if they are away between meetings, the next in order who is not.
 
     That second person answers a request. They can't ask anyone to abstain, or change someone else's ruling.
@@ -150,7 +155,7 @@ def presiding_over(tx: Transaction, decision: Decision, terms: Terms, conflict: 
 def list_vote_rulers(tx: Transaction, decision: Decision, conflict: Conflict) -> tuple[str, ...]:
     """Return everyone who is asked, and allowed, to rule on an interest in a vote."""
     occasion = Occasion.for_vote(tx, decision, tx.terms_on(decision), presides_there(tx, decision))
-    return _list_rulers(tx, occasion, conflict)
+    return list_rulers(tx, occasion, conflict)
 
 
 def list_vote_chairs(tx: Transaction, decision: Decision) -> tuple[str, ...]:
@@ -164,9 +169,11 @@ def list_vote_chairs(tx: Transaction, decision: Decision) -> tuple[str, ...]:
 
 def list_item_rulers(tx: Transaction, meeting: MeetingFacts, conflict: ItemConflict) -> tuple[str, ...]:
     """Return everyone who is asked, and allowed, to rule on an interest in an agenda item."""
-    return _list_rulers(tx, Occasion.for_item(tx, meeting, conflict.item), conflict)
+    return list_rulers(tx, Occasion.for_item(tx, meeting, conflict.item), conflict)
 
 
-def _get_office(terms: Terms, seat: str) -> str:
-    office = terms.seat(seat).office if seat in terms.seat_ids else None
+def _get_capacity(occasion: Occasion, seat: str, person: str) -> str:
+    if person != occasion.holders.get(seat) and (seat, person) != occasion.chair:
+        return "alternate"
+    office = occasion.terms.seat(seat).office if seat in occasion.terms.seat_ids else None
     return office.value if office is not None else ""

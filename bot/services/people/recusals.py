@@ -1,4 +1,4 @@
-"""Work out which seats and people are barred from a decision by rulings on declared interests."""
+"""Say who has declared an interest in a vote or an agenda item, who is ruled out, and what awaits a ruling."""
 
 from __future__ import annotations
 
@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
 from bot.services.matters.entries import choose_seat
-from storage.facts import Conflict
+from bot.services.matters.interests import awaits_answer, list_interests
+from storage.facts import AgendaItem, Conflict, Decision, DecisionState, InError, ItemKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -68,9 +69,71 @@ def recusals_on(tx: Transaction, decision: str) -> Recusals:
     return recusals(tx.conflicts(decision))
 
 
+def find_recusal_range(tx: Transaction, decision: str) -> tuple[Recusals, Recusals]:
+    """Return who is barred from a decision now, and who would be if every pending ruling were a recusal."""
+    entries = tx.conflicts(decision)
+    return recusals(entries), recusals(
+        entry if entry.ruling else replace(entry, ruling=Ruling.WITHDRAW) for entry in entries
+    )
+
+
 def recusals_on_item(tx: Transaction, meeting: MeetingFacts, item: str) -> Recusals:
     """Return the seats and people that are barred from the agenda item with this ID."""
     return recusals(as_conflict(meeting, entry) for entry in tx.item_conflicts(meeting.meeting.id, item))
+
+
+def list_unanswered(tx: Transaction, decision: str) -> list[Conflict]:
+    """Return the interests in a vote that need a ruling, or an answer to the request to withdraw them."""
+    return [entry for entry in tx.conflicts(decision) if awaits_answer(entry)]
+
+
+def list_unanswered_at(tx: Transaction, meeting: str, item: str | None = None) -> list[ItemConflict]:
+    """Return the same for a meeting's agenda items, or for one of them."""
+    return [entry for entry in tx.item_conflicts(meeting, item) if awaits_answer(entry)]
+
+
+def has_declared(tx: Transaction, decision: str, person: str) -> bool:
+    """Return whether a person has an interest in a vote that has not been withdrawn."""
+    return any(entry.declared_by == person and entry.in_error is not InError.AGREED for entry in tx.conflicts(decision))
+
+
+def list_declared_at(tx: Transaction, meeting: str) -> list[ItemConflict]:
+    """Return the interests that people have declared for a meeting themselves, and have not withdrawn."""
+    return [
+        entry for entry in tx.item_conflicts(meeting) if not entry.raised_by and entry.in_error is not InError.AGREED
+    ]
+
+
+def list_asked_about(tx: Transaction, decision: str, seat: str) -> set[str]:
+    """Return the people who were asked to rule on a seat's interests, or did so. They can't deputise in it."""
+    entries = (entry for entry in tx.conflicts(decision) if entry.seat == seat)
+    return {person for entry in entries for person in (entry.asked, entry.ruled_by) if person}
+
+
+def find_interested(tx: Transaction, subject: Decision | AgendaItem) -> frozenset[str]:
+    """Return the people whose interest in the matter rules them out or still awaits a ruling.
+
+    An open vote and an ordinary item have an entry for every interest, which saves reading the whole matter.
+    """
+    interests: Iterable[Conflict | ItemConflict | MatterInterest]
+    if isinstance(subject, Decision):
+        is_complete, interests = subject.state is DecisionState.OPEN, tx.conflicts(subject.id)
+    else:
+        is_complete, interests = subject.kind is ItemKind.MATTER, tx.item_conflicts(subject.meeting, subject.id)
+    if not is_complete:
+        interests = list_interests(tx, subject.matter)
+    return frozenset(interest.declared_by for interest in interests if interest.ruling is not Ruling.TAKE_PART)
+
+
+def is_barred_from_speaking(tx: Transaction, decision: str, seat: str, person: str, *, acting: bool) -> bool:
+    """Return whether a ruling keeps a person out of a vote's discussion, as a seat's member or, if `acting`, deputy."""
+    for conflict in tx.conflicts(decision):
+        is_own = conflict.declared_by == person and conflict.bars_person
+        if conflict.ruling is Ruling.SEND_ALTERNATE and is_own and not acting:
+            return True
+        if conflict.ruling is Ruling.WITHDRAW and (is_own or (conflict.seat == seat and conflict.bars_seat)):
+            return True
+    return False
 
 
 def as_conflict(meeting: MeetingFacts, interest: MatterInterest | ItemConflict) -> Conflict:

@@ -4,42 +4,45 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from bot.services.common.messages import notify, notify_about_body
-from bot.services.matters.interests import get_interest_id
+from bot.services.common.messages import is_decided_alone, notify, notify_about_body
+from bot.services.matters.interests import awaits_answer, get_interest_id
 from bot.services.people.at_meeting import load_meeting, open_at
 from bot.services.people.confidence import item_told
+from bot.services.people.item_rulings import is_open_to_ruling
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.occasion import Occasion
 from bot.services.people.presiding import list_item_rulers, list_vote_rulers
-from storage.facts import AgendaItem, Conflict, Decision, DecisionState, ItemConflict, ItemState, SittingState
+from storage.facts import AgendaItem, Conflict, Decision, DecisionState, InError, ItemConflict
 from storage.transaction import Transaction
 
-MAX_OPEN_VOTES = 200
 
-
-def forward_requests(tx: Transaction, entries: Iterable[Conflict | ItemConflict]) -> None:
-    """Send each outstanding request to anyone who can now rule on it and has not had it."""
+def forward_requests(tx: Transaction, body: str, matter: str) -> None:
+    """Send a matter's outstanding requests to anyone who can now answer and has not had them. Refresh the others."""
+    entries = tx.matter_conflicts(matter)
+    redraw_requests(tx, body, entries)
     on_votes: set[tuple[str, str]] = set()
-    waiting = (entry for entry in entries if entry.ruling is None)
-    for entry in sorted(waiting, key=lambda entry: isinstance(entry, ItemConflict)):
+    for entry in sorted(filter(awaits_answer, entries), key=lambda entry: isinstance(entry, ItemConflict)):
         if isinstance(entry, ItemConflict):
             _forward_on_item(tx, entry, on_votes)
-        elif (decision := tx.decision(entry.decision)) is not None and decision.state is DecisionState.OPEN:
+        elif (decision := tx.decision(entry.decision)) is not None and _is_taking_rulings(tx, decision):
             for person in list_vote_rulers(tx, decision, entry):
                 on_votes.add((get_interest_id(entry), person))
-                if person != entry.asked:
-                    notify(tx, "conflict-ruling", decision, person, entry.id, data={"conflict": entry.id})
+                send_vote_request(tx, decision, entry, person)
+
+
+def _is_taking_rulings(tx: Transaction, decision: Decision) -> bool:
+    """A closed vote asks only for the rulings that its result depends on, and a chair's action closes at once."""
+    return decision.state is DecisionState.OPEN and not is_decided_alone(tx, decision)
 
 
 def _forward_on_item(tx: Transaction, entry: ItemConflict, on_votes: set[tuple[str, str]]) -> None:
     """`on_votes` holds (interest, person) for the requests on open votes, whose answer also settles the item."""
     item, meeting = tx.item(entry.item), load_meeting(tx, entry.meeting, lock=False)
-    if item is None or meeting is None or item.state not in (ItemState.PROPOSED, ItemState.ACCEPTED):
+    if item is None or meeting is None or not is_open_to_ruling(tx, meeting, item, entry):
         return
-    if meeting.sitting.state in (SittingState.CALLED, SittingState.SITTING):
-        for person in list_item_rulers(tx, meeting, entry):
-            if person != entry.asked and (get_interest_id(entry), person) not in on_votes:
-                send_item_request(tx, meeting, item, entry, person)
+    for person in list_item_rulers(tx, meeting, entry):
+        if (get_interest_id(entry), person) not in on_votes:
+            data = describe_item_request(tx, meeting, item, entry, person)
+            notify_about_body(tx, "item-ruling", meeting.body, person, _make_key(entry), data=data)
 
 
 def forward_meeting_requests(tx: Transaction, meeting: str) -> None:
@@ -49,32 +52,46 @@ def forward_meeting_requests(tx: Transaction, meeting: str) -> None:
 
 def forward_body_requests(tx: Transaction, body: str) -> None:
     """Forward a committee's outstanding requests, after an officer has changed or gone away."""
-    meetings = [sitting.meeting for sitting in tx.sittings_at_hand(body) if sitting.closed_at is None]
-    _forward_for(tx, tx.decisions(body, DecisionState.OPEN, limit=MAX_OPEN_VOTES), meetings)
+    meetings = [sitting.meeting for sitting in tx.sittings_at_hand(body)]
+    _forward_for(tx, tx.unsettled(body), meetings)
 
 
 def _forward_for(tx: Transaction, votes: Iterable[Decision], meetings: Iterable[str]) -> None:
-    on_votes = [entry for vote in votes for entry in tx.conflicts(vote.id)]
-    forward_requests(tx, [*on_votes, *(entry for meeting in meetings for entry in tx.item_conflicts(meeting))])
+    matters = {(vote.body, vote.matter) for vote in votes if tx.conflicts(vote.id)}
+    items = (tx.item(entry.item) for meeting in meetings for entry in tx.item_conflicts(meeting))
+    for body, matter in sorted(matters | {(item.body, item.matter) for item in items if item}):
+        forward_requests(tx, body, matter)
 
 
-def send_item_request(
+def send_vote_request(tx: Transaction, decision: Decision, entry: Conflict, person: str, stage: str = "") -> None:
+    """Ask a person to rule on an interest in a vote, once at each `stage` after the close."""
+    notify(tx, "conflict-ruling", decision, person, _make_key(entry, stage), data={"conflict": entry.id})
+
+
+def _make_key(entry: Conflict | ItemConflict, stage: str = "") -> str:
+    """A request to withdraw is a new message, because updating an old one notifies no one."""
+    return ":".join(filter(None, (entry.id, stage, "in-error" if entry.in_error is InError.ASKED else "")))
+
+
+def redraw_requests(tx: Transaction, body: str, entries: Iterable[Conflict | ItemConflict]) -> None:
+    """Refresh every request and reminder that anyone has been sent about these entries."""
+    ids = {entry.id for entry in entries}
+    for key, data in sorted(tx.ruling_requests(body).items()) if ids else ():
+        if data.get("conflict") in ids:
+            tx.redraw(key=key)
+
+
+def redraw_item_requests(tx: Transaction, meeting: MeetingFacts, item: str | None = None) -> None:
+    """Refresh the requests about an item, or about all of a meeting's items, when it is over."""
+    redraw_requests(tx, meeting.body.id, tx.item_conflicts(meeting.meeting.id, item))
+
+
+def describe_item_request(
     tx: Transaction, meeting: MeetingFacts, item: AgendaItem, entry: ItemConflict, person: str
-) -> None:
-    """Ask a person to rule on an interest in an item or, if it has a ruling, show that in their request."""
+) -> dict[str, object]:
+    """Return the data of a request about an item, without anything that this person may not read."""
     shown = item_told(tx, item, person)
-    data = describe_interest(meeting, item, entry) | ({} if shown is item else {"title": shown.title, "nature": "…"})
-    notify_about_body(tx, "item-ruling", meeting.body, person, entry.id, data=data, anew=entry.ruling is not None)
-
-
-def refresh_item_requests(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, entry: ItemConflict) -> None:
-    """Show the entry's ruling in every request that was sent for it."""
-    occasion = Occasion.for_item(tx, meeting, item.id)
-    seats = {*meeting.terms.may_preside, *(chairing.seat for chairing in tx.chairings(item.meeting))}
-    deputies = (person for seat, person in occasion.deputies if seat in seats)
-    for person in {entry.asked, *map(occasion.holders.get, seats), *deputies, *occasion.secretaries}:
-        if person is not None and tx.posted_at(f"item-ruling:{entry.id}:{person}") is not None:
-            send_item_request(tx, meeting, item, entry, person)
+    return describe_interest(meeting, item, entry) | ({} if shown is item else {"title": shown.title, "nature": "…"})
 
 
 def describe_interest(meeting: MeetingFacts, item: AgendaItem, entry: ItemConflict) -> dict[str, object]:
@@ -92,6 +109,9 @@ def describe_interest(meeting: MeetingFacts, item: AgendaItem, entry: ItemConfli
         "nature": entry.nature,
         "clause": terms.conflicts.clause,
         "words": dict(terms.words),
-        "alternates": terms.alternates is not None and terms.alternates.votes,
+        "alternates": terms.alternates is not None
+        and terms.alternates.votes
+        and bool(meeting.seats_of(entry.declared_by)),
+        **({} if entry.in_error is None else {"in_error": entry.in_error.value}),
         **({} if entry.ruling is None else {"ruling": entry.ruling.value, "by": entry.ruled_by}),
     }

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.services.record.periods import NO_PERIODS, Periods
+from storage.facts import InError
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -108,6 +109,9 @@ class ConflictBrief:
     of_member: bool = True
     raised_by: str | None = None
     """The person in the chair, if they asked the member to abstain."""
+    in_error: InError | None = None
+    rulers: tuple[str, ...] | None = None
+    """Everyone who can give or change the ruling now. It is only read for the request to rule."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -281,6 +281,7 @@ def _describe_conflict(
         asked_as=presiding.as_what if presiding else "",
         of_member=conflict.bars_seat,
         raised_by=conflict.raised_by,
+        in_error=conflict.in_error,
     )
 
 

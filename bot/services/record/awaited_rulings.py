@@ -2,23 +2,23 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from itertools import product
+from collections.abc import Iterable
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Ruling
 from bot.rules.forecast.ratified import RULING_NEEDED
-from bot.services.common.messages import notify
 from bot.services.common.to_rule import ToRule
 from bot.services.people.presiding import list_vote_rulers
+from bot.services.people.recusals import list_unanswered
+from bot.services.people.ruling_requests import forward_body_requests, redraw_requests, send_vote_request
 from bot.services.record.facts import find_stopped_seats
 from bot.services.record.outcomes import opened_again, outcome_now
-from bot.services.record.owing_votes import reminder_key
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.ratification_roll import apply_later_rulings, asked_at
 from bot.services.record.ratification_votes import judged_there
-from bot.services.record.rules_input import find_unruled_seats
+from bot.services.record.rules_input import find_unruled_seats, load_facts
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -128,32 +128,24 @@ def ask_to_rule(tx: Transaction, facts: DecisionFacts) -> frozenset[str]:
     answer = answered(tx, facts)
     for conflict in awaited(tx, facts):
         for person in list_vote_rulers(tx, facts.decision, conflict):
-            about = _make_meeting_key(conflict.id) if answer is not None else _make_close_key(conflict.id)
-            data = {"conflict": conflict.id}
-            notify(tx, "conflict-ruling", facts.decision, person, about, data=data)
+            send_vote_request(tx, facts.decision, conflict, person, "closed" if answer is None else "ratification")
             rulers.add(person)
     return frozenset(rulers)
 
 
 def redraw_rulings(tx: Transaction, facts: DecisionFacts) -> None:
     """Refresh every ruling request for a decision, because the result decides whether each is still needed."""
-    for conflict in facts.conflicts:
-        redraw_ruling(tx, facts.decision, conflict)
+    redraw_requests(tx, facts.decision.body, facts.conflicts)
 
 
-def redraw_ruling(tx: Transaction, decision: Decision, conflict: Conflict) -> None:
-    """Refresh the ruling requests on one interest: those sent at its declaration, the close and ratification."""
-    terms = tx.terms_on(decision)
-    people = {conflict.ruled_by, conflict.asked, *list_vote_rulers(tx, decision, replace(conflict, ruled_by=None))}
-    for about, person in product((conflict.id, _make_close_key(conflict.id), _make_meeting_key(conflict.id)), people):
-        tx.redraw(key=f"conflict-ruling:{about}:{person}")
-    for reminder in terms.channels[decision.channel].reminders:
-        tx.redraw(key=reminder_key("conflict-ruling", decision, conflict.id, f"{reminder.days_before}d"))
+def forward_awaited(tx: Transaction, decisions: Iterable[Decision]) -> None:
+    """Ask for the rulings that any of these closed decisions wait for, from anyone who can now give them."""
+    for decision in decisions:
+        if decision.state is DecisionState.CLOSED and list_unanswered(tx, decision.id):
+            ask_to_rule(tx, load_facts(tx, decision))
 
 
-def _make_close_key(conflict: str) -> str:
-    return f"{conflict}:closed"
-
-
-def _make_meeting_key(conflict: str) -> str:
-    return f"{conflict}:ratification"
+def forward_all_requests(tx: Transaction, body: str) -> None:
+    """Forward a committee's requests for rulings, including those on closed votes."""
+    forward_body_requests(tx, body)
+    forward_awaited(tx, tx.unsettled(body))

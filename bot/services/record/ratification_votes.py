@@ -11,7 +11,10 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import MeetingVote, Proxy
 from bot.rules.forecast.ratified import RULING_NEEDED, find_ratification_question, ratified_there
 from bot.services.common.permissions import not_met
+from bot.services.matters.interests import find_interest
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.recusals import list_unanswered_at
+from bot.services.record.ruling_notices import find_ruler
 from storage.facts import ItemKind, PresenceState
 
 if TYPE_CHECKING:
@@ -121,8 +124,9 @@ def on_record(vote: MeetingVote | None) -> dict[str, object] | None:
 def unruled_there(tx: Transaction, decision: Decision, meeting: Meeting) -> Finding | None:
     """Return a finding if the answer cannot be recorded yet, because an interest on the item awaits a ruling."""
     item = find_ratification_item(tx, decision, meeting)
-    declared = tx.item_conflicts(meeting.id, item.id) if item is not None else ()
-    seats = {conflict.seat for conflict in declared if conflict.ruling is None and conflict.asked is not None}
+    declared = list_unanswered_at(tx, meeting.id, item.id) if item is not None else ()
+    unruled = [entry for entry in declared if find_interest(tx, decision.matter, entry).ruling is None]
+    seats = {entry.seat for entry in unruled if find_ruler(tx, entry) is not None}
     if not seats:
         return None
     return not_met(tx.terms_on(decision), "item-unruled", "conflicts", seats=tuple(sorted(seats)))

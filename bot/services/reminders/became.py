@@ -11,6 +11,7 @@ from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.duties.around_meetings import ACCURACY, MINUTES, PAPERS
 from bot.services.meetings.apologies import arranged, chair_is_covered
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.recusals import list_declared_at
 from bot.services.record.owing_votes import unused_proxies
 from bot.services.record.presence_denials import ratified_since
 from bot.services.record.rules_input import load_facts
@@ -117,7 +118,7 @@ def _done_if(done: object, otherwise: Ended = MISSED) -> Ended:
 
 def _has_declared(tx: Transaction, facts: MeetingFacts, person: str) -> bool:
     nil_returns = {entry.person for entry in tx.nothing_declared(facts.meeting.id)}
-    return person in nil_returns | {entry.declared_by for entry in tx.item_conflicts(facts.meeting.id)}
+    return person in nil_returns | {entry.declared_by for entry in list_declared_at(tx, facts.meeting.id)}
 
 
 def _find_item_outcome(tx: Transaction, facts: MeetingFacts, person: str) -> Ended:

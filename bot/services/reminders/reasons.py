@@ -13,6 +13,7 @@ if TYPE_CHECKING:
 
     from bot.services.people.seated import Seated
     from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.read_models.ruling_request import ItemRequest
     from storage.facts import OutboxMessage
 
 OWED, ACTED, TIME, TROUBLE = "somebody-owes-it", "somebody-acted", "its-time-came", "something-went-wrong"
@@ -121,7 +122,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
 
 
 def occasion(
-    parcel: OutboxMessage, about: DecisionBrief | MeetingBrief | Seated | DigestBrief | None
+    parcel: OutboxMessage, about: DecisionBrief | MeetingBrief | Seated | ItemRequest | DigestBrief | None
 ) -> dict[str, object]:
     """Return a message's metadata payload: its type and why it was sent, with no names, titles or votes.
 

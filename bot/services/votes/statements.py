@@ -6,14 +6,14 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Capacity, Choice, Ruling
+from bot.rules.facts.record import Capacity, Choice
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.messages import notify, refresh_card
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.on_decision import Right, check_alternate_confirmed, right_to_vote
 from bot.services.people.presiding import presider
-from bot.services.people.recusals import recusals_on
+from bot.services.people.recusals import is_barred_from_speaking, recusals_on
 from storage.facts import Act, Said, Statement
 from storage.queries.inbox import service_result
 
@@ -131,21 +131,9 @@ def speaker(tx: Transaction, ident: str, act: str) -> tuple[Decision, Terms, Rig
         return refuse(tx, act, right, decision)
     if (late := check_timing(act, decision, now)) is not None:
         return refuse(tx, act, late, decision)
-    if _is_excluded(tx, decision, right):
+    if is_barred_from_speaking(tx, decision.id, right.seat, tx.act.person, acting=right.capacity is Capacity.ALTERNATE):
         return refuse(tx, act, not_met(terms, "ruled-to-leave", "conflicts", seat=right.seat), decision)
     return decision, terms, right
-
-
-def _is_excluded(tx: Transaction, decision: Decision, right: Right) -> bool:
-    """Return whether a ruling excludes the actor entirely. Someone who may speak but not vote is not excluded."""
-    person, acting = tx.act.person, right.capacity is Capacity.ALTERNATE
-    for conflict in tx.conflicts(decision.id):
-        is_own = conflict.declared_by == person and conflict.bars_person
-        if conflict.ruling is Ruling.SEND_ALTERNATE and is_own and not acting:
-            return True
-        if conflict.ruling is Ruling.WITHDRAW and (is_own or (conflict.seat == right.seat and conflict.bars_seat)):
-            return True
-    return False
 
 
 def _check_may_defer(tx: Transaction, decision: Decision, terms: Terms, right: Right) -> Finding | None:

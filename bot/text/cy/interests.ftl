@@ -61,6 +61,10 @@ interest-not-covered = { $count ->
    *[other] Nid yw hyn yn cynnwys y pleidleisiau agored hyn.
  }
     .button = Datgan ar y bleidlais
+    .other = { $count ->
+        [one] Nid yw hyn yn cynnwys y bleidlais agored arall.
+       *[other] Nid yw hyn yn cynnwys y pleidleisiau agored eraill hyn.
+    }
 open-vote-confidential = Nid yw eich buddiant wedi’i ychwanegu at y gofrestr, gan fod y busnes yn gyfrinachol.
 open-vote-not-declared = Nid yw eich buddiant wedi’i ddatgan ar y bleidlais neu’r eitem. { $reason } Os gallai effeithio ar y canlyniad, dywedwch wrth yr ysgrifennydd.
 interest-not-registered = Nid yw’r gofrestr wedi’i diweddaru.
@@ -73,8 +77,6 @@ declare-answered = Rydych wedi ateb. Os bydd rhywbeth yn newid, datganwch fuddia
 
 ## Rulings on an agenda item
 
-item-ruling-needed = Angen dyfarniad
-    .text = Angen dyfarniad: mae { $who } wedi datgan buddiant mewn eitem ar yr agenda.
 item-ruling-asked = { $kind ->
     [financial] Mae { $who } wedi datgan buddiant ariannol:
     [professional] Mae { $who } wedi datgan buddiant proffesiynol:
@@ -82,10 +84,6 @@ item-ruling-asked = { $kind ->
    *[indirect] Mae { $who } wedi datgan buddiant anuniongyrchol:
  }
 item-ruling-effect = Caiff { $who } bleidleisio nes i chi ddyfarnu. Bydd eich dyfarniad hefyd yn berthnasol os daw’r eitem yn ôl.
-item-ruling-done-take-part = Rydych wedi dyfarnu y caiff { $who } bleidleisio.
-item-ruling-done-speak = Rydych wedi dyfarnu y caiff { $who } siarad ond nid pleidleisio.
-item-ruling-done-withdraw = Rydych wedi dyfarnu y bydd { $who } yn ymneilltuo.
-item-ruling-done-send-alternate = Rydych wedi dyfarnu y caiff { $alternate } bleidleisio yn lle { $who }.
 item-ruled-take-part = Mae { $who } wedi dyfarnu y cewch bleidleisio ar yr eitem hon.
 item-ruled-speak = Mae { $who } wedi dyfarnu y cewch siarad ar yr eitem hon ond nid pleidleisio.
 item-ruled-withdraw = Mae { $who } wedi dyfarnu bod rhaid i chi ymneilltuo o’r eitem hon.
@@ -98,6 +96,21 @@ change-ruling-choose = Dewiswch y dyfarniad newydd.
 change-ruling-done = Mae’r dyfarniad wedi newid. Mae’n berthnasol o hyn ymlaen.
 run-ruling-done = Mae’r dyfarniad wedi’i gofnodi.
 abstain-done = Mae { $who } wedi cael cais i ymatal.
+
+## An interest that was declared in error
+
+button-in-error = Datganwyd ar gam
+button-in-error-agree = Tynnu’r buddiant yn ôl
+    .sure = Ni fydd y buddiant nac unrhyw ddyfarniad arno yn berthnasol mwyach. Ni allwch newid hyn wedyn.
+button-in-error-refuse = Cadw’r buddiant
+    .sure = Mae’r buddiant yn dal yn berthnasol, ac ni all yr aelod ofyn eto.
+in-error-sent = Mae { $who } wedi cael cais i gytuno eich bod wedi datgan hyn ar gam. Tan hynny, mae eich buddiant yn dal yn berthnasol.
+in-error-title = Tynnu’r buddiant hwn yn ôl?
+in-error-asked = Mae { $name } yn dweud bod hyn wedi’i ddatgan ar gam.
+in-error-agreed = Mae eich buddiant wedi’i dynnu’n ôl.
+    .detail = Mae’r cofnod yn dangos eich bod wedi’i ddatgan ar gam.
+in-error-refused = Nid yw eich buddiant wedi’i dynnu’n ôl.
+    .detail = Ni chytunodd { $who } eich bod wedi’i ddatgan ar gam.
 
 ## The register
 

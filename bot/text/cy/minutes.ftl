@@ -92,6 +92,8 @@ minute-late-ruling = Ar ôl y bleidlais, dyfarnodd { $by } { $counted ->
    *[no] nad oedd { $who } yn cyfrif
 }.
 minute-no-ruling = Ni roddwyd dyfarniad.
+minute-in-error = Cytunodd { $by } fod { $who } wedi datgan hyn ar gam, a thynnwyd y datganiad yn ôl.
+    .own = Tynnodd { $who } y datganiad yn ôl, gan iddo gael ei wneud ar gam.
 minute-interest-recalled = Roedd { $who } wedi datgan buddiant{ $ruling ->
     [take-part] , a châi bleidleisio
     [speak] , a châi siarad ond nid pleidleisio

@@ -155,6 +155,7 @@ voter-free-proxy = { $seat } (drwy brocsi, dewis { $who })
 voter-joined-late = { $who } (ymunodd ar ôl i’r bleidlais agor)
 decided-interest = { $member }: { $kind }. { $ruling ->
     [take-part] Dyfarnodd { $who } fod { $name } yn cael pleidleisio.
+    [in-error] Datganwyd ar gam, a’i dynnu’n ôl gyda chytundeb { $who }.
     [speak] Dyfarnodd { $who } fod { $name } yn cael siarad ond nid pleidleisio.
     [withdraw] Dyfarnodd { $who } fod { $name } i ymneilltuo.
     [send-alternate] Dyfarnodd { $who } fod { $alternate } yn cael pleidleisio yn lle’r aelod.
@@ -287,6 +288,7 @@ ruling-needed = Angen dyfarniad
 ruling-needed-by = Angen dyfarniad erbyn { $moment }
 ruling-declared = Mae { $who } wedi datgan buddiant { $kind }:
 ruling-was-asked = Mae { $who } wedi datgan buddiant.
+    .item = Mae { $who } wedi datgan buddiant mewn eitem ar yr agenda.
 kind-financial = ariannol
 kind-professional = proffesiynol
 kind-personal = personol
@@ -309,6 +311,7 @@ ruling-sure-count-in = Bydd { $who } yn cyfrif ({ $ref }), gydag unrhyw bleidlai
 ruling-sure-count-out = Ni fydd { $who } yn cyfrif ({ $ref }), nac unrhyw bleidlais. Ni allwch newid hyn wedyn.
 ruling-given-by-you = Rydych wedi dyfarnu { $ruling ->
     [take-part] bod { $name } yn cael pleidleisio
+    [in-error] bod { $name } wedi datgan hyn ar gam, felly mae wedi’i dynnu’n ôl
     [speak] bod { $name } yn cael siarad ond nid pleidleisio
     [send-alternate] bod { $alternate } yn cael pleidleisio yn lle { $name }
     [late-in] bod { $name } yn cyfrif
@@ -317,6 +320,7 @@ ruling-given-by-you = Rydych wedi dyfarnu { $ruling ->
  }.
 ruling-given-by = Mae { $who } wedi dyfarnu { $ruling ->
     [take-part] bod { $name } yn cael pleidleisio
+    [in-error] bod { $name } wedi datgan hyn ar gam, felly mae wedi’i dynnu’n ôl
     [speak] bod { $name } yn cael siarad ond nid pleidleisio
     [send-alternate] bod { $alternate } yn cael pleidleisio yn lle { $name }
     [late-in] bod { $name } yn cyfrif
@@ -324,6 +328,9 @@ ruling-given-by = Mae { $who } wedi dyfarnu { $ruling ->
    *[withdraw] bod { $name } i ymneilltuo
  }.
 ruling-too-late = Nid oes angen dyfarniad nawr.
+ruling-passed-on = { $who } sy’n dyfarnu ar hyn bellach.
+ruling-by-no-one = Ni all neb ddyfarnu ar hyn ar hyn o bryd.
+ruling-asked-too = Mae { $who } i ffwrdd, felly cewch chi ddyfarnu.
 ruling-few-left = Os oes rhy ychydig ar ôl i benderfynu’n deg, gallwch dynnu’r cynnig yn ôl a mynd ag ef i gyfarfod.
 
 ## Telling people about a ruling

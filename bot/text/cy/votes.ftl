@@ -336,6 +336,7 @@ base-other = y rhai sy’n cyfrif
 
 declared-alternate = { CAP($alternate) } ar ran { $seat } ({ $ruling })
 declared-take-part = caiff bleidleisio
+declared-in-error = datganwyd ar gam a’i dynnu’n ôl
 declared-speak = caiff siarad yn unig
 declared-withdraw = rhaid ymneilltuo
 declared-send-alternate = rhaid ymneilltuo; caiff { $alternate } bleidleisio yn lle’r aelod

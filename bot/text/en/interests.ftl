@@ -55,6 +55,10 @@ interest-not-covered = { $count ->
    *[other] This doesn’t cover these open votes.
  }
     .button = Declare for this vote
+    .other = { $count ->
+        [one] This doesn’t cover the other open vote.
+       *[other] This doesn’t cover these other open votes.
+    }
 open-vote-confidential = Your interest was not added to the register, because the business is confidential.
 open-vote-not-declared = Your interest was not declared on the vote or item. { $reason } If it could affect the result, tell the secretary.
 interest-not-registered = The register was not updated.
@@ -67,8 +71,6 @@ declare-answered = You’ve answered. If anything changes, declare an interest.
 
 ## Rulings on an agenda item
 
-item-ruling-needed = Ruling needed
-    .text = Ruling needed: { $who } has declared an interest in an agenda item.
 item-ruling-asked = { $kind ->
     [financial] { $who } has declared a financial interest:
     [professional] { $who } has declared a professional interest:
@@ -76,10 +78,6 @@ item-ruling-asked = { $kind ->
    *[indirect] { $who } has declared an indirect interest:
  }
 item-ruling-effect = { $who } can vote until you rule. Your ruling also applies if the item comes back.
-item-ruling-done-take-part = You ruled that { $who } can vote.
-item-ruling-done-speak = You ruled that { $who } can speak but not vote.
-item-ruling-done-withdraw = You ruled that { $who } must withdraw.
-item-ruling-done-send-alternate = You ruled that { A($alternate) } can vote instead of { $who }.
 item-ruled-take-part = { $who } ruled that you can vote on this item.
 item-ruled-speak = { $who } ruled that you can speak on this item but not vote.
 item-ruled-withdraw = { $who } ruled that you must withdraw from this item.
@@ -92,6 +90,21 @@ change-ruling-choose = Choose the new ruling.
 change-ruling-done = Ruling changed. It applies from now on.
 run-ruling-done = Ruling recorded.
 abstain-done = { $who } has been asked to abstain.
+
+## An interest that was declared in error
+
+button-in-error = Declared in error
+button-in-error-agree = Withdraw interest
+    .sure = The interest and any ruling on it stop applying. You can’t change this afterwards.
+button-in-error-refuse = Keep interest
+    .sure = The interest still applies, and the member can’t ask again.
+in-error-sent = { $who } has been asked to agree that you declared this in error. Until then, your interest still applies.
+in-error-title = Withdraw this interest?
+in-error-asked = { $name } says this was declared in error.
+in-error-agreed = Your interest is withdrawn.
+    .detail = The record shows that you declared it in error.
+in-error-refused = Your interest is not withdrawn.
+    .detail = { $who } did not agree that you declared it in error.
 
 ## The register
 

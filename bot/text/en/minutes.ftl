@@ -97,6 +97,8 @@ minute-late-ruling = After the vote, { $by } ruled that { $who } { $counted ->
    *[no] was not to be counted
 }.
 minute-no-ruling = No ruling was given.
+minute-in-error = { CAP($by) } agreed that { $who } had declared this in error, and the declaration was withdrawn.
+    .own = { CAP($who) } withdrew the declaration, which had been made in error.
 minute-interest-recalled = { CAP($who) } { $ruling ->
     [take-part] had an interest and was allowed to vote
     [speak] had an interest and could speak but not vote

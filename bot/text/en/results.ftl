@@ -168,6 +168,7 @@ voter-free-proxy = { $seat } (by proxy, decided by { $who })
 voter-joined-late = { $who } (joined after the vote opened)
 decided-interest = { $member }: { $kind }. { $ruling ->
     [take-part] { $who } ruled that { $name } could vote.
+    [in-error] Declared in error, and withdrawn with the agreement of { $who }.
     [speak] { $who } ruled that { $name } could speak but not vote.
     [withdraw] { $who } ruled that { $name } had to withdraw.
     [send-alternate] { $who } ruled that { A($alternate) } could vote instead.
@@ -315,6 +316,7 @@ ruling-needed = Ruling needed
 ruling-needed-by = Ruling needed by { $moment }
 ruling-declared = { $who } has declared { A($kind) } interest:
 ruling-was-asked = { $who } has declared an interest.
+    .item = { $who } has declared an interest in an agenda item.
 kind-financial = financial
 kind-professional = professional
 kind-personal = personal
@@ -337,6 +339,7 @@ ruling-sure-count-in = { $who } and any vote they cast will count in { $ref }. Y
 ruling-sure-count-out = { $who } and any vote they cast will not count in { $ref }. You can’t change this afterwards.
 ruling-given-by-you = You ruled that { $ruling ->
     [take-part] { $name } can vote
+    [in-error] { $name } declared this in error, so it is withdrawn
     [speak] { $name } can speak but not vote
     [send-alternate] { A($alternate) } can vote instead of { $name }
     [late-in] { $name } counts
@@ -345,6 +348,7 @@ ruling-given-by-you = You ruled that { $ruling ->
  }.
 ruling-given-by = { $who } ruled that { $ruling ->
     [take-part] { $name } can vote
+    [in-error] { $name } declared this in error, so it is withdrawn
     [speak] { $name } can speak but not vote
     [send-alternate] { A($alternate) } can vote instead of { $name }
     [late-in] { $name } counts
@@ -352,6 +356,9 @@ ruling-given-by = { $who } ruled that { $ruling ->
    *[withdraw] { $name } must withdraw
  }.
 ruling-too-late = No ruling is needed now.
+ruling-passed-on = { $who } now rules on this.
+ruling-by-no-one = No one can rule on this at present.
+ruling-asked-too = { $who } is away, so you can rule instead.
 ruling-few-left = If too few are left to decide fairly, you can withdraw the proposal and take it to a meeting.
 
 ## Telling people about a ruling

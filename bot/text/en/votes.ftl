@@ -370,6 +370,7 @@ base-other = those counted
 
 declared-alternate = { CAP($alternate) } for { $seat } ({ $ruling })
 declared-take-part = can vote
+declared-in-error = declared in error and withdrawn
 declared-speak = can speak only
 declared-withdraw = must withdraw
 declared-send-alternate = must withdraw; { A($alternate) } can vote instead

@@ -27,7 +27,7 @@ from bot.views.meetings.show_of_hands import render_optional_hands, render_show_
 from bot.views.meetings.who_is_there import describe_shortfall, presence, who
 from bot.views.minutes.actions import point
 from bot.views.votes.decision_forms import describe_proxies_against
-from storage.facts import Conflict, StandingItem
+from storage.facts import Conflict, InError, StandingItem
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -154,9 +154,15 @@ def render_ruling(console: Console, _entered: Entered, words: Words) -> Middle:
     choices = [(ruling.value, words.say(key, **body_words(terms)), "") for ruling, key in labels.items()]
     name = name_person(console, conflict.declared_by, words)
     hint = "" if is_open else words.say("console-final")
+    request = []
+    if conflict.in_error is InError.ASKED:
+        answers = {InError.AGREED: "button-in-error-agree", InError.REFUSED: "button-in-error-refuse"}
+        choices = [(answer.value, words.say(key), "") for answer, key in answers.items()]
+        request, hint = [section(words.say("in-error-asked", name=name))], words.say("console-final")
     blocks = [
         section(strong(words.say("item-ruling-asked", who=name, kind=conflict.kind))),
         render_quote(conflict.nature),
+        *request,
         form.picked(Field(name="ruling", label=words.say("console-ruling"), hint=hint), choices),
     ]
     return Middle(blocks=blocks, submit="button-task-rule")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from bot.rules.facts.record import Ruling
 from bot.services.meetings.running import can_reopen
 from bot.text import title_of
 from bot.views.components import form
@@ -63,6 +64,9 @@ def render_declarer(brief: MeetingBrief, words: Words) -> Block:
     blocks = [form.one_of(question("member", "console-declarer", words), people)]
     item, can_rule = brief.current, brief.reader is not None and brief.reader.presides
     takes_votes = item is not None and item.item.kind in ("matter", "ratification") and item.item.state == "accepted"
+    if item is not None and brief.reader is not None:
+        own_interests = (entry for entry in item.declared if entry.declared_by == brief.reader.person)
+        can_rule = can_rule and all(entry.ruling is Ruling.TAKE_PART for entry in own_interests)
     if item is not None and takes_votes and can_rule and not brief.terms.conflicts.members_decide:
         blocks.append(actions("abstain", button("abstain.ask", words.say("title-abstain"), item.item.id)))
     title, submit = words.say("title-interest"), words.say("console-continue")

@@ -28,6 +28,7 @@ from bot.views.decisions.vote_blocks import (
     summarise_proposal,
 )
 from bot.views.decisions.wording import secrecy, withdrawn
+from storage.facts import InError
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -125,7 +126,11 @@ def _list_interests(brief: DecisionBrief, words: Words) -> list[str]:
     """Say who has declared an interest, but never what it is."""
     barred = [seat for seat in brief.seats if seat.recused]
     asked_to_abstain = {conflict.seat for conflict in brief.conflicts if conflict.raised_by}
-    declared = {conflict.seat for conflict in brief.conflicts if not conflict.raised_by}
+    declared = {
+        conflict.seat
+        for conflict in brief.conflicts
+        if not conflict.raised_by and conflict.in_error is not InError.AGREED
+    }
     waiting = {
         conflict.declared_by
         for conflict in brief.conflicts

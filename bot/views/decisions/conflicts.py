@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
 from bot.text import HOME_ZONE, Words, body_words, holder_of, own, person
+from storage.facts import InError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -74,6 +75,8 @@ def interests(
 
 def _get_ruling_key(conflict: ConflictBrief | Conflict | ItemConflict, closed: datetime | None) -> str:
     """Return the message key for a conflict's ruling, or for the chair's request that a member abstain."""
+    if conflict.in_error is InError.AGREED:
+        return "declared-in-error"
     if conflict.raised_by and conflict.ruling is not None:
         return "declared-asked" if conflict.ruling.recuses else "declared-asked-no-more"
     return after_close(conflict, closed) or f"declared-{conflict.ruling or 'unruled'}"

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from bot.text import Words, own, strong
 from bot.views.components import fields, form, pages
 from bot.views.components.blocks import Block, Message, button, message, section
+from bot.views.decisions.in_error import render_ask_button
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -17,6 +18,15 @@ FIELD = "open_votes"
 NO_VOTE = "none"
 MAX_TITLE_LENGTH = 150
 MAX_OFFERS = 3
+
+
+class DeclaredIn(NamedTuple):
+    """A new interest's ID, and the vote or agenda item that it is in."""
+
+    conflict: str
+    title: str
+    is_vote: bool
+    is_confidential: bool
 
 
 def render_question(votes: Sequence[OpenVote], words: Words) -> list[Block]:
@@ -38,9 +48,12 @@ def render_own_ruling(votes: Sequence[OpenVote], words: Words) -> list[Block]:
     return [fields.own_ruling(words)] if any(vote.own_ruling for vote in votes) else []
 
 
-def render_confirmation(lines: Sequence[str], uncovered: Sequence[OpenVote], words: Words) -> Message:
+def render_confirmation(
+    lines: Sequence[str], uncovered: Sequence[OpenVote], words: Words, declared: Sequence[DeclaredIn] = ()
+) -> Message:
     """Say what was recorded, and offer a declaration on the open votes that it does not cover."""
-    warning = words.say("interest-not-covered", count=len(uncovered)) if uncovered else ""
+    key = "interest-not-covered.other" if any(entry.is_vote for entry in declared) else "interest-not-covered"
+    warning = words.say(key, count=len(uncovered)) if uncovered else ""
     label = words.say("interest-not-covered.button")
     offers = [
         section(
@@ -49,7 +62,16 @@ def render_confirmation(lines: Sequence[str], uncovered: Sequence[OpenVote], wor
         )
         for vote in uncovered[:MAX_OFFERS]
     ]
-    return message([*lines, warning], [section(*lines, warning), *offers])
+    if not declared:
+        return message([*lines, warning], [section(*lines, warning), *offers])
+    titles = {entry: own(words.called(entry.title), MAX_TITLE_LENGTH) for entry in declared}
+    subjects = [
+        section(strong(title), accessory=render_ask_button(entry.conflict, words)) for entry, title in titles.items()
+    ]
+    public = (title for entry, title in titles.items() if not entry.is_confidential)
+    return message(
+        [*lines, *public, warning], [section(*lines), *subjects, *([section(warning)] if warning else []), *offers]
+    )
 
 
 def render_problems(lines: list[str], words: Words) -> Block:

@@ -5,23 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime
 
+from bot.rules.terms.interests import KINDS
+from bot.services.read_models.ruling_request import ItemRequest
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
-from bot.views.components.blocks import (
-    Message,
-    actions,
-    button,
-    header,
-    menu,
-    message,
-    quote,
-    rich,
-    section,
-    select_menu,
-)
+from bot.views.components.blocks import Message, actions, button, message, section
 from bot.views.components.message_data import text_of
+from bot.views.decisions.in_error import describe_withdrawal, render_ask_button
+from bot.views.votes.ruling_request import Request, render_request
 
 Data = Mapping[str, object]
-KINDS = ("financial", "professional", "personal", "indirect")
 NATURE, TITLE = 500, 100
 RULINGS = (
     ("item.rule.take-part", "button-take-part"),
@@ -31,36 +23,54 @@ RULINGS = (
 SEND_ALTERNATE = ("item.rule.send-alternate", "ruling-let-alternate")
 
 
-def ruling_asked(_brief: object, data: Data, words: Words) -> Message:
-    """Ask the Chair for a ruling. Once it is given, show it, with a menu to change it."""
-    who, title, own_words = _name_person(data, "person", words), own(text_of(data, "title"), TITLE), _get_titles(data)
-    declared = words.say("item-ruling-asked", who=who, kind=text_of(data, "kind"))
-    interest = [section(strong(title), declared), rich(quote(own_lines(text_of(data, "nature"), NATURE)))]
+def ruling_asked(about: object, data: Data, words: Words) -> Message:
+    """Render the request about an interest in an agenda item. Without an `ItemRequest`, show it as it was queued."""
+    current = about if isinstance(about, ItemRequest) else None
+    data = current.data if current else data
+    conflict, ruling = text_of(data, "conflict") or "-", text_of(data, "ruling")
+    member, own_words, meeting = _name_person(data, "person", words), _get_titles(data), _name_meeting(data, words)
     choices = (*RULINGS, SEND_ALTERNATE) if data.get("alternates") is True else RULINGS
-    conflict, footer = text_of(data, "conflict") or "-", _name_meeting(data, words)
-    rulings = [button(action, words.say(key, **own_words), conflict) for action, key in choices]
-    public_title = "" if data.get("confidential") else title
-    if ruling := text_of(data, "ruling"):
-        outcome = words.say(f"item-ruling-done-{ruling}", who=who, **own_words)
-        row = actions("ruling", select_menu(words.say("title-change-ruling"), *rulings))
-        return message([outcome, public_title, footer], [section(strong(outcome)), *interest, row], footer=footer)
-    effect = words.say("item-ruling-effect", who=who)
-    row = actions("ruling", *rulings[: len(RULINGS)], menu(*rulings[len(RULINGS) :]))
-    lines = [words.say("item-ruling-needed.text", who=who), public_title, footer, effect]
-    return message(lines, [header(words.say("item-ruling-needed")), *interest, section(effect), row], footer=footer)
+    request = Request(
+        conflict=conflict,
+        title=words.called(own(text_of(data, "title"), TITLE)),
+        public_title=meeting,
+        summary=[words.say("ruling-was-asked.item", who=member), meeting],
+        is_confidential=bool(data.get("confidential")),
+        footer=[meeting],
+        member=member,
+        short_name=member,
+        kind=text_of(data, "kind") if data.get("kind") in KINDS else "indirect",
+        nature=own_lines(text_of(data, "nature"), NATURE),
+        vocabulary=own_words,
+        in_error=text_of(data, "in_error"),
+        ruling=ruling,
+        ruled_by=_name_person(data, "by", words) if current and current.reader != data.get("by") else "",
+        is_open=current is None or current.is_open,
+        can_rule=current is None or current.reader in current.rulers,
+        rulers=words.listing(map(person, current.rulers), of_choices=True) if current and current.rulers else "",
+        choices=[button(action, words.say(key, **own_words), conflict) for action, key in choices],
+        notes=[] if ruling else [words.say("item-ruling-effect", who=member)],
+    )
+    return render_request(request, words)
 
 
 def ruled(_brief: object, data: Data, words: Words) -> Message | None:
-    """Tell the member what the ruling on their interest is."""
-    ruling = text_of(data, "ruling")
-    if not ruling:
+    """Tell the member the ruling on their interest, or the answer to their request to withdraw it."""
+    ruling, who = text_of(data, "ruling"), _name_person(data, "by", words)
+    if withdrawal := text_of(data, "withdrawal"):
+        outcome, effect = describe_withdrawal(withdrawal, who, words)
+    elif ruling:
+        outcome = words.say(f"item-ruled-{ruling}", who=who, **_get_titles(data))
+        effect = {"take-part": "", "send-alternate": words.say("item-not-counted.yet")}.get(
+            ruling, words.say("item-not-counted")
+        )
+    else:
         return None
-    outcome = words.say(f"item-ruled-{ruling}", who=_name_person(data, "by", words), **_get_titles(data))
-    effect = {"take-part": "", "send-alternate": words.say("item-not-counted.yet")}.get(
-        ruling, words.say("item-not-counted")
-    )
     title, footer = own(text_of(data, "title"), TITLE), _name_meeting(data, words)
-    return message([outcome, title, footer, effect], [section(strong(outcome), title, effect)], footer=footer)
+    blocks = [section(strong(outcome), title, effect)]
+    if data.get("can_withdraw"):
+        blocks.append(actions("in-error", render_ask_button(text_of(data, "conflict"), words)))
+    return message([outcome, title, footer, effect], blocks, footer=footer)
 
 
 def _name_meeting(data: Data, words: Words) -> str:

@@ -10,7 +10,7 @@ from bot.text import body_words, own
 from bot.views.decisions.conflicts import NATURE, after_close
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
 from bot.views.papers.runs import runs
-from storage.facts import Conflict, ItemConflict
+from storage.facts import Conflict, InError, ItemConflict
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -53,7 +53,7 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
             number=declared_at,
         )
         for entries in interests
-        if declared_at is not None
+        if declared_at is not None and entries[-1].in_error is not InError.AGREED
     ]
     # A ruling on an earlier occasion of the same matter can bar someone who has no entry here.
     barred = (*item.recused, *(item.answer.vote.recused if item.answer and item.answer.vote else ()))
@@ -75,7 +75,7 @@ def _group_entries(item: ItemBrief) -> list[list[Entry]]:
         group = groups.setdefault(get_interest_id(entry), [])
         if not group or group[-1].ruling is None:
             group[:] = [entry]
-        elif group[-1].ruling is not entry.ruling:
+        elif (group[-1].ruling, group[-1].in_error) != (entry.ruling, entry.in_error):
             group.append(entry)
     return sorted(groups.values(), key=lambda group: group[0].declared_at)
 
@@ -103,6 +103,10 @@ def _describe_ruling(entry: Entry, item: ItemBrief, brief: MeetingBrief, words: 
     if entry.ruling is None:
         return words.say("minute-no-ruling")
     who, by = name_person(entry.declared_by, brief, words), _name_ruler(entry.ruled_by or "", brief, words)
+    if entry.in_error is InError.AGREED:
+        return words.say(
+            "minute-in-error.own" if entry.ruled_by == entry.declared_by else "minute-in-error", by=by, who=who
+        )
     motions = (put.decision for put in item.put if isinstance(entry, Conflict) and put.decision.id == entry.decision)
     closed = next((motion.closed_at for motion in motions), brief.sitting.closed_at)
     if after_close(entry, closed):

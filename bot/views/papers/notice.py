@@ -23,6 +23,7 @@ from bot.views.decisions.wording import following, when_closed, withdrawn
 from bot.views.papers.head import also_here
 from bot.views.papers.minute_interests import describe_nature
 from bot.views.papers.runs import NAME, labelled, runs, typed
+from storage.facts import InError
 
 if TYPE_CHECKING:
     from bot.papers.paper import Part, Runs
@@ -210,9 +211,8 @@ def _name_declarer(conflict: ConflictBrief, brief: DecisionBrief, words: Words) 
 
 
 def _describe_ruling(conflict: ConflictBrief, brief: DecisionBrief, words: Words) -> str:
-    ruling = words.say(
-        after_close(conflict, brief.closed_at) or f"declared-{conflict.ruling or 'unruled'}", **body_words(brief.terms)
-    )
+    key = after_close(conflict, brief.closed_at) or f"declared-{conflict.ruling or 'unruled'}"
+    ruling = words.say("declared-in-error" if conflict.in_error is InError.AGREED else key, **body_words(brief.terms))
     return f"{ruling[:1].upper()}{ruling[1:]}"
 
 

@@ -31,6 +31,7 @@ from bot.views.papers.books import (
     title_of_line,
 )
 from bot.views.papers.minute_results import describe_urgency
+from storage.facts import InError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -292,7 +293,8 @@ def _make_conflict_row(line: InterestLine, matter: DeclaredOn, data: Registers, 
 def _describe_ruling(on: DeclaredOn, data: Registers, words: Words) -> str:
     """Describe a ruling with its occasion, such as "cluster-2026-7: may speak, but not vote"."""
     where = on.ref or words.say("ruling-at-meeting", day=words.plain_day(data.asked.day(on.held_at or data.asked.now)))
-    ruling = words.say(f"declared-{on.made.ruling}", **body_words(data.asked.terms))
+    key = "declared-in-error" if on.made.in_error is InError.AGREED else f"declared-{on.made.ruling}"
+    ruling = words.say(key, **body_words(data.asked.terms))
     return words.say("colon", label=where, said=ruling)
 
 

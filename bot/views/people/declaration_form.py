@@ -28,20 +28,29 @@ MAX_RADIO_BUTTONS = 10
 
 
 def render_form(options: DeclarationOptions, words: Words, entered: Values | None = None) -> Block:
-    """Render the form. Unless `entered` chooses a subject, preset the next vote to close, or else the next meeting."""
+    """Render the form. Unless `entered` chooses a subject, preset the only open vote, or else the next meeting.
+
+    With several open votes nothing is preset, because an interest is easily declared in the wrong one.
+    """
     values = entered or {}
     subjects = _list_subjects(options, words)
     wanted = values.get("about", "")
     about = next((value for value, _, _ in subjects if wanted in {value, value.partition(":")[0]}), subjects[0][0])
+    if about.startswith(VOTE) and about != wanted and len(options.votes) > 1:
+        about = ""
     scope, _, subject = about.partition(":")
     blocks = [render_committee(options.committees, options.body, "interest.body", words)]
     if wanted.startswith(MEETING) and wanted not in {about, scope}:
         blocks.append(context(words.say("interest-no-items")))
     blocks.append(_render_subjects(subjects, about, words))
-    if scope == VOTE:
-        vote = next(vote for vote in options.votes if vote.id == subject)
+    if scope in {VOTE, ""}:
+        vote = next((vote for vote in options.votes if vote.id == subject), options.votes[0])
         blocks += _render_interest(
-            values, "interest-nature.hint", words, own_ruling=vote.own_ruling, confidential=vote.confidential
+            values,
+            "interest-nature.hint",
+            words,
+            own_ruling=vote.own_ruling,
+            confidential=bool(scope) and vote.confidential,
         )
     elif scope == MEETING:
         blocks += _render_item_fields([item for item in options.items if item.meeting == subject], values, words)

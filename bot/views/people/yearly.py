@@ -26,6 +26,7 @@ from bot.views.components.message_data import text_of
 from bot.views.decisions.layout import compose_about
 from bot.views.decisions.wording import running, seat_title
 from bot.views.people.interests import NAME, ORGANISATION, own_entries
+from storage.facts import InError
 
 if TYPE_CHECKING:
     from bot.services.interests.register import InterestsBrief
@@ -109,7 +110,9 @@ def suggestion(brief: DecisionBrief, data: Data, words: Words) -> Message | None
         organisation=own(text_of(data, "organisation"), ORGANISATION),
         seat=seat_title(brief, text_of(data, "seat")),
     )
-    declared = brief.reader is not None and any(c.declared_by == brief.reader.person.id for c in brief.conflicts)
+    declared = brief.reader is not None and any(
+        c.declared_by == brief.reader.person.id and c.in_error is not InError.AGREED for c in brief.conflicts
+    )
     if declared or not running(brief):
         outcome = words.say("suggested-declared" if declared else "suggested-closed")
         return compose_about(brief, words, outcome)

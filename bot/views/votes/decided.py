@@ -27,6 +27,7 @@ from bot.views.decisions.timeline import list_events
 from bot.views.decisions.titles import by_names, listed
 from bot.views.decisions.wording import kind, withdrawn
 from bot.views.votes.further_buttons import acts_after
+from storage.facts import InError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -207,7 +208,7 @@ def _describe_interest(brief: DecisionBrief, conflict: ConflictBrief, words: Wor
         key = "decided-abstain" if conflict.ruling.recuses else "decided-abstain-lifted"
         return words.say(key, member=member, who=by_names(brief, [conflict.raised_by], words))
     late = after_close(conflict, brief.closed_at).removeprefix("ruled-")
-    ruling = late or str(conflict.ruling or "none")
+    ruling = "in-error" if conflict.in_error is InError.AGREED else late or str(conflict.ruling or "none")
     facts = {"member": member, "name": get_first_name(brief, conflict.declared_by), **body_words(brief.terms)}
     return words.say("decided-interest", kind=words.say(f"kind-{conflict.kind}"), who=who, ruling=ruling, **facts)
 

@@ -44,7 +44,8 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
     if reader.corrects:
         amends = brief.terms.channels[brief.channel].amended is not None
         options.append(_make_button(brief, "decision.correct", "title-amend" if amends else "title-mistake", words))
-    if presides and not brief.consenting and not brief.terms.conflicts.members_decide:
+    is_unruled = any(entry.declared_by == reader.person.id and entry.ruling is None for entry in brief.conflicts)
+    if presides and not is_unruled and not brief.consenting and not brief.terms.conflicts.members_decide:
         options.append(_make_button(brief, "abstain.ask", "title-abstain", words))
     options += _offer_disclosure(brief, reader, words)
     if reader.seats or reader.acting_for:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
@@ -11,12 +12,14 @@ from bot.views.components.blocks import Block, Message, actions, button, menu, s
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import after_close, many_recused
-from bot.views.decisions.layout import Heading, Part, Quote, compose, compose_about, get_first_name, get_title
+from bot.views.decisions.in_error import render_answer_buttons
+from bot.views.decisions.layout import Heading, Part, Quote, compose, get_first_name, get_title
 from bot.views.decisions.prospects import no_way
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import running, until
 from bot.views.votes.earlier_rulings import change_button
 from bot.views.votes.rulings import SEND_ALTERNATE, final_rulings, rulings
+from storage.facts import InError
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import ConflictBrief, DecisionBrief
@@ -24,59 +27,163 @@ if TYPE_CHECKING:
 
 Data = Mapping[str, object]
 NATURE = 2000
+MAX_BUTTONS = 3
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Request:
+    """What a request shows, whether its interest is in a vote or an agenda item. People are given by name."""
+
+    conflict: str
+    title: str
+    public_title: str
+    """What the notification may call the business."""
+    summary: Sequence[str]
+    """What the notification says in place of the interest."""
+    is_confidential: bool
+    footer: Sequence[str]
+    member: str
+    short_name: str
+    kind: str
+    nature: str
+    vocabulary: Mapping[str, object]
+    in_error: str
+    ruling: str
+    ruled_by: str
+    """Empty if it was the reader."""
+    is_open: bool
+    can_rule: bool
+    rulers: str
+    choices: Sequence[Block]
+    """A button for each ruling that can be given. Any after the third go in the menu."""
+    notes: Sequence[str]
+    """What depends on the ruling or, once it is given, any warnings."""
+    deadline: str = ""
+    details: Block | None = None
+    change_later: Block | None = None
+
+
+def render_request(request: Request, words: Words) -> Message:
+    """Ask for a ruling, or show how the request ended. Only someone who can rule now gets buttons."""
+    is_in_error = request.is_open and request.in_error == InError.ASKED
+    is_waiting = is_in_error or (request.is_open and not request.ruling)
+    lead: str | Heading
+    parts: list[Part] = []
+    if not is_waiting:
+        lead, parts = _describe_answer(request, words), _render_follow_up(request, words)
+    elif request.can_rule:
+        lead = Heading(words.say("in-error-title" if is_in_error else "ruling-needed"))
+        parts = _ask_to_withdraw(request, words) if is_in_error else _ask_for_ruling(request)
+    else:
+        lead = words.say("ruling-passed-on", who=request.rulers) if request.rulers else words.say("ruling-by-no-one")
+    declared = words.say("ruling-declared", who=request.member, kind=words.say(f"kind-{request.kind}"))
+    nature = Quote(own_lines(request.nature, NATURE))
+    blocks = compose(lead, request.title, nature, *parts, facts=[declared], footer=request.footer).blocks
+    if request.is_confidential:
+        return Message(compose(lead, request.public_title).text, blocks)
+    if isinstance(lead, Heading) and request.deadline:
+        lead = Heading(words.say("ruling-needed-by", moment=request.deadline))
+    lines = (part for part in parts if isinstance(part, str))
+    # The notification does not say what the interest is.
+    return Message(compose(lead, request.title, *request.summary, *lines).text, blocks)
+
+
+def _ask_for_ruling(request: Request) -> list[Part]:
+    controls = [*request.choices, *filter(None, [request.details])]
+    return [*request.notes, actions("ruling", *controls[:MAX_BUTTONS], menu(*controls[MAX_BUTTONS:]))]
+
+
+def _ask_to_withdraw(request: Request, words: Words) -> list[Part]:
+    answers = actions("ruling", *render_answer_buttons(request.conflict, words))
+    standing = [_describe_answer(request, words)] if request.ruling else request.notes
+    return [words.say("in-error-asked", name=request.short_name), *standing, answers]
+
+
+def _describe_answer(request: Request, words: Words) -> str:
+    if not request.ruling:
+        return words.say("ruling-too-late")
+    ruling = "in-error" if request.in_error == InError.AGREED else request.ruling
+    key = "ruling-given-by" if request.ruled_by else "ruling-given-by-you"
+    return words.say(key, ruling=ruling, who=request.ruled_by, name=request.short_name, **request.vocabulary)
+
+
+def _render_follow_up(request: Request, words: Words) -> list[Part]:
+    """Return any warning about a ruling's effect, and the way to change the ruling while that is possible."""
+    if not request.ruling or not request.can_rule or request.in_error == InError.AGREED:
+        return []
+    if not request.is_open:
+        return [request.change_later or ""]
+    others = (choice for choice in request.choices if not choice["action_id"].endswith(f".{request.ruling}"))
+    return [*request.notes, actions("ruling", select_menu(words.say("title-change-ruling"), *others))]
 
 
 def conflict_ruling(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """Ask for a ruling on a declared interest, or show the ruling once it has been given."""
+    """Render the request about an interest in a vote."""
     conflict = next((conflict for conflict in brief.conflicts if conflict.id == text_of(data, "conflict")), None)
     if conflict is None:
         return None
-    member, kind = by_names(brief, [conflict.declared_by], words), words.say(f"kind-{conflict.kind}")
-    is_asked = conflict.ruling is None and (running(brief) or conflict.asked is not None)
-    lead: str | Heading = Heading(words.say("ruling-needed")) if is_asked else _describe_answer(brief, conflict, words)
-    parts = _ask_for_ruling(brief, conflict, words) if is_asked else _render_follow_up(brief, conflict, words)
-    closes = words.say("cover-closes", moment=until(brief, words)) if running(brief) and brief.closes_at else ""
-    declared = words.say("ruling-declared", who=member, kind=kind)
-    shown = compose_about(
-        brief, words, lead, Quote(own_lines(conflict.nature, NATURE)), *parts, facts=[declared], footer=[closes]
+    reader, ruling = brief.reader.person.id if brief.reader else None, conflict.ruling
+    deadline = until(brief, words) if running(brief) and brief.closes_at else ""
+    waiting_for = brief.outcome.waiting_for if brief.outcome else frozenset()
+    can_change = ruling is not None and ruling.recuses and Waiting.RATIFICATION in waiting_for
+    has_no_ruler = ruling is None and conflict.rulers == () and Waiting.RULING in waiting_for
+    request = Request(
+        conflict=conflict.id,
+        title=get_title(brief, words),
+        public_title=brief.ref,
+        summary=[words.say("ruling-was-asked", who=by_names(brief, [conflict.declared_by], words))],
+        is_confidential=brief.confidential is not None,
+        footer=[words.say("cover-closes", moment=deadline) if deadline else "", brief.ref],
+        member=by_names(brief, [conflict.declared_by], words),
+        short_name=get_first_name(brief, conflict.declared_by),
+        kind=conflict.kind,
+        nature=conflict.nature,
+        vocabulary=body_words(brief.terms),
+        in_error=conflict.in_error or "",
+        ruling=after_close(conflict, brief.closed_at).removeprefix("ruled-") or str(ruling or ""),
+        ruled_by=by_names(brief, [conflict.ruled_by], words)
+        if conflict.ruled_by and reader not in (None, conflict.ruled_by)
+        else "",
+        is_open=running(brief) or has_no_ruler or (ruling is None and conflict.asked is not None),
+        can_rule=conflict.rulers is None or reader in conflict.rulers,
+        rulers=by_names(brief, conflict.rulers, words, of_choices=True) if conflict.rulers else "",
+        choices=_list_rulings(brief, conflict, words),
+        notes=_list_notes(brief, conflict, words),
+        deadline=deadline,
+        details=_render_details_button(brief, words),
+        change_later=change_button(conflict.id, words) if can_change else None,
     )
-    if brief.confidential is not None:
-        return shown
-    if is_asked and closes:
-        lead = Heading(words.say("ruling-needed-by", moment=until(brief, words)))
-    lines = (part for part in parts if isinstance(part, str))
-    # The notification does not say what the interest is.
-    notification = compose(lead, get_title(brief, words), words.say("ruling-was-asked", who=member), *lines)
-    return Message(notification.text, shown.blocks)
+    return render_request(request, words)
 
 
-def _ask_for_ruling(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[Part]:
+def _list_notes(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[str]:
+    if conflict.ruling is not None:
+        warning = many_recused(brief, words)
+        stuck = no_way(brief, words) if conflict.ruling.recuses and running(brief) else ""
+        return [warning, words.say("ruling-few-left") if warning else "", stuck]
     own_words, role = body_words(brief.terms), ""
-    if conflict.asked_as not in ("", "chair", "alternate-chair"):
+    is_second = brief.reader is not None and brief.reader.person.id in (conflict.rulers or ())[1:]
+    if is_second:
+        role = words.say("ruling-asked-too", who=by_names(brief, [conflict.asked or ""], words))
+    elif conflict.asked_as not in ("", "chair", "alternate-chair"):
         role = words.say("ruling-asked-as", role=words.say(f"role-{conflict.asked_as}", **own_words), **own_words)
+    return [*(_describe_effect(brief, conflict, words) if running(brief) else [_describe_stakes(brief, words)]), role]
+
+
+def _list_rulings(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[Block]:
     if not running(brief):
-        member = by_names(brief, [conflict.declared_by], words)
-        choices = final_rulings(conflict.id, brief.ref, member, words)
-        return [_describe_stakes(brief, words), role, actions("ruling", *choices, _render_details_button(brief, words))]
-    offered = _list_rulings(brief, conflict, words)
-    extra = offered.pop(SEND_ALTERNATE, None)
-    row = actions("ruling", *offered.values(), menu(extra, _render_details_button(brief, words)))
-    return [*_describe_effect(brief, conflict, words), role, row]
+        return final_rulings(conflict.id, brief.ref, by_names(brief, [conflict.declared_by], words), words)
+    rule = brief.terms.alternates
+    labels = dict(rulings(brief.channel, instead=conflict.of_member and rule is not None and rule.votes))
+    if SEND_ALTERNATE in labels:
+        labels[SEND_ALTERNATE] = "ruling-let-alternate"
+    return [button(action, words.say(key, **body_words(brief.terms)), conflict.id) for action, key in labels.items()]
 
 
 def _render_details_button(brief: DecisionBrief, words: Words) -> Block:
     if running(brief):
         return buttons.about(brief, "decision.needed", words.say("button-details"), words)
     return buttons.how_decided(brief, words)
-
-
-def _list_rulings(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> dict[str, Block]:
-    rule = brief.terms.alternates
-    labels = dict(rulings(brief.channel, instead=conflict.of_member and rule is not None and rule.votes))
-    if SEND_ALTERNATE in labels:
-        labels[SEND_ALTERNATE] = "ruling-let-alternate"
-    own_words = body_words(brief.terms)
-    return {action: button(action, words.say(key, **own_words), conflict.id) for action, key in labels.items()}
 
 
 def _describe_effect(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[str]:
@@ -100,34 +207,3 @@ def _describe_stakes(brief: DecisionBrief, words: Words) -> str:
         return words.say("ruling-after-close")
     meeting = brief.answered.meeting
     return words.say("ruling-for-ratification", date=words.past(meeting.held_at, meeting.zone))
-
-
-def _describe_answer(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> str:
-    if conflict.ruling is None:
-        return words.say("ruling-too-late")
-    is_mine = brief.reader is None or brief.reader.person.id == conflict.ruled_by
-    return words.say(
-        "ruling-given-by-you" if is_mine else "ruling-given-by",
-        ruling=after_close(conflict, brief.closed_at).removeprefix("ruled-") or str(conflict.ruling),
-        who=by_names(brief, [conflict.ruled_by or ""], words),
-        name=get_first_name(brief, conflict.declared_by),
-        **body_words(brief.terms),
-    )
-
-
-def _render_follow_up(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[Part]:
-    """Return any warning about a ruling's effect, and the way to change the ruling while that is possible."""
-    ruling = conflict.ruling
-    if ruling is None:
-        return []
-    if not running(brief):
-        can_change = ruling.recuses and brief.outcome is not None and Waiting.RATIFICATION in brief.outcome.waiting_for
-        return [change_button(conflict.id, words)] if can_change else []
-    warning, alternatives = many_recused(brief, words), _list_rulings(brief, conflict, words)
-    alternatives.pop(f"conflict.rule.{ruling}", None)
-    return [
-        warning,
-        words.say("ruling-few-left") if warning else "",
-        no_way(brief, words) if ruling.recuses else "",
-        actions("ruling", select_menu(words.say("title-change-ruling"), *alternatives.values())),
-    ]

@@ -6,14 +6,16 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.text import Words, body_words, holder_of, own
-from bot.views.components.blocks import Block, Message, actions, asking_first, button
+from bot.views.components.blocks import Block, Message, actions, asking_first, button, menu
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.hindrances import disputed
+from bot.views.decisions.in_error import describe_withdrawal, render_ask_button
 from bot.views.decisions.layout import Part, compose_about
 from bot.views.decisions.status import get_headline
 from bot.views.decisions.titles import by_names, presiding
 from bot.views.decisions.wording import running, until, what_follows
+from storage.facts import InError
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -58,6 +60,9 @@ def final_rulings(conflict: str, ref: str, who: str, words: Words) -> list[Block
 def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the member who declared an interest what the ruling means for their vote."""
     conflict_id = text_of(data, "conflict")
+    if text_of(data, "withdrawal"):
+        return _render_withdrawal(brief, data, words)
+    in_error = [render_ask_button(conflict_id, words)] if data.get("can_withdraw") else []
     ruling = text_of(data, "ruling") or _find_ruling(brief, conflict_id)
     if not ruling:
         return compose_about(brief, words, words.say("ruled-unknown"))
@@ -72,12 +77,24 @@ def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
         parts.append(words.say("ruled-void"))
     if ruling == "send-alternate":
         send = buttons.about(brief, "alternate.send", words.say("button-alternate", **body_words(brief.terms)), words)
-        parts += [words.say("ruled-no-count-yet"), *([actions("send", send)] if running(brief) else [])]
+        parts += [words.say("ruled-no-count-yet"), *([actions("send", send, *in_error)] if running(brief) else [])]
     elif ruling != "take-part":
-        parts.append(words.say("ruled-no-count"))
+        parts += [words.say("ruled-no-count"), actions("in-error", *in_error) if in_error else ""]
     elif running(brief) and not brief.is_being_recorded:
-        parts += [words.say("ruled-take-part-again", moment=until(brief, words)), buttons.voting(brief, words)]
+        voting = buttons.voting(brief, words, *filter(None, [menu(*in_error)]))
+        parts += [words.say("ruled-take-part-again", moment=until(brief, words)), voting]
     return compose_about(brief, words, words.say(f"ruled-{ruling}", **facts), *parts)
+
+
+def _render_withdrawal(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    answer = text_of(data, "withdrawal")
+    lead, detail = describe_withdrawal(answer, by_names(brief, [text_of(data, "by")], words), words)
+    parts: list[Part] = [detail]
+    if answer == InError.AGREED and _is_barred_by_another(brief, text_of(data, "conflict")):
+        parts.append(words.say("ruled-still-barred"))
+    elif answer == InError.AGREED and running(brief) and not brief.is_being_recorded:
+        parts += [words.say("ruled-take-part-again", moment=until(brief, words)), buttons.voting(brief, words)]
+    return compose_about(brief, words, lead, *parts)
 
 
 def _is_barred_by_another(brief: DecisionBrief, conflict_id: str) -> bool:

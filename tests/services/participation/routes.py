@@ -8,13 +8,14 @@ from bot.rules.facts.record import Ruling
 from bot.services.agenda.coming import CheckAgendas, check_agendas
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
+from bot.services.bodies.holders import leave
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.meetings.attendance import Noted
 from storage.facts import ItemKind
 from tests.services.meeting_world import HELD, LEAD, called, matters, put
-from tests.services.world import MEETING, SEATS, World
+from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, Query, World
 
 ROUTES = ("remote", "motion", "item", "ratification")
 
@@ -76,3 +77,17 @@ async def set_up(world, route, *, started=True):
         await start(world, item.meeting)
     about = (await put(world, item.meeting)).decision if route == "motion" else item.id
     return Business(world, about, is_vote=route == "motion", meeting=item.meeting)
+
+
+async def end_role(world, person):
+    (role,) = await world.look(lambda tx: [row for row in tx.appointments(world.body) if row.person == person])
+    await world.do(lambda tx, _: leave(tx, role, "term-over"), Query, SECRETARY)
+
+
+async def close_awaiting_ruling(world):
+    """Close a vote with the 9 of 12 that spending needs, one of whom awaits a ruling. Return it and the interest."""
+    business = Business(world, await world.opened(), is_vote=True)
+    await world.votes(business.id, ["gp", *[seat for seat in SEATS if seat != "gp"][:8]])
+    declared = await business.declare(PEOPLE["gp"])
+    assert (await world.close(business.id)).waiting_for == ("ruling",)
+    return business, declared

@@ -16,6 +16,7 @@ from bot.services.deadlines.cover_periods import update_cover
 from bot.services.meetings.beginning import Preside, preside
 from storage.facts import PresenceState
 from tests.services.meeting_world import LEAD, here, put
+from tests.services.participation.inbox import Inbox, find_task_owners
 from tests.services.participation.routes import ROUTES, name_deputy, set_up, start
 from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, Query
 
@@ -75,6 +76,7 @@ async def test_the_deputy_is_asked_too_only_while_the_chair_is_away(world, route
     business = await set_up(world, route, started=False)
     declared = await business.declare(GP)
     assert set(await business.requests(declared)) == ({LEAD, COLLEAGUE} if cover is CURRENT else {LEAD})
+    assert await find_task_owners(world) == set(await business.requests(declared))
     assert await business.rule(declared, COLLEAGUE) is (cover is CURRENT)
     assert await business.rule(declared, LEAD, Ruling.SPEAK)
     assert not await business.rule(declared, COLLEAGUE, Ruling.TAKE_PART)
@@ -89,8 +91,10 @@ async def test_the_deputy_in_the_chair_gets_the_request_that_the_chair_left_unan
     await start(world, business.meeting, (f"lead:{COLLEAGUE}", *(set(SEATS) - {"lead"})), by=COLLEAGUE)
     assert set(await business.requests(declared)) == {LEAD, COLLEAGUE}
     assert not await business.rule(declared, LEAD)
+    inbox = Inbox(world, LEAD)
+    assert await inbox.read() == [(f"@{COLLEAGUE} now rules on this.", [])]
     assert await business.rule(declared, COLLEAGUE)
-    assert (await business.requests(declared))[LEAD]["ruling"] == "withdraw"
+    assert await inbox.read() == [(f"@{COLLEAGUE} ruled that @{GP} must withdraw.", [])]
 
 
 @pytest.mark.parametrize("route", ["motion", "item", "ratification"])
@@ -129,8 +133,10 @@ async def test_the_request_on_an_item_shows_a_ruling_that_was_changed_on_its_mot
     assert await business.rule(declared, LEAD, Ruling.TAKE_PART)
     motion = (await put(world, business.meeting)).decision
     (entry,) = await world.look(lambda tx: tx.conflicts(motion))
+    inbox = Inbox(world, LEAD)
+    assert (await inbox.read())[0][0] == f"You ruled that @{GP} can vote."
     await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=entry.id, ruling=Ruling.WITHDRAW)
-    assert (await business.requests(declared))[LEAD]["ruling"] == "withdraw"
+    assert (await inbox.read())[0][0] == f"You ruled that @{GP} must withdraw."
 
 
 @pytest.mark.parametrize("route", ["remote", "ratification"])

@@ -1,0 +1,72 @@
+"""Declare an interest in a vote or an agenda item."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.record import Ruling
+from bot.rules.terms.interests import KINDS
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.conflicts.subjects import Entry, Subject
+from bot.services.decisions.matter_interests import apply_interests, record_ruling
+from bot.services.people.presiding import Presiding, choose_ruler
+from storage.facts import InError
+from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Declaration:
+    """A stored declaration, and who rules on it. `ruling` is set if the member decided for themselves."""
+
+    id: str
+    seat: str
+    ruler: Presiding
+    ruling: Ruling | None = None
+
+
+def declare(
+    tx: Transaction, subject: Subject[Entry], *, kind: str, nature: str, votes: bool
+) -> Declaration | Refusal | FieldErrors:
+    """Record the actor's interest and ask for a ruling. It bars nothing until then.
+
+    If the terms let members decide for themselves, their choice in `votes` is applied at once instead.
+    """
+    seat = subject.find_declaring_seat(tx.act.person)
+    if isinstance(seat, Finding):
+        return subject.refuse("conflict", seat)
+    nature = clean_text(nature, lines=True)
+    unknown = (
+        None if kind in KINDS else Finding(code="kind-unknown", met=False, facts={"kinds": KINDS}, reading="entry")
+    )
+    errors = wrong_fields({"kind": unknown, "nature": check_words(nature, name="nature", limit=REASON_LIMIT)})
+    if errors is not None:
+        return errors
+    entry = subject.make_entry(seat, tx.act.person, kind, nature)
+    if subject.terms.conflicts.members_decide:
+        return store_with_own_ruling(tx, subject, entry, Ruling.TAKE_PART if votes else Ruling.WITHDRAW)
+    return store_for_ruling(tx, subject, entry)
+
+
+def store_for_ruling(tx: Transaction, subject: Subject[Entry], entry: Entry) -> Declaration:
+    """Store an interest in the subject's matter, and ask for a ruling on it."""
+    ruler = choose_ruler(subject.load_occasion(), entry)
+    subject.store(entry, ruler)
+    apply_interests(tx, subject.record.matter)
+    return Declaration(id=entry.id, seat=entry.seat, ruler=ruler)
+
+
+def store_with_own_ruling(tx: Transaction, subject: Subject[Entry], entry: Entry, ruling: Ruling) -> Declaration:
+    """Store an interest with the member's own ruling, which also replaces those on their earlier ones."""
+    member = Presiding(person=entry.declared_by, as_what="member")
+    subject.store(entry, member)
+    own = [
+        stored
+        for stored in subject.list_entries()
+        if stored.declared_by == member.person and stored.raised_by is None and stored.in_error is not InError.AGREED
+    ]
+    for stored in own:
+        subject.apply_ruling(stored, ruling)
+    for stored in own:
+        record_ruling(tx, subject.record, stored, ruling)
+    return Declaration(id=entry.id, seat=entry.seat, ruler=member, ruling=ruling)

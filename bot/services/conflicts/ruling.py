@@ -1,0 +1,49 @@
+"""Rule on an interest in a vote or an agenda item. The ruling applies to the whole matter."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.record import Ruling
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.roles import Role
+from bot.services.conflicts.standing_rulings import check_reason
+from bot.services.conflicts.subjects import Entry, Subject, Voided
+from bot.services.decisions.matter_interests import record_ruling
+from bot.services.people.presiding import choose_ruler, list_rulers
+from storage.facts import Conflict, InError, ItemConflict
+from storage.transaction import Transaction
+
+
+def rule(tx: Transaction, subject: Subject[Entry], entry_id: str, ruling: Ruling, reason: str) -> Voided | Refusal:
+    """Record the actor's ruling. One that bars the vote voids the member's ballot, and tells them so.
+
+    It can be changed until the vote or item is over. `take-part` does not restore a ballot, but lets the member vote
+    again. After a vote has closed, only a ruling that the result is waiting for is allowed.
+    """
+    entry = next(entry for entry in subject.list_entries() if entry.id == entry_id)
+    terms, matter = subject.terms, subject.record.matter
+    finding = check_can_rule(tx, subject, entry) or check_reason(tx, terms, matter, entry, ruling=ruling, reason=reason)
+    if finding is not None:
+        return subject.refuse("ruling", finding)
+    voided = subject.apply_ruling(entry, ruling)
+    subject.tell_member(entry, ruling, voided)
+    if entry.raised_by is not None and not ruling.recuses:
+        subject.tell_abstention(entry, over=True)
+    record_ruling(tx, subject.record, entry, ruling, reason)
+    return voided
+
+
+def check_can_rule(tx: Transaction, subject: Subject[Any], entry: Conflict | ItemConflict) -> Finding | None:
+    """Return why the actor can't rule on an interest: it is their own, another rules, or it is too late."""
+    person, terms = tx.act.person, subject.terms
+    if person == entry.declared_by or subject.holds(person, entry.seat):
+        return not_met(terms, "ruling-own-conflict", "conflicts", seat=entry.seat)
+    occasion = subject.load_occasion()
+    ruler = choose_ruler(occasion, entry)
+    roles = frozenset({Role.PRESIDING} if person in list_rulers(tx, occasion, entry) else ())
+    finding = check_role(subject.permission, roles, terms, presiding=ruler.person or "", as_what=ruler.as_what)
+    if finding is None and entry.in_error is InError.AGREED:
+        return not_met(terms, "interest-withdrawn", "conflicts")
+    return finding or subject.check_open(entry)

@@ -1,0 +1,72 @@
+"""Read how a request for a ruling stands now, for the person who has it as a message or a task."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+
+from bot.rules.terms.parts import Terms
+from bot.services.common.visibility import Shown, can_see
+from bot.services.conflicts.standing_rulings import find_pending_entry
+from bot.services.conflicts.subjects import load_item, load_subject
+from bot.services.matters.interests import find_entry
+from bot.services.people.looking_at_meetings import seen_at
+from bot.services.people.presiding import list_rulers
+from bot.services.people.ruling_requests import describe_item_request
+from bot.services.read_models.decision import DecisionBrief
+from bot.services.read_models.register import BriefQuery, brief
+from storage.facts import Act, InError, ItemConflict
+from storage.transaction import Transaction
+
+REQUEST_KINDS = frozenset({"conflict-ruling", "item-ruling"})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RequestQuery:
+    """A request is `owed` to the person who was sent it, even if they can no longer see its subject."""
+
+    act: Act
+    conflict: str
+    owed: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ItemRequest:
+    """A request about an agenda item. `data` has the shape of the message's own data, but is current."""
+
+    data: Mapping[str, object]
+    terms: Terms
+    reader: str
+    rulers: tuple[str, ...]
+    is_open: bool
+
+
+def read_ruling_request(tx: Transaction, query: RequestQuery) -> DecisionBrief | ItemRequest | None:
+    """Return the vote or item that an interest is in, with who can rule on it. None if the reader may not see it."""
+    entry, reader = find_entry(tx, query.conflict), query.act.person
+    if entry is None:
+        return None
+    if isinstance(entry, ItemConflict):
+        return _read_item_request(tx, entry, query)
+    vote = brief(tx, BriefQuery(act=query.act, decision=entry.decision, reader=reader, owed=query.owed))
+    if vote is None:
+        return None
+    # A ruling on a closed vote can only be changed for the matter's next occasion.
+    current = (find_pending_entry(tx, entry.id) if entry.ruling else None) or entry
+    occasion = load_subject(tx, current, lock=False).load_occasion()
+    rulers = () if current.in_error is InError.AGREED else list_rulers(tx, occasion, current)
+    conflicts = tuple(replace(row, rulers=rulers) if row.id == entry.id else row for row in vote.conflicts)
+    return replace(vote, conflicts=conflicts)
+
+
+def _read_item_request(tx: Transaction, entry: ItemConflict, query: RequestQuery) -> ItemRequest | None:
+    item, reader = load_item(tx, entry.item, lock=False), query.act.person
+    if item is None:
+        return None
+    rulers = list_rulers(tx, item.load_occasion(), entry)
+    if not (query.owed or reader in rulers or can_see(Shown.AGENDA, seen_at(tx, item.meeting, reader, ""))):
+        return None
+    data = describe_item_request(tx, item.meeting, item.record, entry, reader)
+    return ItemRequest(
+        data=data, terms=item.terms, reader=reader, rulers=rulers, is_open=item.check_open(entry) is None
+    )
