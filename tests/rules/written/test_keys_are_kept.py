@@ -38,7 +38,7 @@ REBUILT = {
     RuleForm: (Rule, building.build_rule, "rule"),
     SeatForm: (Seat, reading._seat, "each number weights"),
     AttendeeForm: (Attendee, reading._assemble, ""),
-    BlankForm: (Blank, reading._blanks, "words reading confirms at_least at_most while_open"),
+    BlankForm: (Blank, reading._blanks, "words reading confirms at_least at_most while_open every_channel"),
 }
 DISSOLVED = {
     # Schema models with no class of their own in `Terms`, and the keys of theirs that the builders handle.
