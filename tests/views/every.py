@@ -164,7 +164,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "browser-new": {"browser": "W1", "at": "2026-12-10T14:00:00+00:00", "zone": "Europe/London"},
         "browser-disowned": {"person": "U0GP", "body": "B0", "by_email": True},
         "address-asked": {"change": "A1", "state": "asked", "person": "U0GP", "by": "U0AHP", "email": own},
-        "address-check": {"state": "asked", "body": "B0", "person": "U0GP", "by": "U0AHP", "email": own},
+        "address-check": {"state": "waiting", "body": "B0", "person": "U0GP", "by": "U0AHP", "email": own},
         "address-check-news": {"state": "refused", "person": "U0GP", "answered_by": "U0LEAD", "body_name": own},
         "address-answered": {"state": "agreed", "person": "U0GP", "by": "U0AHP", "email": own, "successor": own},
         "address-changed": {"person": "U0GP", "how": "changed", "by": ["U0AHP", "U0LEAD"]},

@@ -49,7 +49,7 @@ def request_address_checks(tx: Transaction, body_id: str) -> None:
         return
     for address in list_waiting(tx, body.id):
         officers = list_confirmers(tx, body, address.person)
-        about, data = f"{body.id}:{address.person}", _describe(tx, body, address, "asked" if officers else "no-one")
+        about, data = f"{body.id}:{address.person}", _describe(tx, body, address, "waiting" if officers else "no-one")
         for officer in officers:
             notify_about_body(tx, REQUEST, body, officer, about, data={**data, "email": address.email})
         for member in sorted(_list_members(tx, body, address).difference(officers)):

@@ -132,14 +132,15 @@ def render_check(_brief: object, data: Data, words: Words) -> Message:
     if state == "confirmed":
         return note(lines)
     return note(
-        lines, _render_check_buttons(text_of(data, "body"), text_of(data, "person"), words, can_refuse=state == "asked")
+        lines,
+        _render_check_buttons(text_of(data, "body"), text_of(data, "person"), words, can_refuse=state == "waiting"),
     )
 
 
 def render_check_page(body: str, address: Address, words: Words) -> Block:
     facts = {"who": person(address.person), "by": person(address.entered_by), "email": own(address.email, MAX_EMAIL)}
     page = pages.page(
-        words, "own-address", [words.say(f"address-check-asked.{part}", **facts) for part in ("page", "effect")]
+        words, "own-address", [words.say(f"address-check-waiting.{part}", **facts) for part in ("page", "effect")]
     )
     return {**page, "blocks": [*page["blocks"], _render_check_buttons(body, address.person, words, can_refuse=True)]}
 
@@ -147,7 +148,8 @@ def render_check_page(body: str, address: Address, words: Words) -> Block:
 def render_check_news(_brief: object, data: Data, words: Words) -> Message:
     """Tell a deputy or their member how the check of the address stands."""
     key, facts = f"address-check-{text_of(data, 'state')}", _read_check(data)
-    return note([words.say(f"{key}.{'deputy' if data.get('is_own') else 'member'}", **facts), facts["body"]])
+    part = "" if key == "address-check-no-one" else ".deputy" if data.get("is_own") else ".member"
+    return note([words.say(key + part, **facts), facts["body"]])
 
 
 def _read_check(data: Data) -> dict[str, str]:

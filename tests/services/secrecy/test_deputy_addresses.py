@@ -12,6 +12,7 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
+from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.duties.owed import owed_by
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.people.addresses import add_outside_person, give_address
@@ -72,8 +73,8 @@ async def test_the_member_is_asked_for_a_confidential_vote_until_the_address_is_
     else:
         asked = await world.do(nominate_alternate, NominateAlternate, DENTIST, decision=decision, person=deputy)
         accepted(await world.do(answer_nomination, AnswerNomination, deputy, nomination=asked.nomination, accept=True))
-    assert await list_told(world, "address-check", "asked") == await list_task_owners(world) == {LEAD, SECRETARY}
-    assert await list_told(world, "address-check-news", "asked") == {DENTIST}
+    assert await list_told(world, "address-check", "waiting") == await list_task_owners(world) == {LEAD, SECRETARY}
+    assert await list_told(world, "address-check-news", "waiting") == {DENTIST}
     assert not await reads_vote(world, decision, deputy)
     assert (await world.vote(decision, deputy)).finding.code == "address-unconfirmed"
     assert [(await world.brief(decision, person)).reader.owes for person in (DENTIST, deputy)] == [True, False]
@@ -92,7 +93,7 @@ async def test_a_deputy_typed_in_at_a_meeting_needs_another_officer(world):
     meeting, deputy = await gathered(world), await enter(world, LEAD)
     item = await make_confidential(world, meeting)
     accepted(await world.do(note_acting, NoteActing, LEAD, meeting=meeting, seat="third-sector", person=deputy))
-    assert await list_told(world, "address-check", "asked") == {SECRETARY}
+    assert await list_told(world, "address-check", "waiting") == {SECRETARY}
     codes = [(await check(world, deputy, by)).finding.code for by in (LEAD, DENTIST, deputy)]
     assert codes == ["address-check-by-another", "not-in-charge", "not-in-charge"]
     motion = (await put(world, meeting)).decision
@@ -124,7 +125,7 @@ async def test_the_request_passes_to_a_new_chair(world):
     deputy = await enter(world)
     await cover(world, deputy)
     await seat_person(world, "lead")
-    assert OTHER in await list_told(world, "address-check", "asked")
+    assert OTHER in await list_told(world, "address-check", "waiting")
     assert (await check(world, deputy, LEAD)).finding.code == "not-in-charge"
 
 
@@ -141,3 +142,13 @@ async def test_a_deputy_from_before_the_upgrade_finishes_only_the_votes_that_wer
     assert [await reads_vote(world, decision, deputy) for decision in (before, after)] == [True, False]
     accepted(await world.vote(before, deputy))
     assert (await world.vote(after, deputy)).finding.code == "address-unconfirmed"
+
+
+async def test_the_member_is_told_if_there_is_no_other_officer_to_ask(world):
+    accepted(
+        await world.do(end_appointment, EndAppointment, LEAD, body=world.body, place="office:secretariat", agreed="All")
+    )
+    await cover(world, await enter(world, LEAD), by="lead")
+    (news,) = await world.parcels("address-check-news")
+    assert "there is no one to ask" in render("address-check-news", None, news["data"], (words(),)).text
+    assert not await list_task_owners(world)
