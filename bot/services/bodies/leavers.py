@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import LIMIT
 from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate
-from bot.services.alternates.offers import end_nomination, end_proxy
+from bot.services.alternates.offers import end_choices_of, end_nomination, end_proxy
 from bot.services.common.cover import HOLDER_LEFT, MEETING_LENGTH, MEMBER_LEFT, is_current, lasts
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_card, refresh_receipt
@@ -108,13 +108,14 @@ def _lock_open_votes(tx: Transaction, body: str) -> Iterator[Decision]:
 
 def _end_proxies(tx: Transaction, decision: Decision, person: str, seats: set[str]) -> None:
     """End the proxies that still need something from their holder. An accepted instruction or a cast vote stands."""
+    if seats:
+        end_choices_of(tx, decision, person, HOLDER_LEFT)
     cast = {vote.proxy for vote in tx.proxy_votes(decision.id)}
     for proxy in tx.proxies(decision.id):
         is_uncast = proxy.state is OfferState.ACCEPTED and proxy.instruction is None and proxy.id not in cast
         is_given = proxy.lodged_by == person and proxy.grantor in seats
-        is_held = proxy.holder_person == person and proxy.holder in seats
-        if (is_uncast or proxy.state is OfferState.OFFERED) and (is_given or is_held):
-            end_proxy(tx, decision, proxy, MEMBER_LEFT if is_given else HOLDER_LEFT)
+        if (is_uncast or proxy.state is OfferState.OFFERED) and is_given:
+            end_proxy(tx, decision, proxy, MEMBER_LEFT)
             refresh_card(tx, decision)
 
 
