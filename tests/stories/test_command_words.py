@@ -46,6 +46,8 @@ async def test_each_command_fills_in_its_form_and_starts_nothing(workspace):
         (LEAD, "risks _ > matter.mark", "matter.mark", "title"),
         (LEAD, "groups _ > group.new", "group.keep", "name"),
         (LEAD, "outside _", "members.outside", "name"),
+        (LEAD, "invite _", "meeting.invite", "name"),
+        ("U0SECRETARY", "record _", "vote.record", "evidence"),
         (LEAD, "erase _", "record.erase", "words"),
         (LEAD, "report _", "report.up", "title"),
         (LEAD, "setup _", "setup.terms", "name"),
@@ -53,7 +55,16 @@ async def test_each_command_fills_in_its_form_and_starts_nothing(workspace):
         await follow(workspace, route.replace("_", SENT), user)
         opened, texts = read_filled(workspace, user)
         assert (opened, texts.get(field)) == (form, WORDS), route
+        while workspace.slack.view(user):
+            await workspace.slack.close(user)
     assert await read_store(workspace, lambda tx: [(vote.id, vote.state) for vote in tx.decisions(limit=20)]) == before
+
+
+async def test_a_mention_chooses_the_person(workspace):
+    for typed in ("invite @Rhodri", f"appoint <@{MEMBER}|rhodri>"):
+        await follow(workspace, typed)
+        assert list_fields(workspace, LEAD)["person"]["element"]["initial_user"] == MEMBER
+        assert read_filled(workspace, LEAD)[1] == {}
 
 
 async def test_words_that_name_a_screen_open_it_empty(workspace):

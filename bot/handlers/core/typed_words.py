@@ -15,6 +15,7 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral
 from bot.rules.parsing.arguments import Argument
 from bot.services.people.typed_arguments import ArgumentQuery, read_argument
+from bot.services.read_models.typed_cover import TypedCoverQuery, read_typed_cover
 from bot.services.votes.typed_votes import is_like_a_vote
 from bot.views.components.help import render_words_refused
 from bot.views.components.typed_words import pass_words_on
@@ -28,6 +29,8 @@ IN_A_COMMITTEE = frozenset({"open", "urgent", "new", "extraordinary"})
 WITH_WORDS = frozenset(
     {"share", "apologies", "reschedule", "agenda", "risks", "groups", "report", "done", "outside", "erase", "setup"}
 )
+ABOUT_A_PERSON = frozenset({"invite", "appoint"})
+_MENTION = re.compile(r"(?<!\w)@\w")
 WITHOUT_A_FORM = frozenset(
     {"agree", "authority", "authorised", "approval", "move-on", "nothing", "here", "coming", "leaving"}
 )
@@ -39,6 +42,7 @@ _REST_OF_NAME = {
     "extraordinary": "meeting",
     "meeting": "(?i:new)",
     "agenda": r"add( an)?( item)?|item",
+    "invite": "(a )?guest",
     "risks": "add",
     "groups": "add",
     "setup": r"(a )?(new )?committee",
@@ -48,7 +52,7 @@ _REST_OF_NAME = {
 
 def add_word_reading(verbs: Mapping[str, Handler]) -> dict[str, Handler]:
     """Return the subcommands, with those that are listed above wrapped."""
-    listed = ABOUT_A_DECISION | IN_A_COMMITTEE | WITH_WORDS | WITHOUT_A_FORM
+    listed = ABOUT_A_DECISION | IN_A_COMMITTEE | WITH_WORDS | ABOUT_A_PERSON | WITHOUT_A_FORM
     return {**verbs, **{verb: with_words(verb, verbs[verb]) for verb in listed}}
 
 
@@ -67,6 +71,9 @@ def with_words(verb: str, handler: Handler) -> Handler:
         whole = argument.text if argument.words else ""
         if verb in IN_A_COMMITTEE:
             tap = replace(tap, value=body, typed=whole)
+        elif verb in ABOUT_A_PERSON and _MENTION.search(text):
+            named = await desk.read(read_typed_cover, TypedCoverQuery(act=tap.act, text=text, channel=tap.channel))
+            tap = replace(tap, typed=f"<@{named.person}>" if named.person else whole)
         elif verb not in ABOUT_A_DECISION | WITHOUT_A_FORM:
             # The only field for apologies is for views, which go to the meeting. "I am ill" must not.
             tap = replace(tap, text=argument.committee, typed="" if verb == "apologies" else whole)

@@ -22,7 +22,7 @@ FIELDS_BY_FORM: Mapping[str, tuple[str, ...]] = {
     **dict.fromkeys(("consensus.concern", "consensus.block", "position.state", "vote.object"), ("words",)),
     **dict.fromkeys(("away.send", "record.erase"), ("words",)),
     **dict.fromkeys(("duty.done", "result.confirm"), ("note",)),
-    **dict.fromkeys(("members.outside", "group.keep", "setup.terms"), ("name",)),
+    **dict.fromkeys(("members.outside", "group.keep", "setup.terms", "meeting.invite"), ("name",)),
     "interest.submit": ("nature",),
     "meeting.call": ("matters",),
     "vote.record": ("evidence",),
@@ -31,13 +31,14 @@ FIELDS_BY_FORM: Mapping[str, tuple[str, ...]] = {
 LEADING_TO_FORMS = frozenset(
     {
         *("decision.chosen", "meeting.move", "agenda.show", "agenda.add", "matter.mark", "group.new"),
-        *("members.outside", "record.erase", "setup.new"),
+        *("members.outside", "record.erase", "setup.new", "meeting.invite", "members.appoint"),
     }
 )
 """The buttons between a command and its form."""
 _CHOOSER = "decision.new"
 _MARK = "\ntyped:"
 MAX_VALUE, _MAX_METADATA, _MAX_QUOTED = 2000, 3000, 150
+_PERSON = re.compile(r"<@(\w+)>")
 _END_OF_SENTENCE = re.compile(r"(?<=\w{3})[.?!] |\n")
 
 
@@ -66,12 +67,20 @@ def keep_words(view: Mapping[str, Any], typed: str, words: Words) -> Block:
         # Not on its buttons, because the chosen committee may offer none.
         metadata = cut(f"{view['private_metadata']}{_MARK}{typed}", _MAX_METADATA)
         return {**view, "private_metadata": metadata, "blocks": [rich(quote(own(typed, _MAX_QUOTED))), *view["blocks"]]}
+    if person := _PERSON.fullmatch(typed):
+        return {**view, "blocks": [_preset_person(block, person[1]) for block in pass_words_on(view["blocks"], typed)]}
     names = FIELDS_BY_FORM.get(view.get("callback_id", ""), ())
     fields = [block for block in view["blocks"] if block["type"] == "input" and block["block_id"] in names]
     if not fields:
         return {**view, "blocks": pass_words_on(view["blocks"], typed)}
     filled = _fill_fields(fields, clean(typed), words)
     return {**view, "blocks": [new for old in view["blocks"] for new in filled.get(old.get("block_id"), [old])]}
+
+
+def _preset_person(block: Block, person: str) -> Block:
+    if block.get("element", {}).get("type") != "users_select":
+        return block
+    return {**block, "element": {**block["element"], "initial_user": person}}
 
 
 def _fill_fields(fields: Sequence[Block], typed: str, words: Words) -> dict[str, list[Block]]:
