@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.rules.schema.period_slots import OpenFor
+from bot.services.bodies.holders import leave
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.reminding import RemindNow, remind_now
@@ -17,7 +18,7 @@ from bot.views.emails import write_text
 from tests.services.conflicts.test_conflicts import declare
 from tests.services.inbox import Inbox
 from tests.services.participation.routes import name_deputy
-from tests.services.reminded import A_SECOND, goes_to, london
+from tests.services.reminded import A_SECOND, acted, goes_to, london
 from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY
 
 LEAD, LAST = PEOPLE["lead"], PEOPLE[SEATS[-1]]
@@ -154,6 +155,18 @@ async def test_the_warning_passes_on_when_the_chair_is_ruled_out(world):
     await goes_to(world, world.now)
     assert "no longer applies" in (await inbox.texts(LEAD))[0]
     assert "may close without a quorum" in (await inbox.texts(SECRETARY))[0]
+
+
+async def test_the_warning_passes_on_when_the_chair_leaves(world):
+    await start(world)
+    inbox = Inbox(world, "quorum-warning")
+    await goes_to(world, LAST_CALL)
+    await inbox.deliver()
+    (role,) = (role for role in await world.look(lambda tx: tx.appointments(world.body)) if role.person == LEAD)
+    await acted(world, lambda tx: leave(tx, role, "term-over"))
+    await goes_to(world, world.now)
+    assert "no longer applies" in (await inbox.texts(LEAD))[0]
+    assert "vote.remind" in await inbox.actions(SECRETARY)
 
 
 async def test_a_long_vote_is_warned_of_too_and_its_warning_follows_the_vote(world):

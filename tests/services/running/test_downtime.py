@@ -9,7 +9,7 @@ from tests.services.inbox import Inbox
 from tests.services.meetings.test_roll import assert_verifies
 from tests.services.world import CHANNEL, DEADLINE, PEOPLE, SEATS, START
 
-QUARTER, MINUTE = (DEADLINE - START) / 4, timedelta(minutes=1)
+QUARTER, MINUTE = timedelta(days=1), timedelta(minutes=1)
 
 
 async def beat(world, *moments):
@@ -37,6 +37,7 @@ async def test_the_result_counts_only_the_downtime_within_the_vote(either):
 
 @pytest.mark.parametrize(("down", "is_said"), [(QUARTER - MINUTE, False), (QUARTER, True), (QUARTER + MINUTE, True)])
 async def test_outages_that_add_up_to_a_quarter_are_reported_even_if_it_carried(world, down, is_said):
+    world.now = DEADLINE - 4 * QUARTER - timedelta.resolution  # Each act moves the clock on by a microsecond.
     await world.votes(await world.opened(), SEATS[:9])
     await beat(world, DEADLINE - down, DEADLINE - down / 2)
     inbox = await close(world)
