@@ -32,6 +32,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.documents import document
 from bot.services.read_models.letters import build_copy_query
 from bot.services.read_models.meetings import MeetingsQuery, minutes_meant, named_meeting
+from bot.text import words as get_words
 from bot.views.components import pages
 from bot.views.meetings import forms
 from bot.views.meetings.meeting import heading
@@ -151,7 +152,7 @@ async def _open_copies_form(desk: HandlerContext, tap: Interaction, meeting: str
         if isinstance(enclosed, Refusal):
             await desk.open_modal(tap, pages.refusal(enclosed.finding, None, words))
             return
-        text = plain.write(cast("Paper", drawn(enclosed, words)))
+        text = plain.write(cast("Paper", drawn(enclosed, get_words(words.language))))  # The same for every reader.
         await desk.open_modal(tap, copy_forms.copying(named, words, mails=desk.mails, text=text))
 
 
