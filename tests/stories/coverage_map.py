@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 _STORIES = {
-    "test_each_short_command_opens_its_screen": "/admin /away /extraordinary /new /quorum /ratify /status /todo",
+    "test_each_short_command_opens_its_screen": """
+        /admin /away /coming /extraordinary /leaving /new /quorum /ratify /status /todo /uninvite /urgent
+    """,
     "test_every_act_around_a_meeting_is_done_on_the_page": """
         agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /alternate /here /invite /meeting /minutes /run
         console.agenda console.agenda+ console.declare console.declare+ console.defer console.everyone

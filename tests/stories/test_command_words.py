@@ -91,8 +91,7 @@ async def test_cancelling_a_proxy_shows_the_cover_and_not_the_withdrawal_of_a_vo
 
 
 async def test_words_outlast_a_change_of_committee_from_the_messages_tab(workspace):
-    await workspace.tap(LEAD, "vote.against")
-    direct = next(c.id for c in workspace.slack.stage.world.channels.values() if c.is_im and LEAD in c.members)
+    direct = workspace.slack.dm_channel(LEAD)
     await follow(workspace, f"urgent {SENT}", LEAD, direct)
     await choose_committee(workspace, LEAD, "Planning")
     assert "Urgent vote" not in read_page(workspace, LEAD)

@@ -54,8 +54,11 @@ async def test_each_short_command_opens_its_screen(visit):
     window, chair = await visit(CHAIR), "Carys Llewellyn"
     screens = {"away": "What will you miss?", "new": "Urgent vote", "admin": "Budgets", "status": "Yet to vote"}
     screens |= {"quorum": "Yet to vote", "extraordinary": "Earliest date"}
+    screens |= {"urgent Replace the fridge": "Replace the fridge", "uninvite": "Invite a guest"}
     await play(window, [Step(who=chair, types=f"/quorate {verb}", shows=(text,)) for verb, text in screens.items()])
     await play(window, [Step(who=chair, types="/quorate ratify", sees=("No ratification is waiting",))])
+    replies = {"coming": "marked as attending", "leaving the committee": "Nothing was recorded"}
+    await play(window, [Step(who=chair, types=f"/quorate {verb}", sees=(text,)) for verb, text in replies.items()])
     await window.type("/quorate todo")
     await window.type("/quorate help")
     await window.tap(await window.sees("What do you want to do?"), "open-home")
