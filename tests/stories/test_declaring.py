@@ -18,8 +18,9 @@ from tests.stories.forms import (
 )
 from tests.stories.meetings.running import called, console, day, fill_in
 from tests.stories.reminders import open_vote_from_digest, send_digest, send_reminder
-from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.stories.years import YEAR
+from tests.views.reading import read
 
 MEMBER, LEAD = "U0PHARMACY", "U0LEAD"
 FIRST = f"cluster-{YEAR}-1"
@@ -114,7 +115,10 @@ async def test_every_entry_point_presets_the_open_vote_and_stores_the_same_decla
     assert await list_register(workspace) == []
     await workspace.told(LEAD, NATURE)
     confirmation = await wait_for_confirmation(workspace, "U0DENTAL", "Interest declared.")
-    assert confirmation["text"] == "Interest declared. Carys Llewellyn will rule on whether you can vote."
+    assert confirmation["text"].splitlines() == [
+        "Interest declared. Carys Llewellyn will rule on whether you can vote.",
+        "Wound-care clinic at Rhydfelin health centre",
+    ]
 
 
 @pytest.mark.parametrize("route", ["interests", "confirm"])
@@ -158,11 +162,14 @@ async def test_a_form_with_an_error_declares_nothing(workspace):
 async def test_an_interest_is_declared_on_the_chosen_vote_and_the_others_are_offered(workspace):
     await start_vote(workspace, "Dressings")
     await open_form(workspace, "declare")
-    assert "Wound-care" in read_preset(workspace, MEMBER, "about")
+    assert "initial_option" not in list_fields(workspace, MEMBER)["about"]["element"]
     await choose(workspace, MEMBER, "about", "Dressings")
     await submit(workspace, MEMBER, **INTEREST)
     assert await list_conflicts(workspace) == [(f"cluster-{YEAR}-2", MEMBER, NATURE)]
-    offered = shown(await wait_for_confirmation(workspace, MEMBER, NOT_COVERED))
+    warning = "This doesn’t cover the other open vote."
+    receipt = await wait_for_confirmation(workspace, MEMBER, warning)
+    declared, _, offered = " ".join(read(receipt["blocks"])).partition(warning)
+    assert ("Wound-care" in declared, "Dressings" in declared) == (False, True)
     assert ("Wound-care" in offered, "Dressings" in offered) == (True, False)
 
 
@@ -233,7 +240,8 @@ async def test_every_entry_point_for_an_agenda_item_stores_the_same_declaration(
     assert sorted(conflict.declared_by for conflict in stored) == ["U0AHP", "U0GP", MEMBER]
     assert len({(conflict.item, conflict.kind, conflict.nature, conflict.asked) for conflict in stored}) == 1
     assert await list_conflicts(workspace) == []
-    await wait_for_confirmation(workspace, MEMBER, f"will rule on whether you can take part.\n{NOT_COVERED}")
+    receipt = await wait_for_confirmation(workspace, MEMBER, "will rule on whether you can take part.\nFlu clinics")
+    assert receipt["text"].endswith(NOT_COVERED)
     assert NATURE not in (await workspace.told(LEAD, NATURE))["text"]
 
 

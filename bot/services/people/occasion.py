@@ -79,9 +79,10 @@ def _find_powerless(tx: Transaction, body: str, meeting: str, present: Mapping[s
     holders = tx.holders(body)
     others = {(seat, person) for seat, person in present.items() if person != holders.get(seat)}
     sitting = tx.sitting(meeting) if others else None
-    if sitting is None or sitting.began_at is None:
+    if sitting is None or sitting.began_at is None or (held := tx.meeting(meeting)) is None:
         return unsent(tx, meeting)
-    ended = (post for post in tx.appointments(body) if post.ended_at and post.ended_at >= sitting.began_at)
+    began = min(sitting.began_at, held.held_at)  # A meeting can be entered days later.
+    ended = (post for post in tx.appointments(body) if post.ended_at and post.ended_at >= began)
     vacated = {post.place for post in ended if post.kind is PlaceKind.SEAT and post.person != holders.get(post.place)}
     return unsent(tx, meeting) | {(seat, person) for seat, person in others if seat in vacated}
 

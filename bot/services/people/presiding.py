@@ -82,8 +82,13 @@ def presides_there(tx: Transaction, decision: Decision) -> tuple[str, str] | Non
 
 
 def choose_ruler(occasion: Occasion, interest: Conflict | ItemConflict) -> Presiding:
-    """Return who rules on an interest. The person first asked keeps that right while eligible and present."""
+    """Return who rules on an interest. The person first asked keeps that right while eligible and present.
+
+    A secretary is the last resort, so keeps it against an officer only for a ruling that they gave.
+    """
     able = _list_eligible(occasion, interest)
+    if able and able[0].as_what != SECRETARIAT:
+        able = [ruler for ruler in able if ruler.as_what != SECRETARIAT or ruler.person == interest.ruled_by]
     first_asked = (ruler for ruler in able if ruler.person == interest.asked and not _is_absent(occasion, ruler))
     return next(first_asked, able[0] if able else Presiding(person=None))
 
@@ -103,7 +108,7 @@ def rank_officers(
 def _list_eligible(occasion: Occasion, interest: Conflict | ItemConflict | None = None) -> list[Presiding]:
     """List who could rule: the meeting's chair, the officers in order, then the secretaries.
 
-    Members and deputies who are present come first. No one rules if they, or the member for whom they act, have an
+    Anyone who is absent from a meeting comes last. No one rules if they, or the member for whom they act, have an
     interest that no ruling has cleared. Nor does an unconfirmed deputy, because a ruling can remove votes.
     """
     terms, holders = occasion.terms, occasion.holders
@@ -118,8 +123,8 @@ def _list_eligible(occasion: Occasion, interest: Conflict | ItemConflict | None 
         for seat, person in (*filter(None, [occasion.chair]), *rank_officers(terms, holders, occasion.deputies))
         if seat not in barred and (seat, person) not in occasion.powerless
     ]
-    rulers.sort(key=lambda ruler: _is_absent(occasion, ruler))
     rulers += [Presiding(person=person, as_what=SECRETARIAT) for person in occasion.secretaries]
+    rulers.sort(key=lambda ruler: _is_absent(occasion, ruler))
     return [ruler for ruler in rulers if ruler.person not in never]
 
 

@@ -64,9 +64,9 @@ async def test_they_are_asked_to_rule_on_what_waits_once_the_chair_has_confirmed
     await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={"county-director": "left"})
     decision = (await put(world, meeting, by=COLLEAGUE)).decision
     made = await world.do(declare_conflict, DeclareConflict, AGAINST[0], decision=decision, **INTEREST)
-    assert made.asked == CHAIR
+    assert made.asked == SECRETARY
     await chair_says(world, sent=True)
-    assert [p["to"] for p in await world.parcels("conflict-ruling")] == [CHAIR, COLLEAGUE]
+    assert [p["to"] for p in await world.parcels("conflict-ruling")] == [SECRETARY, COLLEAGUE]
     facts = {"conflict": made.conflict, "ruling": Ruling.TAKE_PART}
     assert (await world.do(rule_on_conflict, RuleOnConflict, COLLEAGUE, **facts)).voided == 0
 

@@ -16,8 +16,8 @@ from bot.services.meetings.ratification import Ratified, Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.text import words
-from storage.facts import ItemState
-from tests.services.meeting_world import LEAD
+from storage.facts import ItemState, PresenceState
+from tests.services.meeting_world import LEAD, here
 from tests.services.participation.inbox import Inbox, find_task_owners, list_ruling_tasks
 from tests.services.participation.routes import (
     ROUTES,
@@ -130,3 +130,21 @@ async def test_nothing_waits_for_a_ruling_that_no_one_can_give_and_that_changes_
     assert await find_task_owners(world) == set()
     assert await Inbox(world, SECRETARY).read() == [("No one can rule on this at present.", [])]
     assert isinstance(await record_ratification(world, business, LEAD), Ratified)
+
+
+@pytest.mark.parametrize("route", ["motion", "item"])
+async def test_the_secretary_rules_on_the_person_in_the_chair_when_the_chair_is_absent(world, route):
+    business = await set_up(world, route)
+    await world.do(preside, Preside, LEAD, meeting=business.meeting, seat="gp")
+    await here(world, business.meeting, LEAD, PresenceState.LEFT)
+    assert (await business.declare(GP)).asked == SECRETARY
+
+
+async def test_a_former_chair_cannot_change_a_ruling_for_a_meeting_that_was_never_run(world):
+    business = await set_up(world, "item", started=False)
+    declared = await business.declare(GP)
+    assert await business.rule(declared, LEAD)
+    world.now = MEETING + timedelta(days=9)
+    await end_role(world, LEAD)
+    assert not await business.rule(declared, LEAD, Ruling.TAKE_PART)
+    assert await business.rule(declared, SECRETARY, Ruling.TAKE_PART)
