@@ -9,6 +9,7 @@ from bot.rules.facts.record import Choice
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.votes.ballots import BallotCast
 from storage.database.connection import DbConnection
+from tests.services.alternates.naming import answer, name
 from tests.services.world import PEOPLE, SECRETARY
 
 
@@ -52,4 +53,14 @@ async def test_home_runs_no_more_statements(*, world, decision, statements, pers
     for limit in (first_limit, cached_limit):
         statements.clear()
         await world.ask(home_of, HomeQuery, person, tab_only=True)
+        assert 0 < len(statements) <= limit, "\n".join(statements)
+
+
+async def test_home_runs_no_more_statements_to_show_who_covers(*, world, statements):
+    await answer(world, await name(world, scope="period", last="2026-12-05"))
+    await world.ask(home_of, HomeQuery, PEOPLE["dental"], tab_only=True)
+    await world.vote(await world.opened(), "gp")
+    for limit in (49, 31):
+        statements.clear()
+        await world.ask(home_of, HomeQuery, PEOPLE["dental"], tab_only=True)
         assert 0 < len(statements) <= limit, "\n".join(statements)

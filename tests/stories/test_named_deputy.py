@@ -66,11 +66,24 @@ async def test_a_member_by_email_does_the_same_on_the_page(tmp_path):
     async with open_workspace(sqlite_url(tmp_path), with_email=True) as demo:
         phone = Phone(demo)
         await phone.sign_in()
-        await phone.follow("Settings")
+        await phone.press(next(b for b in phone.page.buttons if "settings" in b.label.lower()))
         await phone.press(next(b for b in phone.page.buttons if "Deputies and proxies" in f"{b.label} {b.attributes}"))
         await phone.press("Name your deputy")
         await phone.press("Add someone by email")
         await phone.press("Ask deputy", {"Deputy (full name)": "Ann Lee", "Email address": "ann@example.org"})
         deputy = Phone(demo)
         await deputy.sign_in(email="ann@example.org")
-        raise AssertionError(deputy.page.text, [b.label for b in deputy.page.buttons])
+        await deputy.press("Respond")
+        await deputy.press("Accept")
+        await phone.open()
+        await phone.press("I’m away")
+        await phone.press("Ask deputy", {"What will you miss?": "A longer period"})
+        await phone.press("Ask deputy")
+        await deputy.open()
+        await deputy.press("For")
+        assert "Ann Lee voted For on your behalf" in (await phone.open(f"decision/{demo.demo.opened}")).text
+        await phone.press("Vote myself")
+        assert "You voted Against" in (await phone.press("Against")).text
+        assert "Ann Lee is covering for you" in (await phone.open()).text
+        await phone.press("I’m back")
+        assert "is covering for you" not in (await phone.open()).text

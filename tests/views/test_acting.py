@@ -133,8 +133,15 @@ def test_whoever_is_asked_to_carry_a_free_proxy_learns_that_the_choice_is_theirs
 def test_who_acts_for_whom_is_listed_with_each_ones_own_buttons():
     message = acting.acting(a.brief(), SAY)
     assert read(message.blocks)[:3] == ["Cover for members", "Rhydfelin Cluster", "Your deputy: @U0ALTERNATE1"]
-    assert labels(message.blocks) == ["End cover", "Ask to rejoin", "End cover", "End cover", "I’m away"]
-    assert buttons(message.blocks)[2]["accessibility_label"] == "End cover: proxy held by Carys Llewellyn"
+    assert labels(message.blocks) == [
+        "End cover",
+        "Ask to rejoin",
+        "Cancel proxy",
+        "End cover",
+        "I’m away",
+        "Name your deputy",
+    ]
+    assert buttons(message.blocks)[2]["accessibility_label"] == "Cancel proxy (Carys Llewellyn)"
     others = read(acting.acting(a.brief(given=(), held=()), SAY).blocks)
     assert others[2:] == ["@U0ALTERNATE1, deputy for @U0DENTAL · All votes and meetings, with no end date"]
 

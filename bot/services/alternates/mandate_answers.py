@@ -152,7 +152,7 @@ def end(
     tx: Transaction, body: Body, mandate: Mandate, why: str, *, leaves_gap: bool = False, keeps_votes: bool = False
 ) -> None:
     """End a mandate and the nominations and proxies that it gave on open decisions, and notify both people."""
-    end_for_later(tx, body, mandate, why, leaves_gap=leaves_gap)
+    end_for_later(tx, body, mandate, why, leaves_gap=leaves_gap, keeps_votes=keeps_votes)
     end_on_open_votes(tx, mandate, why, keeps_votes=keeps_votes)
 
 
@@ -169,7 +169,9 @@ def end_on_open_votes(tx: Transaction, mandate: Mandate, why: str, *, keeps_vote
             join_open_votes(tx, mandate.body)
 
 
-def end_for_later(tx: Transaction, body: Body, mandate: Mandate, why: str, *, leaves_gap: bool = False) -> None:
+def end_for_later(
+    tx: Transaction, body: Body, mandate: Mandate, why: str, *, leaves_gap: bool = False, keeps_votes: bool = False
+) -> None:
     """End a mandate for future decisions only, and notify both people.
 
     `leaves_gap` means that its replacement covers only part of its period.
@@ -194,6 +196,7 @@ def end_for_later(tx: Transaction, body: Body, mandate: Mandate, why: str, *, le
             was=mandate.state.value,
             leaves_gap=leaves_gap,
             by=tx.act.person,
+            keeps_votes=keeps_votes,
         )
     refresh_mandate_messages(tx, body, ended)
     tell_mandate(tx, "mandate-offer", body, ended, mandate.person, anew=True)

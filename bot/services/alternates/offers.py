@@ -30,9 +30,10 @@ def refresh_cover_messages(tx: Transaction, decision: Decision, seat: str = "") 
         if nomination.state is OfferState.OFFERED:
             refresh_nomination_messages(tx, nomination)
         elif nomination.state is not OfferState.ENDED:
-            offer = () if nomination.mandate else ("alternate-offer",)  # A named deputy's has Decline.
-            _refresh_messages(tx, nomination.id, nomination.person, "alternate-answered", *offer)
-            _refresh_messages(tx, nomination.id, nomination.nominated_by, "alternate-answered")
+            _refresh_messages(tx, nomination.id, nomination.person, "alternate-answered")
+            if nomination.mandate is None:  # Only cover for one vote has these messages.
+                _refresh_messages(tx, nomination.id, nomination.person, "alternate-offer")
+                _refresh_messages(tx, nomination.id, nomination.nominated_by, "alternate-answered")
     for proxy in (p for p in tx.proxies(decision.id) if seat in ("", p.grantor)):
         if proxy.state is OfferState.OFFERED:
             refresh_proxy_messages(tx, proxy)

@@ -55,7 +55,7 @@ class MandateLine:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VoteCoverLine:
-    """A deputy or proxy for the single open vote `ref`, which can still be cancelled."""
+    """A deputy or proxy for the single open vote `ref`. The member can cancel it until it `is_cast`."""
 
     id: str
     kind: MandateKind
@@ -63,6 +63,7 @@ class VoteCoverLine:
     member: str
     person: str
     state: OfferState
+    is_cast: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -155,7 +156,7 @@ def read_cover_list(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
     can_end = check_role("cover-ending", roles, brief.terms) is None
     mandates = [m for m in list_current_cover(tx, brief.body.id) if can_end and person not in (m.given_by, m.person)]
     deputies = [line for line in for_votes if can_end and line.kind is MandateKind.ALTERNATE and line.member != person]
-    own = [line for line in for_votes if line.member == person]
+    own = [line for line in for_votes if line.member == person and not line.is_cast]
     people = tx.people([*(m.person for m in mandates), *(line.person for line in (*own, *deputies))])
     return replace(
         brief,
@@ -184,9 +185,15 @@ def _list_vote_cover(tx: Transaction, body: Body) -> Iterator[VoteCoverLine]:
                 (n, MandateKind.ALTERNATE, n.seat, n.nominated_by, n.person) for n in tx.nominations(decision=vote.id)
             ]
         for offer, kind, seat, member, person in offers:
-            if offer.mandate is None and offer.state in LIVE_OFFER_STATES and tx.live_ballot(vote.id, seat) is None:
+            if offer.mandate is None and offer.state in LIVE_OFFER_STATES:
                 yield VoteCoverLine(
-                    id=offer.id, kind=kind, ref=vote.ref, member=member, person=person, state=offer.state
+                    id=offer.id,
+                    kind=kind,
+                    ref=vote.ref,
+                    member=member,
+                    person=person,
+                    state=offer.state,
+                    is_cast=tx.live_ballot(vote.id, seat) is not None,
                 )
 
 

@@ -199,6 +199,9 @@ def _is_live_vote(tx: Transaction, line: DutyLine) -> bool:
 def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     bodies, own = list_task_bodies(tx, person), bodies_of(tx, person)
     roles = list_roles(tx, bodies, person)
+    covering = [mandate.person for role in roles for mandate in role.given]
+    covering += [mandate.given_by for role in roles for mandate in role.proxies_held]
+    tx.together("people", [person, *covering])
     chased = _select_chased(tx, roles, person)
     duties = load_tasks(tx, bodies, chased)
     lines = [line for body in bodies for line in build_lines(duties[body.id], body, person, now)]
@@ -218,8 +221,7 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     )
     people = [owner for line in overdue[:MAX_OVERDUE] for owner in line.owed.owners]
     people += [cover.member for role in roles for cover in role.deputises]
-    people += [mandate.person for role in roles for mandate in role.given]
-    people += [mandate.given_by for role in roles for mandate in role.proxies_held]
+    people += covering
     meetings = list_meetings(tx, roles, tasks)
     people += [mandate.person for meeting in meetings for mandate in meeting.cover]
     return HomeBrief(

@@ -54,7 +54,8 @@ def read_ahead(tx: Transaction, bodies: Collection[Body], reader: str = "") -> N
     tx.at_once(active, tx.presences, tx.chairings, tx.item_conflicts, tx.items)
     declared = (conflict.declared_by for decision in unsettled for conflict in tx.conflicts(decision.id))
     seated = (holder for body in bodies for holder in tx.holders(body.id).values() if holder is not None)
-    tx.together("people", [tx.act.person, *seated, *declared])
+    covering = [mandate.person for mandate in tx.mandates_of(tx.act.person)] if tx.act.person else []
+    tx.together("people", [tx.act.person, *seated, *declared, *covering])
 
 
 def _read_attendance(tx: Transaction, meetings: Sequence[str]) -> None:

@@ -8,13 +8,16 @@ from bot.rules.facts.findings import Refusal
 from bot.services.alternates.mandate_answers import MandateEnded, end, found_mandate
 from bot.services.alternates.returns import AskToReturn, ReturnAsked, ask_to_return
 from bot.services.common.cover import ENDED_ON_REQUEST, is_current, is_in_force, list_cover_at, list_meeting_cover
-from bot.services.common.permissions import not_met
+from bot.services.common.messages import notify
+from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.meetings.apologies import sent_apologies
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.seats import judged_as_of
+from bot.services.record.owing_votes import owing
+from bot.services.record.rules_input import load_facts
 from storage.facts import Act, Mandate, PresenceState, SittingState
 from storage.transaction import Transaction
 
@@ -52,7 +55,19 @@ def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked 
     for meeting in meetings:
         if _were_apologies_for(tx, meeting, ending):
             note_self(tx, NoteSelf(act=command.act, meeting=meeting.meeting.id, state=PresenceState.EXPECTED))
+    ask_for_returned_votes(tx, body.id, mandate.given_by, mandate.id)
     return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat)
+
+
+def ask_for_returned_votes(tx: Transaction, body: str, member: str, cover: str) -> None:
+    """Ask a member for each open vote that was with the deputy whose mandate or nomination, `cover`, has ended."""
+    for vote in tx.unsettled(body):
+        if check_timing("ballot", vote, tx.now()) is not None:
+            continue
+        seats = {offer.seat for offer in tx.nominations(decision=vote.id) if cover in (offer.id, offer.mandate)}
+        for seat, person in owing(tx.terms_on(vote), load_facts(tx, vote)) if seats else ():
+            if person == member:
+                notify(tx, "reminder", vote, member, f"{vote.id}:{seat}:{cover}", data={"seat": seat})
 
 
 def _were_apologies_for(tx: Transaction, meeting: MeetingFacts, ended: list[Mandate]) -> bool:

@@ -8,19 +8,18 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.alternates.mandate_answers import MandateEnded, end, list_ending_with
 from bot.services.alternates.mandate_spans import PERIOD, UNTIL_BACK, Span, meet, read_span, span_of
 from bot.services.alternates.mandates import cannot_act, seat_in, start_cover
-from bot.services.alternates.nominations import seat_settled
 from bot.services.alternates.offers import end_nomination
 from bot.services.alternates.overview import list_officer_roles
 from bot.services.common.cover import ENDED_ON_REQUEST, lasts, list_current_cover
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify_about_body, refresh_card
+from bot.services.common.messages import notify_about_body, refresh_card, refresh_receipt
 from bot.services.common.permissions import check_role, check_timing, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.meetings.absences import AbsenceRecorded
 from bot.services.meetings.apologies import ask_absent, sent_apologies
 from bot.services.meetings.attendance import note, noted
-from bot.services.meetings.coming_back import lock_meetings_ahead, lock_running_meeting
+from bot.services.meetings.coming_back import ask_for_returned_votes, lock_meetings_ahead, lock_running_meeting
 from bot.services.people.at_meeting import change
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import acting_for, seats_of
@@ -174,6 +173,7 @@ def end_cover_as_officer(tx: Transaction, command: EndCoverAsOfficer) -> Mandate
     facts = {"cover": cover.id, "given_by": member, "person": cover.person}
     tx.log(body.id, "slack:cover:ended-by-officer", {**facts, "of_seat": cover.seat, "reason": tx.text(reason)})
     _tell(tx, "cover-ended-by-officer", body, {**facts, "reason": reason})
+    ask_for_returned_votes(tx, body.id, member, cover.id)
     return MandateEnded(mandate=cover.id, body=body.id, kind=kind, seat=cover.seat)
 
 
@@ -190,15 +190,26 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate) -> Finding | Non
         seats = (*meeting.seats_of(tx.act.person), *(s for s, who in meeting.there.items() if who == tx.act.person))
         if not meeting.terms.voters.isdisjoint(seats):
             return not_met(terms, "cover-in-own-meeting", "alternates")
+    singles = _list_single_votes(tx, mandate)
     for decision in tx.unsettled(body.id):
-        if _has_vote(tx, decision) and any(_applies_to(tx, decision, cover) for cover in ending):
+        applies = decision.id in singles or any(_applies_to(tx, decision, cover) for cover in ending)
+        if applies and _has_vote(tx, decision):
             return not_met(terms, "cover-in-own-vote", "alternates", ref=decision.ref)
     for cover in ending:
         end(tx, body, cover, ENDED_ON_REQUEST, keeps_votes=True)
+    for nomination in singles.values():
+        _end_nomination(tx, body, nomination)
     if meeting is not None and meeting.there.get(mandate.seat) == mandate.person:
         note(tx, meeting, mandate.seat, mandate.person, PresenceState.LEFT, tx.now())
         noted(tx, meeting)
     return None
+
+
+def _list_single_votes(tx: Transaction, mandate: Mandate) -> dict[str | None, Nomination]:
+    """Return, by decision, a named deputy's cover for single open votes. It ends when they are removed."""
+    nominations = tx.open_nominations_of(mandate.person) if mandate.only_when_away else ()
+    wanted = (mandate.body, mandate.seat, mandate.given_by, None)
+    return {n.decision: n for n in nominations if (n.body, n.seat, n.nominated_by, n.mandate) == wanted}
 
 
 def _end_nomination(tx: Transaction, body: Body, nomination: Nomination) -> Finding | None:
@@ -208,10 +219,11 @@ def _end_nomination(tx: Transaction, body: Body, nomination: Nomination) -> Find
         return not_met(terms, "cover-over", "alternates")
     if _has_vote(tx, decision):
         return not_met(terms, "cover-in-own-vote", "alternates", ref=decision.ref)
-    if (finding := seat_settled(tx, decision, terms, nomination.seat)) is None:
-        end_nomination(tx, decision, nomination, ENDED_ON_REQUEST)
-        refresh_card(tx, decision)
-    return finding
+    end_nomination(tx, decision, nomination, ENDED_ON_REQUEST)
+    refresh_card(tx, decision)
+    if (ballot := tx.live_ballot(decision.id, nomination.seat)) is not None:
+        refresh_receipt(tx, ballot)
+    return None
 
 
 def _has_vote(tx: Transaction, decision: Decision) -> bool:

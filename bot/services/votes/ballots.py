@@ -192,7 +192,7 @@ def _log_and_notify(
     receipt_data = {**facts, "replaced": replaced.value if replaced else None, "stands": ballot.live}
     notify(tx, "receipt", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=receipt_data)
     if ballot.live:
-        tell_member_covered(tx, decision, ballot)
+        tell_member_covered(tx, decision, ballot, is_first=previous is None)
     if previous is None:
         tx.redraw(decision=decision.id, to=ballot.cast_by)
         if decision.channel is Channel.MEETING:

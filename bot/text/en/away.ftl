@@ -140,7 +140,7 @@ mandate-end-sure = End this cover?
 
 naming-title = Name your { $alternate }
 naming-deputy = { CAP($alternate) }
-    .hint = They act for you only when you say you’re away.
+    .hint = They deputise only when you say you’re away.
 naming-votes = { $count ->
     [one] Also cover the open vote
    *[other] Also cover these open votes

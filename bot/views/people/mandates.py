@@ -154,7 +154,7 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         key = "cover-own-ended" if side == "-given" else "cover-ended"
         return render_outcome(words.say(key, **_read_facts(data)), _describe_mandate(data, words))
     outcome = words.say(f"mandate-{_get_kind(data)}-ended{side}", **_read_facts(data))
-    notes = [words.say("mandate-votes-count")] if _get_kind(data) == "alternate" else []
+    notes = [words.say("mandate-votes-count")] if data.get("keeps_votes") or _get_kind(data) == "alternate" else []
     if (cause := text_of(data, "why")) in ("member-left", "holder-left"):
         notes.insert(0, words.say(f"mandate-ended-{cause}", **_read_facts(data)))
         notes += [words.say("mandate-proxy-stands")] if _get_kind(data) == "proxy" else []

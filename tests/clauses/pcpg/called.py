@@ -17,7 +17,7 @@ async def each_member_names_an_alternate(room):
     await room.types("TEAMLEADER", "/quorate alternate")
     await room.sends("TEAMLEADER", person="U0ALTERNATE1")
     await room.taps("ALTERNATE1", "mandate.accept", on="Will you be")
-    await room.told("TEAMLEADER", "Dr Ffion Morris will deputise for you")
+    await room.told("TEAMLEADER", "Dr Ffion Morris is your named alternate")
     assert "Name an alternate" not in await room.types("TEAMLEADER", "/quorate duties")
 
 

@@ -109,6 +109,9 @@ async def test_an_absence_needs_no_acceptance_or_last_day_and_ends_when_the_memb
     refused(await world.vote(voted, COLLEAGUE, Choice.AGAINST), "cover-period-over")
     refused(await world.vote(waiting, COLLEAGUE), "member-not-away")
     assert (await world.brief(waiting, MEMBER)).reader.owes
+    assert [(m["to"], m["decision"]) for m in await world.parcels("reminder") if cover in m["key"]] == [
+        (MEMBER, waiting)
+    ]
     refused(await world.do(come_back, ComeBack, MEMBER, mandate=cover), "cover-over")
     assert (await world.close(voted)).votes_for == 1
 
@@ -217,6 +220,27 @@ async def test_an_officer_with_a_vote_cannot_end_cover_for_it_by_any_route(world
     await remove(world, named.mandate)
     refused(await world.vote(decision, COLLEAGUE, Choice.AGAINST), "cover-period-over")
     assert (await world.close(decision)).votes_for == 1
+
+
+async def test_removing_a_named_deputy_ends_their_cover_for_one_vote_and_keeps_what_they_cast(world):
+    named = await register(world)
+    decision = await world.opened()
+    await go_away(world, f"vote:{decision}")
+    await world.vote(decision, COLLEAGUE)
+    refused(await remove(world, named.mandate, LEAD), "cover-in-own-vote")
+    await remove(world, named.mandate)
+    refused(await world.vote(decision, COLLEAGUE, Choice.AGAINST), "no-seat")
+    assert (await world.close(decision)).votes_for == 1
+
+
+async def test_a_deputy_who_was_named_without_authority_gains_none_by_being_ticked(world):
+    terms = terms_data()
+    terms["alternates"] = {**terms["alternates"], "authority": {"clause": "1.1"}}
+    world.body = (await world.adopt(key="other", channel="C0OTHER", terms=terms)).body
+    await answer(world, await name(world, scope="named", authority=False))
+    meeting = await called(world)
+    await start(world, meeting, (*WITH_DEPUTY, "development-manager"))
+    refused(await world.vote((await put(world, meeting)).decision, COLLEAGUE), "without-authority")
 
 
 async def test_a_proxy_that_was_cast_still_counts_after_an_officer_ends_it(world):
