@@ -70,8 +70,6 @@ class Mandate:
     """The member has been asked whether this standing deputy should act only when they are away."""
     recorded_by: str | None = None
     """The officer who recorded the absence for the member."""
-    left_at: datetime | None = None
-    """When its giver or holder left. It covers nothing later, but may stay accepted for a meeting's write-up."""
 
     @property
     def is_for_absence(self) -> bool:

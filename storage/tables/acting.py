@@ -39,7 +39,6 @@ class Mandates(Row, table=True):
     presumed: bool = flag(default=False)
     change_offered: bool = flag(default=False)
     recorded_by: str | None
-    left_at: datetime | None = column(Instant(), nullable=True)
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("bodies", "body"),

@@ -9,7 +9,7 @@ from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import LIMIT
 from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate
 from bot.services.alternates.offers import end_choices_of, end_nomination, end_proxy
-from bot.services.common.cover import HOLDER_LEFT, MEETING_LENGTH, MEMBER_LEFT, is_current, lasts
+from bot.services.common.cover import HOLDER_LEFT, MEMBER_LEFT, is_current
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_card, refresh_receipt
 from storage.facts import (
@@ -70,12 +70,9 @@ def _end_mandates(tx: Transaction, body_id: str, person: str, seats: set[str], *
 
 
 def _end_mandate(tx: Transaction, body: Body, mandate: Mandate, why: str) -> None:
-    """End cover and tell the other person. If a write-up needs it, it stays accepted, as a period that is over does."""
+    """End cover and tell the other person."""
     is_accepted = mandate.state is OfferState.ACCEPTED
-    if is_accepted and _awaits_write_up(tx, mandate):
-        tx.update_mandate(mandate.id, left_at=tx.now())
-    else:
-        tx.update_mandate(mandate.id, state=OfferState.ENDED, ended_at=tx.now(), left_at=tx.now(), why=why)
+    tx.update_mandate(mandate.id, state=OfferState.ENDED, ended_at=tx.now(), why=why)
     tx.log(body.id, f"slack:{mandate.kind.value}:ended", {"mandate": mandate.id, "of_seat": mandate.seat, "why": why})
     ended = replace(mandate, state=OfferState.ENDED, ended_at=tx.now(), why=why)
     if is_accepted or why == HOLDER_LEFT:  # Otherwise the request itself says that it has ended.
@@ -85,16 +82,6 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate, why: str) -> Non
     for kind, person in (("mandate-offer", mandate.person), ("mandate-answered", mandate.given_by)):
         if tx.parcel(f"{kind}:{mandate.id}:{person}") is not None:
             tell_mandate(tx, kind, body, ended, person, anew=True)
-
-
-def _awaits_write_up(tx: Transaction, mandate: Mandate) -> bool:
-    """Return whether cover applied to a meeting that has taken place and has not been closed."""
-    closed = {sitting.meeting for sitting in tx.sittings_at_hand(mandate.body) if sitting.closed_at is not None}
-    return any(
-        mandate.only_when_away or lasts(mandate, meeting.held_at, meeting.id)
-        for meeting in tx.meetings_at_hand(mandate.body)
-        if meeting.id not in closed and mandate.given_at - MEETING_LENGTH < meeting.held_at <= tx.now()
-    )
 
 
 def _lock_open_votes(tx: Transaction, body: str) -> Iterator[Decision]:

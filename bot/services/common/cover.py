@@ -97,8 +97,6 @@ def is_current(tx: Transaction, mandate: Mandate) -> bool:
     """Return whether cover is accepted and not over, and its member is in post. It may still lie ahead."""
     if mandate.state is not OfferState.ACCEPTED or tx.holders(mandate.body).get(mandate.seat) != mandate.given_by:
         return False
-    if mandate.left_at is not None:
-        return False
     if mandate.meeting is None:
         return mandate.ends_at is None or tx.now() < mandate.ends_at
     states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(mandate.body)}
@@ -117,7 +115,7 @@ def has_lapsed(tx: Transaction, mandate: Mandate) -> bool:
 
 def is_in_force(mandate: Mandate, at: datetime) -> bool:
     """Return whether a standing nomination, or one for a period, covers a moment. One for a meeting never does."""
-    if mandate.only_when_away or (mandate.left_at is not None and mandate.left_at <= at):
+    if mandate.only_when_away:
         return False
     started = mandate.begins_at is None or mandate.begins_at <= at
     return mandate.meeting is None and started and (mandate.ends_at is None or at < mandate.ends_at)

@@ -45,8 +45,7 @@ def list_deputies(tx: Transaction, decision: Decision) -> tuple[str, ...]:
     in_force = (
         mandate.person
         for mandate in list_accepted_cover(tx, decision.body, MandateKind.ALTERNATE)
-        if (mandate.id in carried and mandate.left_at is None)
-        or (is_in_force(mandate, now) and is_current(tx, mandate))
+        if mandate.id in carried or (is_in_force(mandate, now) and is_current(tx, mandate))
     )
     return tuple(dict.fromkeys((*named, *in_force)))
 

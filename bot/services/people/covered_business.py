@@ -28,7 +28,7 @@ def list_covered_on_decision(tx: Transaction, decision: Decision, deputy: str) -
     elif deputy in list_current_deputies(tx, decision.body):
         cover = list_cover_at(tx, decision.body, decision.closed_at or tx.now(), MandateKind.ALTERNATE)
         members |= {
-            entry.given_by for entry in cover if entry.person == deputy and _is_usable(entry, decision.closed_at)
+            entry.given_by for entry in cover if entry.person == deputy and _was_accepted_by(entry, decision.closed_at)
         }
     return members.union(*(list_covered_at_meeting(tx, decision.body, meeting, deputy) for meeting in meetings))
 
@@ -52,7 +52,7 @@ def map_meeting_deputies(tx: Transaction, facts: MeetingFacts) -> dict[str, set[
     places += [
         (mandate.person, mandate.seat, mandate.given_by)
         for mandate in list_meeting_cover(tx, facts.meeting, MandateKind.ALTERNATE)
-        if mandate.given_by not in came and _is_usable(mandate, over_at)
+        if mandate.given_by not in came and _was_accepted_by(mandate, over_at)
     ]
     deputies: dict[str, set[str]] = {}
     for deputy, seat, member in places:
@@ -71,9 +71,9 @@ def list_covered_meetings(tx: Transaction, body: str, deputy: str) -> list[str]:
     ]
 
 
-def _is_usable(mandate: Mandate, over_at: datetime | None) -> bool:
-    """Return whether cover was accepted before the business was over, and neither person has left since."""
-    return mandate.left_at is None and (over_at is None or (mandate.answered_at or mandate.given_at) < over_at)
+def _was_accepted_by(mandate: Mandate, over_at: datetime | None) -> bool:
+    """Return whether cover was accepted before the business was over. Standing cover has no first day."""
+    return over_at is None or (mandate.answered_at or mandate.given_at) < over_at
 
 
 def _list_nominators(tx: Transaction, decision: Decision, deputy: str, *, at_meeting: bool) -> set[str]:

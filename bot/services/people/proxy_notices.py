@@ -41,7 +41,7 @@ def update_proxy_notices(
 def _find_state(
     tx: Transaction, meeting: MeetingFacts, proxy: Mandate, cover: list[Mandate], *, is_missed: bool
 ) -> str:
-    if proxy.ended_at or proxy.left_at or proxy.state is OfferState.DECLINED:
+    if proxy.ended_at or proxy.state is OfferState.DECLINED:
         return ENDED
     if meeting.there.get(proxy.holder or "") == proxy.person:
         return PRESENT

@@ -76,7 +76,7 @@ def _build_mandate_line(tx: Transaction, asked: Asked, mandate: Mandate) -> Acti
         kind=mandate.kind,
         person=mandate.person,
         given_at=mandate.given_at,
-        state=OfferState.ENDED if mandate.left_at else mandate.state,
+        state=mandate.state,
         meeting=asked.day(meeting.held_at) if meeting is not None else None,
         first=asked.day(mandate.begins_at) if mandate.begins_at is not None else None,
         last=asked.day(mandate.ends_at - INSTANT) if mandate.ends_at is not None else None,

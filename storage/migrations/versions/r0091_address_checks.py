@@ -1,4 +1,4 @@
-"""Record the check of a deputy's email address, and when someone left while their cover was still needed."""
+"""Record the check of a deputy's email address."""
 
 from __future__ import annotations
 
@@ -16,4 +16,3 @@ depends_on = None
 def upgrade() -> None:
     op.add_column("addresses", sa.Column("check_from", MOMENT, nullable=True))
     op.add_column("addresses", sa.Column("refused_by", sa.String(), nullable=True))
-    op.add_column("mandates", sa.Column("left_at", MOMENT, nullable=True))

@@ -27,7 +27,7 @@ from bot.views.messages import render
 from bot.views.votes.presence_denied import objection
 from storage.facts import PersonKind, ReceivedBy
 from tests.services.alternates.naming import answer, lodge, name
-from tests.services.meeting_world import HELD, LEAD, called
+from tests.services.meeting_world import HELD, LEAD, attended, called, put
 from tests.services.minutes.stored_world import change, hold_meeting
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY
@@ -133,6 +133,9 @@ async def test_a_late_write_up_has_the_proxy_only_if_its_giver_left_after_the_me
     accepted(await world.do(begin, Begin, LEAD, meeting=meeting))
     roll = await world.look(lambda tx: take_roll(tx, load_meeting(tx, meeting, lock=False)))
     assert [proxy.grantor for proxy in roll.facts.proxies] == proxies
+    await attended(world, meeting)
+    motion = accepted(await put(world, meeting)).decision
+    assert [proxy.grantor for proxy in await world.look(lambda tx: tx.proxies(motion))] == proxies
     assert not await list_cover(world)
 
 
