@@ -31,7 +31,12 @@ async def test_the_buttons_of_help_work(demo):
 
 
 async def test_words_that_people_try_open_the_right_screen(demo):
-    titles = {"nominate": "I’m away", "status": "Vote details", "quorum": "Vote details", "poll": "Start a vote"}
+    titles = {
+        "nominate": "Name your deputy",
+        "status": "Vote details",
+        "quorum": "Vote details",
+        "poll": "Start a vote",
+    }
     for command, title in (titles | {"extraordinary": "Call a meeting", "new": "New decision"}).items():
         await type_command(demo, CHAIR, command)
         assert demo.slack.view(CHAIR)["title"] == title, command

@@ -54,7 +54,13 @@ STANDING_IN = (
     Step(
         who=OPTICIAN, at=MESSAGES, on=("recorded that you’re away",), taps="away.back", sees=("no longer deputising",)
     ),
-    Step(who=SECRETARY, on=LIST, taps="cover.end", fills={"cover": STAND_IN, "reason": "Moved"}, sees=("Cover ended",)),
+    Step(
+        who=SECRETARY,
+        on=LIST,
+        taps="cover.end",
+        fills={"cover": f"{STAND_IN} for {OPTICIAN}", "reason": "Moved"},
+        sees=("Cover ended",),
+    ),
     Step(who=SECRETARY, on=LIST, taps="acting.show", shows=("Pan Cluster",)),
     Step(who=LEAD, types="/quorate acting", sees=("Cover for members",)),
     Step(
