@@ -100,9 +100,9 @@ abstain-done = Mae { $who } wedi cael cais i ymatal.
 ## An interest that was declared in error
 
 button-in-error = Datganwyd ar gam
-button-in-error-agree = Tynnu’r buddiant yn ôl
+in-error-agree = Tynnu’r buddiant yn ôl
     .sure = Ni fydd y buddiant nac unrhyw ddyfarniad arno yn berthnasol mwyach. Ni allwch newid hyn wedyn.
-button-in-error-refuse = Cadw’r buddiant
+in-error-refuse = Cadw’r buddiant
     .sure = Mae’r buddiant yn dal yn berthnasol, ac ni all yr aelod ofyn eto.
 in-error-sent = Mae { $who } wedi cael cais i gytuno eich bod wedi datgan hyn ar gam. Tan hynny, mae eich buddiant yn dal yn berthnasol.
 in-error-title = Tynnu’r buddiant hwn yn ôl?

@@ -94,9 +94,9 @@ abstain-done = { $who } has been asked to abstain.
 ## An interest that was declared in error
 
 button-in-error = Declared in error
-button-in-error-agree = Withdraw interest
+in-error-agree = Withdraw interest
     .sure = The interest and any ruling on it stop applying. You can’t change this afterwards.
-button-in-error-refuse = Keep interest
+in-error-refuse = Keep interest
     .sure = The interest still applies, and the member can’t ask again.
 in-error-sent = { $who } has been asked to agree that you declared this in error. Until then, your interest still applies.
 in-error-title = Withdraw this interest?

@@ -156,7 +156,7 @@ def render_ruling(console: Console, _entered: Entered, words: Words) -> Middle:
     hint = "" if is_open else words.say("console-final")
     request = []
     if conflict.in_error is InError.ASKED:
-        answers = {InError.AGREED: "button-in-error-agree", InError.REFUSED: "button-in-error-refuse"}
+        answers = {InError.AGREED: "in-error-agree", InError.REFUSED: "in-error-refuse"}
         choices = [(answer.value, words.say(key), "") for answer, key in answers.items()]
         request, hint = [section(words.say("in-error-asked", name=name))], words.say("console-final")
     blocks = [

@@ -18,7 +18,7 @@ def render_answer_buttons(conflict: str, words: Words) -> list[Block]:
     title, close = words.say("ruling-title"), words.say("close-form")
     return [
         asking_first(button(action, label, conflict), title, words.say(f"{key}.sure"), label, close)
-        for action, key in ((AGREE, "button-in-error-agree"), (REFUSE, "button-in-error-refuse"))
+        for action, key in ((AGREE, "in-error-agree"), (REFUSE, "in-error-refuse"))
         for label in [words.say(key)]
     ]
 
