@@ -214,7 +214,9 @@ def _vary_interests(registers):
     for case, varied in lines.items():
         yield "interests", "kind", case, {"interests": (varied,)}
     yield "interests", "name", "unknown", {"interests": (replace(line, person="?"),)}
-    made = SimpleNamespace(kind=KINDS[0], nature="A shop", declared_at=NOW, raised_by="", ruling=Ruling.SPEAK)
+    made = SimpleNamespace(
+        kind=KINDS[0], nature="A shop", declared_at=NOW, raised_by="", ruling=Ruling.SPEAK, in_error=None
+    )
     matter = SimpleNamespace(made=made, title="Buy a scanner", ref="cluster-2026-1", held_at=NOW)
     matters = {
         **{ruling.value: _Changed(matter, made=_Changed(made, ruling=ruling)) for ruling in Ruling},

@@ -6,7 +6,7 @@ import pytest
 
 from bot.services.agenda.notes import merge_notes
 from bot.views.components.blocks import button
-from tests.stories.forms import read_store
+from tests.stories.forms import read_store, wait_for_confirmation
 from tests.stories.meetings.running import GP, LEAD, SECRETARY, THERE, called, console, day, workspace
 from tests.stories.workspace import CHANNEL
 
@@ -209,6 +209,24 @@ async def test_an_interest_is_declared_and_ruled_on_without_leaving_the_screen(w
     await chair.put(MOTION, "hands")
     await chair.choose("most", "For")
     assert not any("Huw" in name for name in chair.options("against"))
+
+
+async def test_a_request_to_withdraw_an_interest_is_answered_on_the_screen_or_from_home(workspace, chair):
+    for member in ("U0DENTAL", GP):
+        await workspace.slack.command(member, CHANNEL, "/quorate declare item")
+        await workspace.fill_in(member, kind="personal", nature="My sister runs the ward.")
+        receipt = await wait_for_confirmation(workspace, member, "Interest declared.")
+        await workspace.slack.press(member, receipt["channel"], receipt["ts"], "conflict.in-error")
+    assert "Huw Bevan says this was declared in error." in await chair.open()
+    await chair.submit(ruling="Withdraw interest")
+    await workspace.told("U0DENTAL", "Your interest is withdrawn.")
+    await workspace.slack.close(LEAD)
+    row = next(block for block in (await workspace.slack.home(LEAD))["blocks"] if "Rule on an interest" in str(block))
+    await workspace.slack.press_view(LEAD, "task.open", block_id=row["block_id"], home=True)
+    await workspace.slack.press_view(LEAD, "conflict.in-error.refuse")
+    await workspace.told(GP, "Your interest is not withdrawn.")
+    await workspace.slack.press_view(LEAD, "item.rule.speak")
+    await workspace.told(GP, "you can speak on this item but not vote")
 
 
 async def test_a_chair_who_is_ruled_out_hands_over_for_the_item(workspace, chair, secretary):
