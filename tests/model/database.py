@@ -48,9 +48,16 @@ class Database:
         self.now += timedelta(seconds=1)
         browser = "B1" if by in self.on_web else ""
         act = Act(team=TEAM, person=by, request=f"r{next(self._requests)}", via="test", browser=browser)
+        return self._write(service, command_class(act=act, **fields))
+
+    def run_job(self, service, command_class, /, **fields):
+        """Run a service as the scheduler does."""
+        return self._write(service, command_class(act=Act(team=TEAM, person="", request="", via="sweep"), **fields))
+
+    def _write(self, service, command):
         connection = GroupCommitConnection(self._connection, self._dialect, self._known, self._cache)
-        tx = Transaction(connection, act, lambda _: self.now, writing=True)
-        response = service(tx, command_class(act=act, **fields))
+        tx = Transaction(connection, command.act, lambda _: self.now, writing=True)
+        response = service(tx, command)
         tx.finish(response)
         connection.finish()
         return response

@@ -96,6 +96,7 @@ class Author:
         else:
             in_favour = self.pick((0, 1, 1, 1, 1, 2))
         outsiders = [*self.model.get_rulings(decision.matter), self.pick(self.committee.seats)]
+        outsiders += dict.fromkeys(deputy for _, deputy, _ in self.model.deputies if deputy not in outsiders)
         others = voters[in_favour:]
         abstaining = others[:1] if self.chance(0.2) else []
         for choice, people in (
@@ -153,7 +154,10 @@ class Author:
     def finish_vote(self, decision) -> None:
         for member in self.model.away:
             if self.chance(0.5):
-                self.life.vote(self.pick((FOR, AGAINST)), [member])
+                self.life.end_cover(member, self.pick(("back", "officer", "date", "date")))
+            for person in (f"{member}-deputy", member, f"{member}-deputy"):
+                if self.chance(0.5):
+                    self.life.vote(self.pick((FOR, AGAINST)), [person])
         for proxy in self.model.list_proxies(decision):
             if self.chance(0.6):
                 self.life.vote_as_proxy(proxy.seat, self.pick((FOR, FOR, AGAINST)))
@@ -172,15 +176,26 @@ class Author:
         if not self.life.meeting:
             if self.chance(probability):
                 self.give_proxy("vote")
-            if self.chance(probability / 2):
-                self.life.go_away(self.pick_seat())
+            if self.chance(probability):
+                self.arrange_cover()
             if self.chance(probability / 2):
                 self.replace_member()
         return len(self.life.steps) > taken
 
     def replace_member(self) -> None:
         seat = self.pick_seat()
+        if self.life.open_vote and (proxy := self.pick(self.life.open_vote.proxies)) and self.chance(0.5):
+            seat = self.pick((proxy.seat, proxy.holder))
+        leaver = self.model.get_holder(seat)
         self.life.replace_member(seat, f"{seat}-{next(self.numbers)}")
+        self.life.act_after_leaving(leaver)
+
+    def arrange_cover(self) -> None:
+        seat = self.pick_seat()
+        if self.chance(0.5):
+            self.life.name_deputy(seat)
+        if self.chance(0.7):
+            self.life.go_away(seat, self.chance(0.4))
 
     def find_chair(self, matter: str) -> None:
         meeting = self.life.meeting
@@ -214,6 +229,8 @@ class Author:
             self.give_late_rulings()
         if self.chance(0.3):
             self.replace_member()
+        if self.chance(0.25):
+            self.arrange_cover()
         if self.committee is CLUSTER:
             if self.chance(0.6):
                 self.life.change_budget(self.pick((5000, 1500, -2000, -700)))

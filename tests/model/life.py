@@ -6,13 +6,14 @@ A step is a method marked `@step`, with plain arguments, so that a sequence can 
 from __future__ import annotations
 
 from collections import Counter
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import wraps
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
+from bot.services.alternates.applied_mandates import BeginMandates, begin_mandates
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
 from bot.services.bodies.appointments import Appoint, appoint
@@ -35,7 +36,9 @@ from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.attendance import NoteActing, NoteOthers, NoteSelf, note_acting, note_others, note_self
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.meetings.coming_back import ComeBack, come_back
 from bot.services.meetings.ending_votes import CloseVote, close_vote
+from bot.services.meetings.officer_cover import EndCoverAsOfficer, end_cover_as_officer
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
 from bot.services.meetings.show_of_hands import record_show_of_hands
@@ -100,6 +103,7 @@ def step(method):
         except NotCoveredError:
             self.steps.pop()
             return False
+        self.model.note_requests(self.meeting)
         self.seen[f"step: {method.__name__}"] += 1
         return True
 
@@ -120,7 +124,8 @@ class Life:
         self.decisions: dict[str, Decision] = {}
         self.ids: dict[Decision, str] = {}
         self.forms: dict[Decision, tuple[str, str, int | None]] = {}  # the text, class and amount as typed
-        self.proxy_ids: dict[str, str] = {}
+        self.mandates: dict[str, str] = {}  # the latest cover that each member arranged
+        self.cover_ends: dict[str, datetime] = {}
 
     # Where the committee is now
 
@@ -180,13 +185,38 @@ class Life:
     @step
     def replace_member(self, seat: str, person: str) -> None:
         require(not self.meeting and self.model.get_seat(person) is None)
-        proxies = self.model.next_proxies + (self.open_vote.proxies if self.open_vote else [])
-        require(all(proxy.holder != seat for proxy in proxies))
-        # The terms do not say whether an accepted proxy is a vote already cast, which would outlast its member.
-        require(not self.open_vote or all(proxy.seat != seat for proxy in self.open_vote.proxies))
+        # No document says how a ruling bears on a proxy whose giver or holder has left.
+        for proxy in self.open_vote.proxies if self.open_vote else ():
+            interested = map(self.model.get_seat, self.model.get_rulings(self.open_vote.matter))
+            require(seat not in (proxy.seat, proxy.holder) or {proxy.seat, proxy.holder}.isdisjoint(interested))
         product.add_person(self.database, person)
         self.model.replace_member(seat, person)
         self.run(appoint, Appoint, SECRETARY, body=self.body, place=f"seat:{seat}", person=person, agreed="Minute 3")
+
+    @step
+    def act_after_leaving(self, person: str) -> None:
+        """Powers end with the role, including those from having started a vote. So does the deputy's cover."""
+        require(person in self.model.list_leavers() and not self.meeting)
+        form = {
+            "body": self.body,
+            "title": "Farewell",
+            "text": "Go ahead.",
+            "decision_class": ORDINARY,
+            "money": "none",
+        }
+        attempts = [(open_decision, OpenDecision, {**form, "channel": Channel.URGENT, "reason": "It cannot wait"})]
+        if self.open_vote:
+            decision = self.ids[self.open_vote]
+            attempts.append((withdraw_decision, WithdrawDecision, {"decision": decision, "reason": "A mistake"}))
+            attempts.append((cast_ballot, CastBallot, {"decision": decision, "choice": Choice.AGAINST}))
+        for actor in sorted({person, *(deputy for member, deputy, _ in self.model.deputies if member == person)}):
+            for service, command_class, fields in attempts:
+                response = self.database.run(service, command_class, actor, **fields)
+                self.expect(f"{service.__name__} after leaving", False, response)
+
+    def _has_inherited_proxy(self, *seats: str | None) -> bool:
+        """No document says what these seats can still do about a proxy's vote once its giver or holder has left."""
+        return self.open_vote is not None and not self.open_vote.inherited_proxies.isdisjoint(seats)
 
     def _name_deputy(self, seat: str, *, has_authority: bool = True, **scope) -> str:
         member = self.model.get_holder(seat)
@@ -195,22 +225,55 @@ class Life:
         self.model.name_deputy(seat, deputy, has_authority=has_authority, is_away=scope["scope"] == "period")
         fields = {"body": self.body, "person": deputy, "authority": has_authority}
         mandate = self.run(name_alternate, NameAlternate, member, **fields, **scope).mandate
-        self.run(answer_mandate, AnswerMandate, deputy, mandate=mandate, accept=True)
+        if member not in self.model.named:  # A named deputy needs no second acceptance.
+            self.run(answer_mandate, AnswerMandate, deputy, mandate=mandate, accept=True)
+        self.mandates[member] = mandate
         return deputy
 
     @step
-    def go_away(self, seat: str) -> None:
-        """A member names a deputy until the day before the next meeting."""
+    def name_deputy(self, seat: str) -> None:
+        """A member who is not away puts a deputy on the register."""
+        require(not self.meeting and self.model.get_holder(seat) not in (*self.model.named, *self.model.away))
+        self._name_deputy(seat, scope="named")
+        self.model.named.append(self.model.get_holder(seat))
+
+    @step
+    def go_away(self, seat: str, is_for_today: bool) -> None:
+        """A member's deputy covers for today, or else until the day before the next meeting."""
+        require(not self._has_inherited_proxy(seat))
         require(not self.meeting and self.model.get_holder(seat) not in self.model.away)
         require(not self.open_vote or self._is_due_before_meeting(self.open_vote))
-        last = MEETING_TIMES[self.meeting_number] - timedelta(days=1)
+        last = self.database.now if is_for_today else MEETING_TIMES[self.meeting_number] - timedelta(days=1)
         self._name_deputy(seat, scope="period", last=last.date().isoformat())
+        self.cover_ends[self.model.get_holder(seat)] = last.replace(hour=0, minute=0, second=0) + timedelta(days=1)
+
+    @step
+    def end_cover(self, member: str, how: str) -> None:
+        """End a member's cover: they are `back`, an `officer` ends it, or its `date` passes."""
+        require(member in self.model.away)
+        if how == "back":
+            self.run(come_back, ComeBack, member, mandate=self.mandates[member])
+        elif how == "officer":
+            self.run(end_cover_as_officer, EndCoverAsOfficer, SECRETARY, cover=self.mandates[member], reason="Unwell")
+        else:
+            end = self.cover_ends[member]
+            require(end < MEETING_TIMES[self.meeting_number] - timedelta(days=2))
+            require(not self.open_vote or end < self.database.read().decision(self.ids[self.open_vote]).closes_at)
+            self._move_clock(end)
+            self.database.run_job(begin_mandates, BeginMandates, body=self.body)
+        self.model.end_cover(member)
+        self.seen[f"cover ended: {how}"] += 1
+
+    def _move_clock(self, now: datetime) -> None:
+        self.database.now = now
+        for member in [member for member in self.model.away if self.cover_ends[member] <= now]:
+            self.model.end_cover(member)
 
     @step
     def give_proxy(self, scope: str, seat: str, holder: str, choice: str | None) -> None:
         """Give a proxy for the open vote or for the next meeting. Without a choice, its holder is free."""
         decision = self.open_vote if scope == "vote" else None
-        require(not self.meeting and (decision or scope == "meeting"))
+        require(not self.meeting and (decision or scope == "meeting") and not self._has_inherited_proxy(seat, holder))
         member, carrier = self.model.get_holder(seat), self.model.get_holder(holder)
         proxies = decision.proxies if decision else self.model.next_proxies
         require(all(seat not in (proxy.seat, proxy.holder) and holder != proxy.seat for proxy in proxies))
@@ -237,6 +300,7 @@ class Life:
         """Declare an interest on the open vote, or else on the matter's agenda item."""
         seat, decision = self.model.get_seat(person), self.open_vote
         require(seat in self.committee.voters and person not in self.model.get_rulings(matter))
+        require(not self._has_inherited_proxy(seat))
         if self.meeting:
             require(person in self.meeting.attendance.values())
         else:
@@ -253,7 +317,7 @@ class Life:
         self.model.declare(matter, person)
 
     def _find_interest(self, matter: str, person: str):
-        """Return the service that rules on an interest on the matter's current occasion, its command and the ID."""
+        """Return the service and command that rule on the matter's current occasion, the interest and the meeting."""
         tx, decisions = self.database.read(), self.model.list_decisions(matter)
         waiting = [decision for decision in decisions if self.model.get_result(decision) in ("open", "undetermined")]
         if waiting:
@@ -267,28 +331,45 @@ class Life:
         interest = next((interest for interest in interests if interest.declared_by == person), None)
         require(interest or waiting or item.kind is ItemKind.MATTER or self.model.get_rulings(matter)[person])
         check("the interest is on this occasion", True, interest is not None)
-        return service, command_class, interest.id
+        return service, command_class, interest.id, waiting[-1].meeting if waiting else self.meeting
 
     @step
     def rule(self, matter: str, person: str, ruling: str) -> None:
-        """Rule on an interest, or change the ruling, after the person has tried to do so themselves."""
+        """Rule on an interest, or change the ruling, after those who may not have tried to."""
         require(self.model.get_rulings(matter).get(person, ruling) != ruling and self.model.get_seat(person))
         require(ruling != DEPUTY_INSTEAD or not person.endswith("-deputy"))
         # The terms do not say whether a proxy for one vote revives with its member's or holder's right to vote.
         proxies = self.open_vote.proxies if self.open_vote and self.model.is_ruled_out(matter, person) else []
         require(all(self.model.get_seat(person) not in (proxy.seat, proxy.holder) for proxy in proxies))
-        service, command_class, interest = self._find_interest(matter, person)
+        service, command_class, interest, meeting = self._find_interest(matter, person)
         fields = {"conflict": interest, "ruling": RULINGS[ruling], "reason": "The facts are now clear"}
-        response = self.database.run(service, command_class, person, **fields)
-        self.expect("own ruling", self.model.rule(matter, person, ruling, person), response)
-        offices = [self.model.get_holder(seat) for seat in (self.committee.chair, self.committee.vice_chair) if seat]
-        meetings = reversed(self.model.meetings)
-        chairs = [name for meeting in meetings for name in (*meeting.item_chairs.values(), meeting.presiding)]
-        for ruler in dict.fromkeys((*chairs, *offices, SECRETARY, *(f"{name}-deputy" for name in offices))):
-            if ruler != person and is_accepted(response := self.database.run(service, command_class, ruler, **fields)):
+        readings = self.model.list_rulers(matter, person, meeting)
+        certain, possible = sorted(set.intersection(*readings)), sorted(set.union(*readings))
+        for other in sorted({person, *self._list_would_be_rulers()}.difference(possible)):
+            if is_accepted(self.database.run(service, command_class, other, **fields)):
+                raise DisagreementError("who rules", possible, other)
+        for ruler in [certain[len(self.model.rulings) % len(certain)]] if certain else possible:
+            if is_accepted(response := self.database.run(service, command_class, ruler, **fields)):
                 break
+        check("ruling refused", (ruler, "accepted"), (ruler, describe(response)))
         self.seen["ruling changed"] += self.model.get_rulings(matter)[person] is not None
-        self.expect("ruling", self.model.rule(matter, person, ruling, ruler), response)
+        self.seen["ruling by a deputy"] += ruler.endswith("-deputy")
+        self.seen["ruling by the secretary"] += ruler == SECRETARY
+        self.model.rule(matter, person, ruling)
+
+    def _list_would_be_rulers(self) -> set[str]:
+        """List the secretary, everyone who has ever held office or chaired, and the office holders' deputies."""
+        offices = (self.committee.chair, self.committee.vice_chair)
+        holders = {person for seat, person in self.model.appointments if seat in offices}
+        chairs = {
+            name for meeting in self.model.meetings for name in (*meeting.item_chairs.values(), meeting.presiding)
+        }
+        return {
+            SECRETARY,
+            *holders,
+            *chairs,
+            *(deputy for member, deputy, _ in self.model.deputies if member in holders),
+        }
 
     # Decisions
 
@@ -389,6 +470,15 @@ class Life:
 
     def _is_vote_covered(self, decision: Decision, person: str) -> bool:
         """No document says whether a member who is away may vote before their deputy does."""
+        seat = self.model.get_seat(person)
+        if self._has_inherited_proxy(seat) and any(proxy.seat == seat for proxy in decision.proxies):
+            return False
+        # Nor whether a deputy can change their vote once an absence has ended, if a ruling also lets them vote.
+        member = person.removesuffix("-deputy")
+        is_back = member != person and member in self.cover_ends and member not in self.model.away
+        has_voted = any(ballot.person == person and not ballot.is_void for ballot in decision.ballots)
+        if is_back and has_voted and not self.meeting and person in self.model.list_voters(decision):
+            return False
         if self.meeting or person not in self.model.away or self.model.list_replaceable_votes(decision, person):
             return True
         return self.model.is_ruled_out(decision.matter, f"{person}-deputy")
@@ -488,7 +578,7 @@ class Life:
                 self.expect("closing without asking", False, response)
             self.run(close_vote, CloseVote, chair, decision=self.ids[decision], asked=True)
         else:
-            self.database.now = self.database.read().decision(self.ids[decision]).closes_at
+            self._move_clock(self.database.read().decision(self.ids[decision]).closes_at)
             self.run(close_decision, CloseDecision, "", decision=self.ids[decision])
         self.model.close(decision)
 
@@ -650,7 +740,7 @@ class Life:
         self.run(settle_item, SettleItem, SECRETARY, item=item.id, outcome=ItemState(outcome))
 
     @step
-    def ratify(self, label: str, against: list[str], abstaining: list[str], is_counted: bool = False) -> None:
+    def ratify(self, label: str, against: list[str], abstaining: list[str], is_counted: bool) -> None:
         """Ask the meeting to ratify. Everyone else who may vote is in favour. A counted vote needs its majority."""
         decision = self.get_decision(label)
         require(self.meeting and not self.open_vote and self.model.is_due_for_ratification(decision))

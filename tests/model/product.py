@@ -23,6 +23,7 @@ from bot.services.votes.show_of_hands import ANSWERS, Hand, HandsEntered, HandsQ
 from storage.facts import AgendaItem, ItemKind, ItemState, Person, PersonKind
 from tests.model.counting import CLUSTER, COMMITTEES, PCPG_QUORUM
 from tests.model.database import TEAM, Database
+from tests.model.reference import SECRETARY
 from tests.services.deciding import PARTNERS_FILL
 from tests.services.duties.test_confirming import FILL as PCPG_FILL
 from tests.services.world import FILL, terms_data
@@ -32,7 +33,7 @@ MEETING_TIMES = tuple(datetime(2027, 3, 11, 14, 0, tzinfo=UTC) + timedelta(weeks
 """The first meeting is in one financial year and the others are in the next."""
 FINANCIAL_YEARS = (date(2026, 4, 1), date(2027, 4, 1))
 OPENING_BUDGET = 50_000
-SECRETARY, SIGNATORY = "secretary", "signatory"
+SIGNATORY = "signatory"
 FILLS = {"cluster": FILL, "pcpg": PCPG_FILL | {"quorum": PCPG_QUORUM}, "pmg": PARTNERS_FILL}
 
 

@@ -26,6 +26,7 @@ from tests.model.counting import (
 MAY_VOTE, NO_PART, DEPUTY_INSTEAD = "may-vote", "no-part", "deputy-instead"
 REMOTE, MEETING, URGENT = "remote", "meeting", "urgent"
 ORDINARY, FINANCIAL, PLANNED = "ordinary", "financial", "planned"
+SECRETARY = "secretary"
 
 
 @dataclass
@@ -72,6 +73,8 @@ class Decision:
     proxy_votes: dict[str, str] = field(default_factory=dict)
     recorded_proxies: dict[str, str] = field(default_factory=dict)
     """Who recorded each free proxy's latest vote, if it was part of a show of hands."""
+    inherited_proxies: set[str] = field(default_factory=set)
+    """Both seats of each proxy that had already voted when its giver or holder left."""
     disputed_hands: set[str] = field(default_factory=set)
     """The seats whose voter says that their hand was recorded incorrectly. They must now vote for themselves."""
     objectors: set[str] | None = None
@@ -99,7 +102,9 @@ class Model:
         self.appointments: list[tuple[str, str]] = [(seat, seat) for seat in committee.seats]
         self.deputies: list[tuple[str, str, bool]] = []  # member, deputy, has authority
         self.away: list[str] = []  # members whose deputy acts for them between meetings
+        self.named: list[str] = []  # members whose deputy is on the register, whether or not they are away
         self.rulings: list[tuple[str, str, str | None]] = []  # matter, person, ruling (None: only declared)
+        self.asked: dict[tuple[str, str], set[str]] = {}  # who could ever rule, by matter and interested person
         self.decisions: list[Decision] = []
         self.meetings: list[Meeting] = []
         self.next_proxies: list[Proxy] = []
@@ -120,9 +125,25 @@ class Model:
         return next((seat for seat in seats if person in (self.get_holder(seat), self.get_deputy(seat))), None)
 
     def replace_member(self, seat: str, person: str) -> bool:
+        """Cover that the member gave or held ends. Votes already cast stand, including a proxy's on an open vote."""
+        self.end_cover(self.get_holder(seat))
         self.appointments.append((seat, person))
-        self._end_proxies(lambda proxy: proxy.seat == seat)
+        self.next_proxies = [proxy for proxy in self.next_proxies if seat not in (proxy.seat, proxy.holder)]
+        for decision in (decision for decision in self.decisions if not decision.closed):
+            for proxy in [proxy for proxy in decision.proxies if seat in (proxy.seat, proxy.holder)]:
+                proxy.choice = proxy.choice or decision.proxy_votes.get(proxy.seat)
+                if proxy.choice:
+                    decision.inherited_proxies |= {proxy.seat, proxy.holder}
+                else:
+                    decision.proxies.remove(proxy)
         return True
+
+    def list_leavers(self) -> list[str]:
+        return [person for seat, person in self.appointments if person != self.get_holder(seat)]
+
+    def end_cover(self, member: str) -> None:
+        """The deputy's vote stands, and they can no longer change it. A named deputy stays on the register."""
+        self.away = [other for other in self.away if other != member]
 
     def name_deputy(self, seat: str, person: str, *, has_authority: bool = True, is_away: bool = False) -> bool:
         if self.get_seat(person) not in (None, seat):
@@ -130,7 +151,6 @@ class Model:
         self.deputies.append((self.get_holder(seat), person, has_authority))
         if is_away:
             self.away.append(self.get_holder(seat))
-            self._end_proxies(lambda proxy: proxy.seat == seat)
         return True
 
     def give_proxy(self, decision: Decision | None, proxy: Proxy) -> bool:
@@ -146,10 +166,6 @@ class Model:
             decision.is_called = True
         return True
 
-    def _end_proxies(self, has_ended) -> None:
-        for proxies in (self.next_proxies, *(decision.proxies for decision in self.decisions if not decision.closed)):
-            proxies[:] = [proxy for proxy in proxies if not has_ended(proxy)]
-
     # Interests
 
     def get_rulings(self, matter: str) -> dict[str, str | None]:
@@ -163,8 +179,66 @@ class Model:
             self.rulings.append((matter, person, None))
         return True
 
-    def rule(self, matter: str, person: str, ruling: str, by: str) -> bool:
-        if by == person or person not in self.get_rulings(matter):
+    def list_rulers(self, matter: str, person: str, meeting: Meeting | None) -> list[set[str]]:
+        """List who may rule on a person's interest, under each reading of the points that no document settles.
+
+        Two are added here: whether someone who was asked earlier keeps the right when the chair changes hands, and
+        whether the next in order may change a ruling for a Chair who is away.
+        """
+        readings = self._list_current_rulers(matter, person, meeting)
+        rulings = self.get_rulings(matter)
+        for earlier in self.asked.get((matter, person), ()):
+            is_absent = meeting and not meeting.is_closed and earlier not in meeting.attendance.values()
+            has_part = earlier == SECRETARY or (self.get_seat(earlier) and not is_absent)
+            is_current = earlier in readings[0] and rulings[person] is None
+            if has_part and rulings.get(earlier, MAY_VOTE) == MAY_VOTE and not is_current:
+                readings.append({earlier})
+        return readings
+
+    def note_requests(self, meeting: Meeting | None) -> None:
+        """Remember who could be asked about each interest now."""
+        for matter, person in {(matter, person) for matter, person, _ in self.rulings}:
+            self.asked.setdefault((matter, person), set()).update(*self._list_current_rulers(matter, person, meeting))
+
+    def _list_current_rulers(self, matter: str, person: str, meeting: Meeting | None) -> list[set[str]]:
+        """The readings differ on who is skipped, and on whether a ruling stays with a meeting that has closed.
+
+        In doubt are someone whose interest was ruled harmless, a deputy whose member has an interest that does not
+        stop them, and a deputy who covers between meetings but has no open vote on the matter.
+        """
+        rulings = self.get_rulings(matter)
+        deputies = {deputy: member for member, deputy, _ in self.deputies}
+        skipped = {person, *(other for other, ruling in rulings.items() if ruling != MAY_VOTE)}
+        skipped |= {deputy for deputy, member in deputies.items() if rulings.get(member) == NO_PART}
+        is_covered = meeting or any(not decision.closed for decision in self.list_decisions(matter))
+        doubtful = {deputy for deputy, member in deputies.items() if member in rulings or not is_covered}
+        occasions = (meeting, None) if meeting and meeting.is_closed else (meeting,)
+        return [
+            self._find_rulers(matter, occasion, {*skipped, *cleared, *acting})
+            for occasion, cleared, acting in product(occasions, ((), rulings), (doubtful, ()))
+        ]
+
+    def _find_rulers(self, matter: str, meeting: Meeting | None, skipped: set[str]) -> set[str]:
+        """A ruling follows the chair, skips anyone with an interest, and falls last to the secretary.
+
+        Between meetings, a ruling for someone who is away also goes to the next in order.
+        """
+        offices = [seat for seat in (self.committee.chair, self.committee.vice_chair) if seat]
+        chairs = offices if self.committee is PMG else offices[:1]  # The partnership group has two alternate Chairs.
+        order = [self.get_holder(seat) for seat in offices]
+        order += [self.get_deputy(seat) for seat in chairs if meeting or self.get_holder(seat) in self.away]
+        if meeting:
+            order = [meeting.item_chairs.get(matter), meeting.presiding, *order]
+            order = [person for person in order if person in meeting.attendance.values() and self.get_seat(person)]
+        rulers = set()
+        for person in (person for person in (*order, SECRETARY) if person not in skipped):
+            rulers.add(person)
+            if meeting or person not in self.away:
+                break
+        return rulers
+
+    def rule(self, matter: str, person: str, ruling: str) -> bool:
+        if person not in self.get_rulings(matter):
             return False
         self.rulings.append((matter, person, ruling))
         rulings = self.get_rulings(matter)
@@ -199,7 +273,8 @@ class Model:
             people = [decision.meeting.attendance.get(seat)]
         else:
             has_voted = any(ballot.person == holder and not ballot.is_void for ballot in decision.ballots)
-            people = [deputy, holder] if holder in self.away and not has_voted else [holder]
+            is_covered = holder in self.away or (holder in self.named and rulings.get(holder) == DEPUTY_INSTEAD)
+            people = [deputy, holder] if is_covered and not has_voted else [holder]
         return next((person for person in people if person and not self._is_barred(rulings, person, seat)), None)
 
     def get_item_chair(self, meeting: Meeting, matter: str) -> str | None:

@@ -97,3 +97,32 @@ def test_only_a_free_proxy_needs_its_holder_at_the_meeting(absent, deputies, ins
     life = replay("cluster", steps)
     assert life.steps == steps
     assert life.model.get_result(life.decisions["d1"]) == result
+
+
+@pytest.mark.parametrize("how", ["back", "officer", "date"])
+@pytest.mark.parametrize(("voter", "result"), [("dental-deputy", "carried"), ("dental", "lost")])
+def test_after_cover_ends_only_the_member_can_change_the_deputys_vote(how, voter, result):
+    steps = [
+        ["name_deputy", "dental"],
+        ["start_vote", "d1", VAN, "financial", 6000, False],
+        ["vote", "against", ["dental-deputy"]],
+        ["go_away", "dental", True],
+        ["vote", "for", [*OTHERS, "dental-deputy"]],
+        ["end_cover", "dental", how],
+        ["vote", "against", [voter]],
+        ["close_vote"],
+    ]
+    life = replay("cluster", steps)
+    assert life.model.get_result(life.decisions["d1"]) == result
+
+
+def test_a_ruling_passes_from_a_lead_who_leaves_to_their_successor():
+    steps = [
+        ["start_vote", "d1", VAN, "financial", 6000, False],
+        ["go_away", "lead", False],
+        ["declare", VAN, "dental"],
+        ["replace_member", "lead", "lead-2"],
+        ["act_after_leaving", "lead"],
+        ["rule", VAN, "dental", "no-part"],
+    ]
+    assert set.union(*replay("cluster", steps).model.list_rulers(VAN, "dental", None)) == {"lead-2"}

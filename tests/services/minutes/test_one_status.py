@@ -101,7 +101,7 @@ def test_a_ratification_claims_no_vote_and_says_if_a_signature_is_awaited(is_sig
     life.close_vote()
     assert not is_signed or life.sign("clinic", True)
     assert life.open_meeting([], [], [])
-    assert life.ratify("clinic", [], [])
+    assert life.ratify("clinic", [], [], False)
     text = read(life, Document.MINUTES, close(life))
     status = "Ratified" if is_signed else "Ratified, awaiting signature"
     assert f"{status}: {MATTER}, £12,500" in text
