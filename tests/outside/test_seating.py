@@ -51,7 +51,7 @@ async def appoint(workspace, name=NIA, email=NIA_EMAIL, place="seat:dental", **m
 
 
 async def name_deputy(workspace, name, email, **more):
-    await open_form(workspace, MEMBER, "alternate", by_email=True)
+    await open_form(workspace, MEMBER, "away on leave" if more else "alternate", by_email=True)
     return await submit(workspace, MEMBER, **{"person": name, "person.email": email, **more})
 
 

@@ -55,6 +55,7 @@ async def test_receipts_and_offers_are_drawn_anew_and_no_message_is_added(world,
         ("alternate-answered", PEOPLE["dental"]),  # The member was told that their deputy would vote.
         ("receipt", PEOPLE["gp"]),
         ("receipt", PEOPLE["nursing"]),
+        ("alternate-offer", COLLEAGUE),  # A named deputy's has Decline.
         ("alternate-answered", COLLEAGUE),
         ("alternate-offer", OTHER),
         ("proxy-answered", PEOPLE["ahp"]),
