@@ -178,8 +178,8 @@ async def confirm(
             query = SubjectQuery(
                 act=tap.act, id=result.decision if isinstance(result, ConflictDeclared) else result.item
             )
-            title, is_secret = await desk.read(find_title, query), await desk.read(is_confidential, query)
-            declared.append(DeclaredIn(result.conflict, title, is_vote=is_vote, is_confidential=is_secret))
+            title = await desk.read(find_title, query)
+            declared.append(DeclaredIn(result.conflict, title, is_vote=is_vote))
     receipt = render_confirmation(list(dict.fromkeys(lines)), uncovered, await desk.words(tap), declared)
     return await desk.confirm(tap, receipt)
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.conflicts.items_ahead import ItemToDeclareOn, list_items
 from bot.services.interests.open_votes import OpenVote, OpenVotesQuery, check_can_declare, list_open_votes
-from bot.services.people.confidence import decision_told, item_told
+from bot.services.people.confidence import item_told
 from bot.services.people.in_body import bodies_for, those_presiding
 from bot.services.people.presets import rank_committees
 from storage.facts import Act
@@ -98,11 +98,11 @@ def is_confidential(tx: Transaction, query: SubjectQuery) -> bool:
 
 
 def find_title(tx: Transaction, query: SubjectQuery) -> str:
-    """Return the title of this vote or agenda item, as the person may see it."""
+    """Name a vote or agenda item for a receipt. A later ruling can't take that back, so it has nothing confidential."""
     if (decision := tx.decision(query.id)) is not None:
-        return decision_told(tx, decision, query.act.person).title
+        return decision.title if decision.confidential is None else decision.ref
     item = tx.item(query.id)
-    return "" if item is None else item_told(tx, item, query.act.person).title
+    return "" if item is None else item_told(tx, item, "").title
 
 
 def find_name(tx: Transaction, query: SubjectQuery) -> str:

@@ -26,7 +26,6 @@ class DeclaredIn(NamedTuple):
     conflict: str
     title: str
     is_vote: bool
-    is_confidential: bool
 
 
 def render_question(votes: Sequence[OpenVote], words: Words) -> list[Block]:
@@ -68,9 +67,9 @@ def render_confirmation(
     subjects = [
         section(strong(title), accessory=render_ask_button(entry.conflict, words)) for entry, title in titles.items()
     ]
-    public = (title for entry, title in titles.items() if not entry.is_confidential)
     return message(
-        [*lines, *public, warning], [section(*lines), *subjects, *([section(warning)] if warning else []), *offers]
+        [*lines, *titles.values(), warning],
+        [section(*lines), *subjects, *([section(warning)] if warning else []), *offers],
     )
 
 
