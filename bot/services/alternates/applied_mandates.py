@@ -134,7 +134,8 @@ def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> 
     freed = [
         mandate
         for mandate in tx.mandates(decision.body)
-        if _is_barred(mandate, earlier) and (tabled is None or mandate.kind is MandateKind.PROXY)
+        if _is_barred(mandate, earlier) or mandate.seat in ruled.for_alternates - earlier.for_alternates
+        if tabled is None or mandate.kind is MandateKind.PROXY
         if ((tabled and lasts(mandate, decision.opened_at, meeting)) or lasts(mandate, now, meeting))
         and _is_needed(tx, decision, mandate)
     ]

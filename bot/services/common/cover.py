@@ -46,8 +46,7 @@ def list_cover_ended_after(tx: Transaction, body: str, at: datetime) -> list[Man
     return [
         mandate
         for mandate in tx.mandates_ever(body)
-        if (ended_at := mandate.ended_at or (mandate.left_at if mandate.only_when_away else None))
-        if mandate.answered_at and mandate.answered_at <= at < ended_at
+        if mandate.answered_at and mandate.ended_at and mandate.answered_at <= at < mandate.ended_at
     ]
 
 

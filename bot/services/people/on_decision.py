@@ -202,6 +202,9 @@ def check_period(tx: Transaction, decision: Decision, terms: Terms, offer: Nomin
         for mandate in list_cover_at(tx, decision.body, tx.now(), expired.kind)
     ):
         return None
+    is_named = expired.kind is MandateKind.ALTERNATE and list_register(tx, decision.body, expired.seat, expired.person)
+    if is_named and expired.seat in recusals_on(tx, decision.id).for_alternates:
+        return None  # The ruling is cover for this matter.
     ended_at = min(filter(None, (expired.ends_at, expired.ended_at)))
     day = (ended_at - timedelta(seconds=1)).astimezone(ZoneInfo(terms.time_zone)).date().isoformat()
     rule = "alternates" if expired.kind is MandateKind.ALTERNATE else "proxies"

@@ -97,6 +97,24 @@ async def test_a_ruling_is_cover_for_that_matter_until_it_is_changed(world):
     assert (await world.close(decision)).votes_for == 1
 
 
+async def test_a_ruling_is_still_cover_when_the_absence_runs_out(world):
+    await register(world)
+    decision = await world.opened()
+    await go_away(world, last="2026-11-24")
+    await rule(world, await declare(world, decision, "dental"), Ruling.SEND_ALTERNATE)
+    await world.vote(decision, COLLEAGUE)
+    world.now += timedelta(days=1)
+    assert (await world.vote(decision, COLLEAGUE, Choice.AGAINST)).stands
+
+
+async def test_a_ruling_passes_the_vote_to_a_deputy_who_started_after_the_member_had_voted(world):
+    decision = await world.opened()
+    await world.vote(decision, MEMBER)
+    await answer(world, await name(world, scope="open"))
+    await rule(world, await declare(world, decision, "dental"), Ruling.SEND_ALTERNATE)
+    assert (await world.vote(decision, COLLEAGUE)).seat == "dental"
+
+
 async def test_an_absence_needs_no_acceptance_or_last_day_and_ends_when_the_member_is_back(world):
     await register(world)
     voted, waiting = await world.opened(), await world.opened()
