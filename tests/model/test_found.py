@@ -126,3 +126,22 @@ def test_a_ruling_passes_from_a_lead_who_leaves_to_their_successor():
         ["rule", VAN, "dental", "no-part"],
     ]
     assert set.union(*replay("cluster", steps).model.list_rulers(VAN, "dental", None)) == {"lead-2"}
+
+
+RULE_DEPUTY_IN = [["declare", VAN, "dental"], ["rule", VAN, "dental", "deputy-instead"]]
+GO_AWAY, EXPIRE = ["go_away", "dental", True], ["end_cover", "dental", "date"]
+
+
+@pytest.mark.parametrize(
+    "steps",
+    [
+        [["name_deputy", "dental"], GO_AWAY, *RULE_DEPUTY_IN, EXPIRE],
+        [["name_deputy", "dental"], GO_AWAY, EXPIRE, *RULE_DEPUTY_IN],
+        [["vote", "against", ["dental"]], GO_AWAY, *RULE_DEPUTY_IN],
+    ],
+    ids=["the absence then ends", "the absence had ended", "the member had voted"],
+)
+def test_a_ruling_that_lets_a_deputy_vote_is_cover_for_that_matter(steps):
+    start = ["start_vote", "d1", VAN, "financial", 6000, False]
+    life = replay("cluster", [start, *steps, ["vote", "for", [*OTHERS, "dental-deputy"]], ["close_vote"]])
+    assert life.model.get_result(life.decisions["d1"]) == "carried"
