@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_close_meeting
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.agenda.agreement import redraw_questions
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.from_below import answer_below
 from bot.services.agenda.invitations import retell_invited
@@ -252,6 +253,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
 
     refresh_panel(tx, meeting)
     show_as_over(tx, meeting)
+    redraw_questions(tx, meeting)
     for item in {invitation.item for invitation in tx.invitations(meeting.meeting.id)}:
         retell_invited(tx, meeting, item)
     tell_missed(tx, meeting.body, now, after=meeting.meeting.id, votes=False)

@@ -97,6 +97,7 @@ stand-down-asked-done = Heb ei ganslo eto. Mae cais wedi mynd at y lleill y mae 
 stood-down-done = Mae’r cyfarfod wedi’i ganslo. Mae pawb yn cael gwybod.
 headline-agree-cancel = A ydych yn cytuno i ganslo’r cyfarfod hwn?
 headline-cancelled = Cyfarfod wedi’i ganslo
+headline-closed = Cyfarfod wedi’i gau
 headline-not-cancelled = Cyfarfod heb ei ganslo
 
 ## Agenda

@@ -96,6 +96,7 @@ stand-down-asked-done = Not cancelled yet. The others who must agree have been a
 stood-down-done = Meeting cancelled. Everyone is being told.
 headline-agree-cancel = Do you agree to cancel this meeting?
 headline-cancelled = Meeting cancelled
+headline-closed = Meeting closed
 headline-not-cancelled = Meeting not cancelled
 
 ## Agenda

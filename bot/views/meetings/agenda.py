@@ -131,6 +131,8 @@ def details(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
 
 def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Ask one of the people who set the agenda to agree it, or to agree a late item."""
+    if over := {"stood-down": "headline-cancelled", "closed": "headline-closed"}.get(brief.sitting.state):
+        return render_message(brief, words, words.say(over))
     late = next((item for item in brief.items if item.item.id == text_of(data, "item")), None)
     if late is None and (first := text_of(data, "after")):
         return _ask_about_late_items(brief, first, words)

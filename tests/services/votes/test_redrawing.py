@@ -13,6 +13,7 @@ from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.minutes.minutes import SendMinutes, send_minutes
 from bot.services.votes.consensus import AnswerConsensus, MoveToVote, answer_consensus, move_to_vote
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
@@ -146,6 +147,15 @@ async def test_the_question_about_the_agenda_is_settled_by_each_answer(world):
     assert len(await delivered(world, "agenda-asked")) == 2
     await agree(world, meeting, "lead")
     assert ("agenda-asked", LEAD) in await redrawn(world)
+
+
+async def test_the_question_about_the_agenda_is_redrawn_when_its_meeting_is_cancelled(world):
+    meeting = await called(world)
+    await agree(world, meeting, "lead")
+    await delivered(world, "agenda-asked")
+    for person in (LEAD, DEVELOPMENT_MANAGER):
+        await world.do(stand_down, StandDown, person, meeting=meeting, reason="Snow")
+    assert ("agenda-asked", DEVELOPMENT_MANAGER) in await redrawn(world)
 
 
 async def test_whoever_carries_an_unused_free_proxy_is_reminded_with_the_vote_and_once_only(either):

@@ -137,6 +137,14 @@ def test_the_minutes_hold_items_decisions_money_actions_and_corrections():
     assert "Not reached at this meeting." in said
 
 
+@pytest.mark.parametrize(("state", "headline"), [("stood-down", "Meeting cancelled"), ("closed", "Meeting closed")])
+def test_no_one_is_asked_to_agree_the_agenda_of_a_meeting_that_is_over(state, headline):
+    over = dataclasses.replace(closed(), sitting=dataclasses.replace(closed().sitting, state=state))
+    asked = AT_MEETINGS["agenda-asked"](over, {}, SAY)
+    assert asked.text.startswith(headline)
+    assert "agenda.agree" not in str(asked.blocks)
+
+
 def test_an_item_that_was_left_off_the_agenda_is_shown_only_if_it_had_been_sent_in_part_one():
     removed, sent_at = {"state": ItemState.NOT_TAKEN, "left_off_by": "U0LEAD"}, brief().now
     items = (
