@@ -9,10 +9,11 @@ from typing import Any
 from bot.handlers.core.answers import read_refusal_context
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.rules.facts.findings import Refusal
+from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.references import decision_typed
 from bot.services.decisions.reopening import ExtendQuery, extend
 from bot.services.people.in_body import TermsQuery, terms_here
+from bot.services.read_models.decision_choices import list_choices
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.votes.my_votes import MeantQuery, meant, meant_here
 from bot.services.votes.typed_votes import is_like_a_vote
@@ -42,15 +43,29 @@ def make_decision_command(handler: Handler, **meaning: Any) -> Handler:
         result = await desk.read(meant, query)
         if not isinstance(result, Refusal):
             return await handler(desk, replace(tap, value=result))
-        words = await desk.words(tap)
         if (code := result.finding.code) in SEVERAL | NONE or (tap.typed and code == "no-such-reference"):
-            candidates_query = replace(query, ended=False, either=False) if code in NONE else query
-            message = which(result.finding, tap.name, await desk.read(meant_here, candidates_query), words)
-            return build_ephemeral(message.text, message.blocks)
-        context = await read_refusal_context(desk, replace(tap, value=tap.text.partition(" ")[0]))
-        return knowing(words, context).reason(result.finding, context.terms if context else None)
+            return await _offer_choices(desk, tap, query, result.finding)
+        return await _explain_refusal(desk, tap, tap.text.partition(" ")[0], result.finding)
 
     return handle
+
+
+async def _offer_choices(desk: HandlerContext, tap: Interaction, query: MeantQuery, why: Finding) -> Answer:
+    """Offer the decisions on which the person may use the command. If it is refused on them all, say why."""
+    if why.code in NONE:  # These buttons only open Details.
+        query = replace(query, ended=False, either=False, to="", offered_for="")
+    choices = await desk.read(list_choices, query)
+    refused = [(decision.id, finding) for decision, finding in choices if finding is not None]
+    allowed = tuple(decision for decision, finding in choices if finding is None)
+    if refused and not allowed:
+        return await _explain_refusal(desk, tap, *refused[0])
+    message = which(why, tap.name, allowed, await desk.words(tap))
+    return build_ephemeral(message.text, message.blocks)
+
+
+async def _explain_refusal(desk: HandlerContext, tap: Interaction, decision: str, finding: Finding) -> str:
+    context = await read_refusal_context(desk, replace(tap, value=decision))
+    return knowing(await desk.words(tap), context).reason(finding, context.terms if context else None)
 
 
 async def _doubt_reference(desk: HandlerContext, query: MeantQuery) -> MeantQuery:

@@ -268,5 +268,5 @@ VERBS = {
     "proxy": _make_opener(VOTE, PROXY),
     "apologies": _make_opener(MEETING, NO_ONE),
     "share": _make_opener(MEETING, VIEWS_ONLY),
-    "views": make_decision_command(open_for_vote_views),
+    "views": make_decision_command(open_for_vote_views, offered_for="view"),
 }

@@ -73,7 +73,7 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
         tap = replace(tap, typed=argument.words)
     if argument.reference and tap.typed:
         return await run_keeping_words(
-            make_decision_command(open_for_vote), desk, replace(tap, text=argument.reference)
+            make_decision_command(open_for_vote, offered_for="conflict"), desk, replace(tap, text=argument.reference)
         )
     if argument.reference:
         return await open_for_vote(desk, replace(tap, value=argument.reference))

@@ -57,8 +57,8 @@ ACTIONS = {
 }
 VIEWS = {"consensus.concern": answer, "consensus.block": answer}
 VERBS = {
-    "agree": make_decision_command(agree),
-    "concern": make_decision_command(ask),
-    "block": make_decision_command(ask),
-    "move-on": make_decision_command(move_on),
+    "agree": make_decision_command(agree, offered_for="consensus"),
+    "concern": make_decision_command(ask, offered_for="consensus"),
+    "block": make_decision_command(ask, offered_for="consensus"),
+    "move-on": make_decision_command(move_on, offered_for="vote-opening"),
 }

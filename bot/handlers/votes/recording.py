@@ -60,6 +60,6 @@ ACTIONS = {"vote.record": ask, "vote.object": ask_objection, "objection.withdraw
 VIEWS = {"vote.record": record, "vote.object": objects}
 VERBS = {
     "record": make_decision_command(ask, to="recording"),
-    "object": make_decision_command(ask_objection, either=True),
+    "object": make_decision_command(ask_objection, either=True, offered_for="objection"),
     "votes": votes,
 }

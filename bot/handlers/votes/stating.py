@@ -105,9 +105,9 @@ VIEWS = {
     "view.share": share,
 }
 VERBS = {
-    "money": make_decision_command(ask_money),
-    "authority": make_decision_command(lack),
-    "authorised": make_decision_command(given),
-    "approval": make_decision_command(must_agree, ended=True),
-    "position": make_decision_command(ask_position),
+    "money": make_decision_command(ask_money, offered_for="money"),
+    "authority": make_decision_command(lack, offered_for="authority"),
+    "authorised": make_decision_command(given, offered_for="authority"),
+    "approval": make_decision_command(must_agree, ended=True, offered_for="approval"),
+    "position": make_decision_command(ask_position, offered_for="position"),
 }

@@ -23,7 +23,7 @@ from storage.facts import Act, DecisionState, OfferState
 if TYPE_CHECKING:
     from datetime import datetime
 
-    from bot.rules.facts.findings import Waiting
+    from bot.rules.facts.findings import Finding, Waiting
     from storage.facts import CastBallotFact, Decision, LodgedProxy
     from storage.transaction import Transaction
 
@@ -68,7 +68,8 @@ class MeantQuery:
 
     `ended` looks for a closed decision, and `withdrawn` includes withdrawn ones. `either` prefers an open decision and
     falls back to a closed one. `waits` prefers one whose result is waiting for that event. `to` is a key of
-    `PERMISSIONS` to check, so that the request can be refused before a form opens.
+    `PERMISSIONS` to check, so that the request can be refused before a form opens. `offered_for` is a key that
+    only limits the decisions offered to choose from, for a command whose handler gives its own refusal.
     """
 
     act: Act
@@ -79,6 +80,7 @@ class MeantQuery:
     either: bool = False
     waits: Waiting | None = None
     to: str = ""
+    offered_for: str = ""
 
 
 def my_votes(tx: Transaction, query: VotesQuery) -> tuple[MyVote, ...]:
@@ -132,15 +134,17 @@ def meant(tx: Transaction, query: MeantQuery) -> str | Refusal:
     """Return the ID of the decision that a typed command refers to, or a refusal if unclear or not permitted."""
     resolved = _resolve_decision(tx, query)
     decision = tx.decision(resolved) if query.to and isinstance(resolved, str) else None
-    if decision is None:
-        return resolved
+    finding = None if decision is None else check_officer(tx, query, decision)
+    return resolved if finding is None else Refusal(finding=finding)
+
+
+def check_officer(tx: Transaction, query: MeantQuery, decision: Decision) -> Finding | None:
+    """Return why the person's offices don't allow the act named by `query.to`, or None."""
     terms = tx.terms_on(decision)
     roles = offices(tx, decision, terms, query.act.person)
     if query.to == "withdrawal":
-        finding = check_withdrawal(tx, load_facts(tx, decision), terms, query.act.person, roles)
-    else:
-        finding = check_permission(query.to, roles, decision=decision, terms=terms, now=tx.now())
-    return resolved if finding is None else Refusal(finding=finding)
+        return check_withdrawal(tx, load_facts(tx, decision), terms, query.act.person, roles)
+    return check_permission(query.to, roles, decision=decision, terms=terms, now=tx.now())
 
 
 def _resolve_decision(tx: Transaction, query: MeantQuery) -> str | Refusal:

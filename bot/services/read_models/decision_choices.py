@@ -1,0 +1,38 @@
+"""The decisions to offer when a command does not say which one it means."""
+
+from __future__ import annotations
+
+from bot.rules.facts.findings import Finding
+from bot.services.common.permissions import PERMISSIONS, check_role
+from bot.services.common.roles import Role
+from bot.services.decisions.presence_counted import counted_as
+from bot.services.people.on_decision import right_to_vote
+from bot.services.people.presiding import presider
+from bot.services.record.rules_input import load_facts
+from bot.services.votes.my_votes import MeantQuery, check_officer, meant_here
+from storage.facts import Decision
+from storage.transaction import Transaction
+
+
+def list_choices(tx: Transaction, query: MeantQuery) -> list[tuple[Decision, Finding | None]]:
+    """Return each candidate, with the reason why this person can't use the command on it, if there is one."""
+    return [(decision, _check_choice(tx, query, decision)) for decision in meant_here(tx, query)]
+
+
+def _check_choice(tx: Transaction, query: MeantQuery, decision: Decision) -> Finding | None:
+    if not query.offered_for:
+        return check_officer(tx, query, decision) if query.to else None
+    person, terms, needed = query.act.person, tx.terms_on(decision), PERMISSIONS[query.offered_for].roles
+    if Role.HOLDER in needed:
+        right = right_to_vote(tx, decision, terms, person, None)
+        return right if isinstance(right, Finding) else None
+    chair = presiding.person if (presiding := presider(tx, decision, terms)) else ""
+    roles = {Role.PRESIDING} if person == chair else set()
+    if Role.RECORDED_FOR in needed and _is_recorded_for(tx, decision, person):
+        roles.add(Role.RECORDED_FOR)
+    return check_role(query.offered_for, frozenset(roles), terms, presiding=chair)
+
+
+def _is_recorded_for(tx: Transaction, decision: Decision, person: str) -> bool:
+    has_vote = any(vote.decision == decision.id for vote in tx.recorded_for(person))
+    return has_vote or bool(counted_as(tx, load_facts(tx, decision), person))
