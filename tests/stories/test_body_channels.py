@@ -89,6 +89,15 @@ async def test_a_body_moves_to_another_channel_with_its_cards(workspace):
     )
 
 
+async def test_a_body_cannot_move_to_a_direct_or_group_message(workspace):
+    slack = workspace.slack
+    refused = await slack.command("U0SECRETARY", slack.dm_channel("U0SECRETARY"), "/quorate move cluster")
+    assert "can’t move to a direct message" in refused.body
+    slack.weather.add(kind="error", method="conversations.info", code="missing_scope")  # As for a group message.
+    await slack.command("U0SECRETARY", GENERAL, "/quorate move cluster")
+    assert {body.key: body.channel for body in await workspace.demo.bot.store.bodies()}["cluster"] == CHANNEL
+
+
 async def test_a_deleted_card_comes_back(workspace):
     card = await workspace.card_says("5 of 12 have voted")
     workspace.slack.remove_message(CHANNEL, card["ts"])

@@ -81,6 +81,8 @@ async def message_deleted(desk: HandlerContext, tap: Interaction) -> None:
 async def move(desk: HandlerContext, tap: Interaction) -> Answer:
     """Move a committee to the channel in which `/quorate move KEY` was typed."""
     words = await desk.words(tap)
+    if tap.channel.startswith("D"):
+        return words.say("move-not-here")
     key = body_typed(tap.text)
     if not key:
         bodies = await desk.read(bodies_in_charge_of, DraftsQuery(act=tap.act))

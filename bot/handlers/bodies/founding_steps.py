@@ -172,8 +172,10 @@ async def look_at(desk: HandlerContext, channel: str) -> Seen:
     try:
         response = await desk.call_with_deadline(desk.client.conversations_info(channel=channel))
     except SlackApiError as error:
-        code = get_error_code(error)
-        return Seen(reachable(archived=code == "is_archived", joined=code != "channel_not_found"))
+        code = get_error_code(error)  # A scope is missing only for a direct or group message.
+        return Seen(
+            reachable(archived=code == "is_archived", joined=code not in {"channel_not_found", "missing_scope"})
+        )
     except (SlackClientError, aiohttp.ClientError, TimeoutError):
         return Seen()
     info = response["channel"]

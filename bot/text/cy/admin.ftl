@@ -151,6 +151,7 @@ budget-entered = Rydych wedi cadw’r gyllideb. { $budget }: { $left } ar ôl.
 ## The committee’s channel
 
 move-which = Ychwanegwch enw byr y pwyllgor ar ôl /quorate move: { $keys }.
+move-not-here = Ni all pwyllgor symud i neges uniongyrchol. Teipiwch /quorate move yn ei sianel newydd.
 moved-done = Mae { $body } yn defnyddio’r sianel hon nawr. Bydd y pleidleisiau agored yn ymddangos yma.
 channel-alert-lead = Ni all Quorate bostio yn sianel { $body }.
 channel-alert-archived = Mae’r sianel wedi’i harchifo. Adferwch hi, yna teipiwch /invite @Quorate yno.
