@@ -199,8 +199,9 @@ def enter(
     if earlier is not None:
         skip_consensus(tx, decision, earlier)
         redraw_earlier(tx, decision)
-        update_agendas(tx, decision.body)
     if decision.channel is not Channel.MEETING:
+        if earlier is not None:
+            update_agendas(tx, decision.body)
         apply_to_decision(tx, decision)
         refresh_card(tx, decision)
     carry_over(tx, decision)

@@ -12,6 +12,7 @@ from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
+from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.declarations import note_asked, unasked
 from bot.services.agenda.items import matters_of, not_in_notice
 from bot.services.agenda.next_attempts import attempt_now
@@ -287,6 +288,8 @@ def _put(
         supported_by=",".join(dict.fromkeys(form.supported_by)) or None,
     )
     tx.add_tabled(tabled)
+    if decision.again_of:  # Any sooner, the item would have no motion, and could be taken off as finished business.
+        update_agendas(tx, decision.body)
     tx.update_item(item.id, progress="", motion_text=None, motion_cost=None)
     carry_over(tx, decision, house.meeting.id)
     data = {"meeting": house.meeting.id, "item": item.id, "agreed": agreed, "presiding": tabled.presiding}

@@ -13,7 +13,7 @@ from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from storage.facts import ItemKind, ItemState
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import HELD, add, agree, close, here, look
+from tests.services.meeting_world import HELD, LEAD, add, agree, attended, called, close, gathered, here, look, put
 from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
 from tests.services.meetings.test_meetings import CHAIR, group
 from tests.services.world import MEETING, refused
@@ -187,3 +187,19 @@ async def test_minutes_stay_on_the_next_agenda_until_they_are_approved(world):
         held = following
     waiting = [one for one in (await look(world, held)).items if one.item.kind is ItemKind.MINUTES]
     assert len(waiting) == 5
+
+
+async def test_a_deferred_item_stays_on_the_agenda_when_its_motion_replaces_another_items_decision(world):
+    first = await gathered(world)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=first, confirmed=True)
+    second = await called(world, kind="ordinary", date="2026-12-11", matters="")
+    world.now = HELD + timedelta(days=8)
+    await world.do(begin, Begin, LEAD, meeting=second)
+    await attended(world, second)
+    winter, flu = (await matters_of(world, second)).values()
+    await put(world, second, item=winter.id, consensus="agreed")
+    await world.do(settle_item, SettleItem, LEAD, item=winter.id, outcome=ItemState.DONE)
+    text = "That we hold flu clinics on Saturdays until April."
+    motion = await put(world, second, item=flu.id, text=text, same_matter={winter.matter: "replaces"})
+    entry = {entry.item.id: entry for entry in (await look(world, second)).items}[flu.id]
+    assert (entry.item.state, [vote.decision.id for vote in entry.put]) == (ItemState.ACCEPTED, [motion.decision])
