@@ -156,7 +156,8 @@ async def confirm_command(desk: HandlerContext, tap: Interaction, result: object
 
 async def _refuse_extension(desk: HandlerContext, tap: Interaction) -> Answer:
     words = await desk.words(tap)
-    decision = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
+    query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person, outlook=False)
+    decision = await desk.read(brief, query)
     refusal = await desk.read(extend, ExtendQuery(act=tap.act, decision=tap.value, channel=tap.channel))
     message = reopening(
         words.reason(refusal.finding, decision.terms if decision else None, marked=True), decision, words

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import stands_down
 from bot.rules.facts.record import Capacity
 from bot.services.alternates.deputy_votes import can_replace_deputy_vote, find_member_covered
+from bot.services.common.looking import get_viewer_roles
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Role
 from bot.services.decision_corrections import may_correct
@@ -88,6 +89,8 @@ class ReaderBrief:
     """The reader opened the decision, in a role that they have since left."""
     has_cover_ended: bool = False
     """The reader was a deputy on this decision, and can no longer vote or change their vote."""
+    has_no_role: bool = False
+    """The decision is over, and its reader, who took part in it, now has no role in the committee."""
     deputy_vote: DeputyVote | None = None
 
 
@@ -142,6 +145,7 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         voted_at=own.cast_at if own is not None else None,
         voted_for=own.seat if own is not None and own.capacity is Capacity.ALTERNATE else "",
         is_former_opener=reader == decision.opened_by and Role.OPENER not in roles,
+        has_no_role=not is_open and bool(seats or acting) and not get_viewer_roles(tx, decision.body, reader),
         has_cover_ended=bool(acting) and check_deputy_period(tx, decision, terms, reader) is not None,
         not_yet=None
         if seats or acting

@@ -201,7 +201,8 @@ def to_open_again(brief: DecisionBrief, words: Words) -> list[Block]:
     whatever the result, and also to a secretary who may start votes.
     """
     reader, outcome = brief.reader, brief.outcome
-    opened = reader is not None and reader.person.id == brief.opened_by and brief.channel == "remote"
+    opened = reader is not None and reader.person.id == brief.opened_by and not reader.is_former_opener
+    opened = opened and brief.channel == "remote"
     rule, was_down = brief.terms.channels[Channel.REMOTE], brief.periods.downtime_minutes and not brief.ratification
     secretary_may = was_down and Actor.SECRETARIAT in rule.opened_by
     is_officer = reader is not None and (reader.is_chair or (secretary_may and reader.is_secretariat))
@@ -226,6 +227,6 @@ def to_next_agenda(brief: DecisionBrief, words: Words) -> list[Block]:
     if not is_over or brief.periods.sent_above or brief.approvals or in_dispute(brief):
         return []
     offices = reader is not None and (reader.is_chair or reader.is_secretariat or reader.attendee is not None)
-    if reader is not None and not (offices or reader.seats or reader.acting_for):
+    if reader is not None and (reader.has_no_role or not (offices or reader.seats or reader.acting_for)):
         return []
     return [actions("next-agenda", buttons.about(brief, "agenda.bring", words.say("button-next-agenda"), words))]

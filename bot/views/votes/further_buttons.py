@@ -140,8 +140,8 @@ def _make_button(brief: DecisionBrief, action: str, key: str, words: Words) -> B
 
 
 def reopening(said: str, brief: DecisionBrief | None, words: Words) -> Message:
-    """Reply that a deadline cannot be moved, using the text `said`, with a button to reopen the decision."""
-    if brief is None:
+    """Reply that a deadline cannot be moved, using the text `said`, with a button if the reader can reopen it."""
+    if brief is None or (brief.reader is not None and not _is_chair_or_opener(brief, brief.reader)):
         return note([said])
     return note([said], actions("again", _make_button(brief, "decision.again", "button-again", words)))
 

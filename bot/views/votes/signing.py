@@ -97,13 +97,14 @@ def _list_warnings(brief: DecisionBrief, words: Words) -> list[str]:
 
 
 def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> Message:
-    """Show a signatory's answer. A signature or veto is final, but anyone can still sign after a decline."""
+    """Show a signatory's answer. A signature or veto is final, but a signatory can sign after a decline."""
     answer = "signed" if signature.signed else "vetoed" if is_veto(brief) else "declined"
     is_mine = brief.reader is not None and brief.reader.person.id == signature.person
     facts = {"who": by_names(brief, [signature.person], words), "date": words.past(signature.at, brief.zone)}
     lead = words.say("signature-answered-by-you" if is_mine else "signature-answered", answer=answer, **facts)
     again = (words.say("signature-still-open"), actions("signature", _render_sign_button(brief, words)))
-    return compose_about(brief, words, lead, *(again if answer == "declined" else ()), facts=[get_cost(brief, words)])
+    can_sign = answer == "declined" and (brief.reader is None or brief.reader.is_signatory)
+    return compose_about(brief, words, lead, *(again if can_sign else ()), facts=[get_cost(brief, words)])
 
 
 def _render_sign_button(brief: DecisionBrief, words: Words) -> Block:
