@@ -57,7 +57,7 @@ def test_the_channel_is_told_not_to_spend_when_a_signature_is_declined():
 
 @pytest.mark.parametrize(("signed", "offered"), [(True, []), (False, ["signature.sign"])])
 def test_the_signatory_who_answered_is_addressed_as_you(signed, offered):
-    brief = b.closed(signature=b.signature(signed=signed), reader=b.reader("signatory"))
+    brief = b.closed(signature=b.signature(signed=signed), reader=b.reader("signatory", is_signatory=True))
     lines, actions, _ = as_read("signature-request", brief)
     assert (lines[0], actions) == (f"You {'signed' if signed else 'declined to sign'} on 1 Dec 2026.", offered)
 
