@@ -6,39 +6,62 @@ import asyncio
 import json
 import logging
 import sqlite3
+import sys
+import time
+import traceback
 from collections.abc import AsyncIterator, Awaitable
-from contextlib import ExitStack, asynccontextmanager, closing
+from contextlib import AsyncExitStack, ExitStack, asynccontextmanager, closing
 from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from itertools import count
 from pathlib import Path
 from typing import Any, NamedTuple
-from unittest.mock import patch
+from unittest.mock import AsyncMock, Mock, patch
 
 from structlog.testing import capture_logs
 
-from bot import app
+from bot import app, jobs
+from bot.cli.demo import Demo
 from bot.delivery import outbox, rate_limit
 from bot.handlers import listeners
 from bot.handlers.core.context import HandlerContext
 from bot.rules.facts.findings import Refusal
+from bot.rules.terms.reading import read_terms
+from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import PERMISSIONS
 from bot.slack_simulator.errors import DeskError
 from bot.views.components import pages
+from storage.database import sqlite_file
+from storage.store import Store
+from tests.databases import sqlite_url
 from tests.log_guard import is_fault
-from tests.simulation.parts import MARKER, Parts
+from tests.simulation.parts import MARKER, Meeting, Parts
 from tests.simulation.screens import HOME, MODAL, Button, Screen, Screens, list_buttons
-from tests.stories.workspace import Workspace, open_prepared_workspace
-from tests.waiting import TIMEOUT_SECONDS
+from tests.stories.workspace import Workspace
 
 NO_PERMISSION = {permission.otherwise for permission in PERMISSIONS.values()} | {
     *("may-not-call", "may-not-close", "may-not-open", "may-not-ratify", "no-seat")
 }
 OPEN_TO_ANYONE = (
-    *("person:", "language:", "calendar-address:", "browser:", "account:"),
+    *("person:", "language:", "calendar-address:", "browser:", "account:", "paper:issued"),
     *("alternate:answered", "action:done", "ballot:objected", "objection:withdrawn", "count:denied"),
+    *("conflict:in-error-asked", "item-conflict:in-error-asked"),
 )
-"""Events that need no part: personal settings, answering what one was asked, and objecting to a record in one's name."""
+"""Events that need no part: settings, downloads, answering what one was asked, and objecting to one's own record."""
+OPTIONAL = {
+    *("ruling.change", "conflict.in-error", "task.remind"),
+    *("alternate.send", "mandate.end", "away.cancel", "away.back", "proxy.revoke"),
+}
+"""Buttons that undo something, chase someone else or offer a deputy. No one is waiting for them to be pressed."""
 ROUTINE_REFUSALS = {"hash_conflict", "already_in_channel"}
 """Slack's answers that Quorate expects in normal use."""
+MAX_STEP_SECONDS = 600
+STEP_SECONDS = 0.3
+"""Simulated time passes only when nothing else can run, so this wait outlasts all the work that a step causes."""
+
+
+def read_clock() -> datetime:
+    return datetime.fromtimestamp(time.time(), UTC)
 
 
 class Fault(NamedTuple):
@@ -51,36 +74,70 @@ class Fault(NamedTuple):
 
 @dataclass
 class Effects:
-    """What a step caused: the audit events of the person's own acts, and the codes of any refusals."""
+    """What a step caused: the audit events of the person's own acts, the codes of any refusals, and new screens."""
 
     events: list[str] = field(default_factory=list)
     refusals: set[str] = field(default_factory=set)
+    screens: list[Screen] = field(default_factory=list)
 
 
 class CheckedSteps:
     """A workspace in which every step is logged and checked."""
 
     def __init__(
-        self, workspace: Workspace, desk: HandlerContext, database: sqlite3.Connection, logs: list[Any]
+        self, workspace: Workspace, desk: HandlerContext, database: sqlite3.Connection, logs: list[Any], parts: Parts
     ) -> None:
         self.workspace, self.slack, self.database = workspace, workspace.slack, database
         self.desk, self.screens = desk, Screens(self.slack)
-        self.parts = Parts(database, workspace.demo.clock.now())
+        self.parts, self.now = parts, read_clock
         self.log: list[str] = []
         self.faults: list[Fault] = []
         self.actions: set[str] = set()
         self.forms: set[str] = set()
+        self.on_current_screens: set[str] = set()
+        """The actions, and forms with a `+`, that were reached on a screen that today's code drew."""
+        self._kept: list[list[Any]] = []
+        self._in_use: list[Any] = []
         self.requests: dict[tuple[str, str], list[Button]] = {}
         """The primary or only button of each direct message, by action and value."""
         self.effects = Effects()
         self.history: list[Effects] = []
         self._logs = logs
-        self._public: set[str] = set()
+        self._markers, self._are_jobs_due = count(1), True
         self._fresh: set[tuple[str, str]] = set()
         self._last_event = database.execute("SELECT max(rowid) FROM events").fetchone()[0]
 
     def report(self, summary: str, detail: str = "") -> None:
         self.faults.append(Fault(summary, len(self.log), detail))
+
+    def accept_kept_screen(self) -> Screen:
+        """Return the screen that was just planted. It is neither fresh nor a request that must be finished."""
+        (screen,) = self.screens.take_new()
+        self._fresh.discard(screen[:2])
+        self._kept.append(screen.blocks)
+        return screen
+
+    def note_reached(self, names: set[str], name: str) -> None:
+        names.add(name)
+        if not any(self._in_use is blocks for blocks in self._kept):
+            self.on_current_screens.add(f"{name}+" if names is self.forms else name)
+
+    def make_marker(self) -> str:
+        return f"zq{next(self._markers)}x"
+
+    async def pass_time(self, period: timedelta) -> None:
+        async def skip() -> None:
+            asyncio.get_running_loop().skip(period.total_seconds())
+            await self.workspace.demo.bot.sweep()
+            await jobs.clean_up(self.desk.store)
+
+        await self.take("", f"Time passes until {self.now() + period:%a %d %b %Y, %H:%M}", skip())
+
+    async def run_jobs(self) -> None:
+        """Run the scheduled jobs if anything has been recorded. They are checked as part of the last step."""
+        if self._are_jobs_due:
+            self._are_jobs_due = False
+            await self._run_checked("", self.workspace.demo.bot.sweep())
 
     async def type(self, person: str, channel: str, text: str) -> None:
         await self.take(person, f"types {text} in {channel}", self.slack.command(person, channel, text))
@@ -93,22 +150,26 @@ class CheckedSteps:
 
     async def submit(self, person: str, values: dict[str, Any]) -> dict[str, str]:
         """Submit the open form, and return its errors by block ID."""
-        name = self.slack.view(person)["callback_id"]
+        form = self.screens.get_modal(person)
+        name, self._in_use = form.title, form.blocks
         outcome = await self.take(person, f"submits {name} {values}", self.slack.submit(person, values))
         errors = outcome.errors if outcome else {}
         self.log[-1] += f" {errors}" if errors else ""
         return errors
 
-    async def close_all(self, person: str) -> None:
-        async def close() -> None:
-            while self.slack.view(person):
-                await self.slack.close(person)
+    async def close(self, person: str) -> None:
+        """Close the top modal, if there is one. That is a step only if Quorate is told."""
+        if view := self.slack.stage.modals.top(person):
+            closing = self.slack.close(person)
+            await (self.take(person, "closes the form", closing) if view.given.get("notify_on_close") else closing)
 
-        if self.slack.view(person):
-            await self.take(person, "closes every modal", close())
+    async def close_all(self, person: str) -> None:
+        while self.slack.view(person):
+            await self.close(person)
 
     async def press(self, person: str, button: Button) -> None:
         screen, choice = button.screen, (button.action, button.value)
+        self._in_use = screen.blocks
         is_fresh = screen.is_private and screen[:2] in self._fresh
         if screen.place in {HOME, MODAL}:
             where = screen.title
@@ -124,18 +185,24 @@ class CheckedSteps:
     async def take(self, person: str, description: str, action: Awaitable[Any]) -> Any:
         """Take a step and check it. `person` is empty if time passes."""
         self.log.append(f"{person} {description}".strip())
-        self.effects, result = Effects(), None
+        result = await self._run_checked(person, action)
         self.history.append(self.effects)
+        return result
+
+    async def _run_checked(self, person: str, action: Awaitable[Any]) -> Any:
+        self.effects, result = Effects(), None
+        participants = {body: self.parts.list_participants(body) for body in self.parts.bodies.values()}
+        readers = self.parts.map_readers()
         try:
             result = await action
         except DeskError as error:
             self.report(f"step failed: {error}")
         await self.settle()
-        before, self.parts = self.parts, Parts(self.database, self.workspace.demo.clock.now())
-        screens = self.screens.take_new()
+        screens = self.effects.screens = self.screens.take_new()
         self._check_errors()
-        self._check_changes(person, before)
-        self._check_reading(screens, before)
+        self._check_changes(person, participants)
+        self._check_reading(screens, readers)
+        self._are_jobs_due |= bool(self.effects.events)
         self._remember(screens, has_changed=not person or bool(self.effects.events))
         if effects := [*self.effects.events, *sorted(self.effects.refusals)]:
             self.log[-1] += f" -> {', '.join(effects)}"
@@ -143,73 +210,126 @@ class CheckedSteps:
 
     async def settle(self) -> None:
         """Wait until the handlers have finished and every message that is due has been sent."""
-        bot = self.workspace.demo.bot
-        async with asyncio.timeout(TIMEOUT_SECONDS):
+        async with asyncio.timeout(MAX_STEP_SECONDS):
             await self.slack.settled()
             await self.desk.wait_for_background_tasks()
-            while (await bot.store.backlog(await bot.store.now()))[0] or bot.delivery.under_way:  # noqa: ASYNC110
-                await asyncio.sleep(0.01)
+            await asyncio.sleep(STEP_SECONDS)
+            while self.workspace.demo.bot.delivery.under_way:  # noqa: ASYNC110
+                await asyncio.sleep(STEP_SECONDS)
 
     def _remember(self, screens: list[Screen], *, has_changed: bool) -> None:
         if has_changed:
             self._fresh.clear()
         self._fresh.update(screen[:2] for screen in screens)
-        for button in list_buttons(*(screen for screen in screens if screen.place.startswith("D"))):
-            if button.is_primary or len(list_buttons(button.screen)) == 1:
+        for button in list_buttons(
+            *(screen for screen in screens if screen.place[0] == "D" and not screen.is_ephemeral)
+        ):
+            if button.name not in OPTIONAL and (button.is_primary or len(list_buttons(button.screen)) == 1):
                 self.requests.setdefault((button.name, button.value), []).append(button)
 
     def _check_errors(self) -> None:
         for line in self._logs:
             if is_fault(line["log_level"], line["event"]):
-                self.report(f"logged: {line['event']}, {type(line.get('exc_info')).__name__}", str(line))
+                error = line.get("exc_info")
+                trace = traceback.format_exception(error)[-4:] if isinstance(error, Exception) else ()
+                self.report(f"logged: {line['event']}, {type(error).__name__}", f"{line}\n{''.join(trace)}")
         self._logs.clear()
         while self.slack.ledger.refusals:
             refusal = self.slack.ledger.refusals.popleft()
             if refusal.code not in ROUTINE_REFUSALS:
                 self.report(f"Slack refused: {refusal.method}, {refusal.code}", str(refusal.detail or ""))
 
-    def _check_changes(self, person: str, before: Parts) -> None:
+    def _check_changes(self, person: str, participants: dict[str, set[tuple[str, str]]]) -> None:
         query = "SELECT rowid, * FROM events WHERE rowid > ? ORDER BY rowid"
         events = self.database.execute(query, (self._last_event,)).fetchall()
         for event in events:
             self._last_event = event["rowid"]
             kind, body = event["type"].removeprefix("slack:"), event["origin"].rpartition("/")[2]
             actor = (json.loads(event["bytes"]).get("actor") or {}).get("user")
-            if not person or actor != person or kind.endswith((":refused", ":remembered")):
+            if not person or actor != person or kind.startswith("clock:") or kind.endswith((":refused", ":remembered")):
                 continue
             self.effects.events.append(kind)
             # Later events are consequences of the first, such as a vote that closes.
-            needs_part = not self.effects.events[0].startswith(OPEN_TO_ANYONE) and before.group_by_kind(body)
-            if needs_part and not before.has_part(person, body, event["decision"]):
-                self.report(f"changed without a part: {kind}", person)
+            if len(self.effects.events) == 1 and body in participants and not kind.startswith(OPEN_TO_ANYONE):
+                if kind == "alternate:ended" and self.parts.has_just_declined(person):
+                    continue
+                votes = {vote for participant, vote in participants[body] if participant == person}
+                if not (votes & {"", event["decision"]} if event["decision"] else votes):
+                    self.report(f"changed without a part: {kind}", f"{person} {self.parts.list_kinds(person)}")
 
-    def _check_reading(self, screens: list[Screen], before: Parts) -> None:
-        self._public |= self.parts.list_public_markers()
-        readers, earlier = self.parts.map_readers(), before.map_readers()
+    def _check_reading(self, screens: list[Screen], earlier: dict[str, set[str]]) -> None:
+        readers = self.parts.map_readers()
         for screen in screens:
-            for marker in sorted(set(MARKER.findall(screen.content)) & readers.keys() - self._public):
+            for marker in sorted(set(MARKER.findall(screen.content)) & readers.keys()):
                 if others := set(screen.readers) - readers[marker] - earlier.get(marker, set()):
                     where = screen.title if screen.place in {HOME, MODAL} else "a message"
-                    self.report(f"read without a part: {where}", f"{sorted(others)} saw {marker}: {screen.title[:120]}")
+                    who = {person: self.parts.list_kinds(person) for person in sorted(others)}
+                    self.report(f"read without a part: {where}", f"{who} saw {marker}: {screen.title[:120]}")
 
 
 @asynccontextmanager
-async def open_checked_workspace(folder: Path) -> AsyncIterator[CheckedSteps]:
-    """Start the demo with no limit on the rate of messages."""
+async def open_checked_workspace(folder: Path, *, with_email: bool = False) -> AsyncIterator[CheckedSteps]:
+    """Start the demo, inside `run_repeatably`."""
     with ExitStack() as stack:
-        logs = stack.enter_context(capture_logs())
-        limits = {"MESSAGES_PER_SECOND": 1e6, "MAX_BURST": 1e6, "MAX_UPDATES": 10**6}
-        stack.enter_context(patch.multiple(rate_limit, **limits))
-        stack.enter_context(patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0))
+        logs, parts = stack.enter_context(capture_logs()), Parts(read_clock)
+        _remove_waits(stack)
+        _cache_terms(stack)
+        _record_requests(parts, stack)
         create_app = stack.enter_context(patch.object(app, "create_bolt_app", wraps=app.create_bolt_app))
-        async with open_prepared_workspace(folder) as workspace:
+        async with AsyncExitStack() as running:
+            demo = Demo(port=0, bot_port=0, database=sqlite_url(folder), with_email=with_email)
+            await demo.start(running)
+            workspace = Workspace(demo)
             path = workspace.demo.database.partition(":///")[2]
             database = stack.enter_context(closing(sqlite3.connect(f"file:{path}?mode=ro", uri=True)))
             database.row_factory = sqlite3.Row
-            steps = CheckedSteps(workspace, create_app.call_args.args[0], database, logs)
+            for key, body, held_at in database.execute("SELECT id, body, held_at FROM meetings ORDER BY held_at"):
+                parts.meetings[key] = Meeting(body, datetime.fromisoformat(held_at).replace(tzinfo=UTC))
+            steps = CheckedSteps(workspace, create_app.call_args.args[0], database, logs, parts)
             _watch(steps, stack)
-            await steps.take("", "The demo starts", steps.settle())
+            world, announce = workspace.slack.world, workspace.slack.world.announce
+            # Only Quorate posts here, and it ignores the events for its own messages.
+            world.announce = lambda event: None if event["type"] == "message" else announce(event)
+            await steps.take("", "The demo starts", workspace.demo.bot.sweep())
             yield steps
+
+
+def _remove_waits(stack: ExitStack) -> None:
+    """Lift the limits on the rate of messages, and don't wait for the disk. The steps run the scheduled jobs."""
+    limits = ("MESSAGES_PER_SECOND", "MAX_BURST", "MAX_UPDATES", "BUSY_COMMANDS_PER_SECOND")
+    stack.enter_context(patch.multiple(rate_limit, **dict.fromkeys(limits, 10**6)))
+    stack.enter_context(patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0))
+    stack.enter_context(
+        patch.object(sqlite_file, "_PRAGMAS", (*sqlite_file._PRAGMAS, "synchronous = OFF", "mmap_size = 100000000"))
+    )
+    stack.enter_context(patch.object(app, "Scheduler", return_value=Mock(stop=AsyncMock())))
+
+
+def _cache_terms(stack: ExitStack) -> None:
+    """Parse the same terms only once. Each screen of set-up parses them several times, and parsing is pure."""
+    parsed: dict[str, Any] = {}
+
+    def read_once(*args: Any, **kwargs: Any) -> Any:
+        if (key := repr((args, kwargs))) not in parsed:
+            parsed[key] = read_terms(*args, **kwargs)
+        return parsed[key]
+
+    for name, module in list(sys.modules.items()):
+        is_caller = name.startswith("bot.") and name != read_terms.__module__
+        if is_caller and vars(module).get("read_terms") is read_terms:
+            stack.enter_context(patch.object(module, "read_terms", read_once))
+
+
+def _record_requests(parts: Parts, stack: ExitStack) -> None:
+    run = Store.run
+
+    async def run_and_record(store: Store, service: Any, command: Any) -> Any:
+        reply = await run(store, service, command)
+        if not isinstance(reply, Refusal | FieldErrors):
+            parts.record(command, reply)
+        return reply
+
+    stack.enter_context(patch.object(Store, "run", run_and_record))
 
 
 def _watch(steps: CheckedSteps, stack: ExitStack) -> None:
@@ -228,8 +348,8 @@ def _watch(steps: CheckedSteps, stack: ExitStack) -> None:
         if isinstance(result, Refusal):
             steps.effects.refusals.add(result.finding.code)
 
-    spy(listeners, "find_action_handler", lambda interaction: steps.actions.add(interaction.name))
-    spy(listeners, "find_view_handler", lambda interaction: steps.forms.add(interaction.name))
+    spy(listeners, "find_action_handler", lambda interaction: steps.note_reached(steps.actions, interaction.name))
+    spy(listeners, "find_view_handler", lambda interaction: steps.note_reached(steps.forms, interaction.name))
     spy(steps.desk, "answered", note_result)
     spy(pages, "refusal", lambda finding: steps.effects.refusals.add(finding.code))
     spy(logging.getLogger("bot.text.words"), "handle", lambda record: steps.report(f"logged: {record.getMessage()}"))

@@ -1,207 +1,189 @@
-"""The explorer's users: every kind of person in one committee, who prefer what their kind has not yet tried."""
+"""The explorer's users: every kind of person in one committee. This decides who acts next, and where they start."""
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Sequence
 from datetime import timedelta
-from itertools import count
 from random import Random
-from typing import Any
 
-from bot.slack_simulator.blocks.elements import options_of
+from bot.handlers import VERBS
 from tests.simulation.checked_steps import CheckedSteps
-from tests.simulation.random_users import VERBS, RandomUsers
-from tests.simulation.screens import Button, list_buttons
+from tests.simulation.form_filling import OUTSIDERS, FormFiller, choose_early
+from tests.simulation.kept_screens import KEPT, show_kept_screen
+from tests.simulation.memory import Memory
+from tests.simulation.parts import NEVER
+from tests.simulation.screens import Button, list_buttons, list_controls
+from tests.simulation.visits import Visit
 
-ERRANDS = ("open", "open", "new", "urgent", "away", "away", "alternate", "declare", "appoint", "appoint", "run")
+ERRANDS = {
+    "chair": ("open", "open", "open", "new", "new", "urgent", "appoint", "agenda", "ratify", "minutes"),
+    "officer": ("appoint", "agenda", "record", "setup", "admin", "minutes", "todo"),
+    "member": ("away", "away", "away", "alternate", "proxy", "declare", "declare", "declare", "new", "vote"),
+}
 """Commands that create business, or people who are away, are ruled out, have left or have not started."""
-OUTSIDERS = ("U0ALTERNATE1", "U0ALTERNATE2", "U0GUEST")
-MAX_SCREENS, MAX_ATTEMPTS = 12, 4
-"""How far one visit goes, and how often someone submits a form that shows errors."""
+MAX_RETRACES = 3
+MAX_WAIT = timedelta(days=60)
+"""If the next meeting is further off than this, someone calls another."""
+_WITHOUT_PART = ("left", "left", "not started", "future deputy", "former deputy", "ruled out", "outsider")
+_AGREEMENTS = {"vote.for", "consensus.agree", "petition.join"}
+_CHAIRS = {"cluster": "seat:lead", "pcpg": "seat:director-of-public-health", "pmg": "seat:chief-operating-officer"}
 
 
-class CuriousUsers(RandomUsers):
-    """`tried` counts the choices made so far, and may be shared between sequences."""
-
-    def __init__(self, steps: CheckedSteps, dice: Random, committee: str, tried: Counter[Any]) -> None:
-        super().__init__(steps.slack, dice, steps.workspace.demo.clock.now)
-        self.steps, self._tried, self._markers = steps, tried, count(1)
-        self.body, self.channel = steps.database.execute(
-            "SELECT id, channel FROM bodies WHERE key = ?", (committee,)
-        ).fetchone()
-        query = "SELECT person FROM appointments WHERE body = ? AND kind = 'seat' ORDER BY number"
-        self.members = [row["person"] for row in steps.database.execute(query, (self.body,))]
-        self._kind = ""
+class CuriousUsers:
+    def __init__(self, steps: CheckedSteps, dice: Random, committee: str, memory: Memory) -> None:
+        self.steps, self.dice, self.memory, self.committee = steps, dice, memory, committee
+        self.body, self.channel = steps.parts.bodies[committee], f"C0{committee.upper()}"
+        people = steps.slack.world.people
+        self.people = {key for key, person in people.items() if person.kind not in {"bot", "deactivated", "stranger"}}
+        self._forms = FormFiller(steps, dice, memory, self.list_members)
         self._answered = set(steps.requests)
 
-    async def act(self, errands: float = 0.1) -> None:
-        """Move the clock, or have one person start somewhere and follow where it leads.
+    def list_members(self) -> list[str]:
+        """Return the members who use Slack, with the Chair first."""
+        posts = sorted(self.steps.parts.list_posts(self.body), key=lambda post: post.place != _CHAIRS[self.committee])
+        return [post.person for post in posts if post.place.startswith("seat:") and post.person in self.people]
 
-        `errands` is the share of visits that start with one of `ERRANDS`.
-        """
-        roll = self.dice.random()
-        if roll < 0.015:
-            await self._pass_time()
-        elif roll < 0.7 and (unanswered := [key for key in self.steps.requests if key not in self._answered]):
-            await self._answer_request(unanswered[-1])
-        elif self.dice.random() < errands:
-            await self._run_errand()
-        else:
-            await self._browse()
+    def visit(self, person: str, channel: str = "") -> Visit:
+        kind = self._map_kinds().get(person, "outsider")
+        if kind == "left":  # What they could still do depends on the role that they had.
+            kind = f"left {person}"
+        return Visit(self.steps, self.dice, self.memory, self._forms, person, kind, channel or self.channel)
+
+    async def act(self, progress: float) -> None:
+        """Move the clock, or have someone make a visit. `progress` is the share of the sequence that is over."""
+        weights = {
+            self._press_untried: 30,
+            self._retrace_route: 25,
+            self._answer_request: 30,
+            self._run_errand: 30 if progress < 0.25 else 12,
+            self._type_command: 10,
+            self._browse: 15,
+            self._browse_without_part: 18,
+            self._use_kept_screen: 4,
+            self._answer_together: 1.5,
+            self._pass_time: 0 if progress < 0.25 else 3,
+            self._hold_meeting: 0 if progress < 0.4 else 2.5,
+        }
+        await self.dice.choices(list(weights), list(weights.values()))[0]()
+        if self.dice.random() < 0.25:
+            await self.steps.run_jobs()
+
+    def _map_kinds(self) -> dict[str, str]:
+        kinds = dict.fromkeys(OUTSIDERS, "outsider") | self.steps.parts.map_kinds(self.body)
+        return kinds | {self.list_members()[0]: "chair"}
+
+    def choose_person(self, kind: str = "", among: Sequence[str] = ()) -> str:
+        """Choose a kind of person, unless one is given, and then someone of that kind."""
+        if kind == "member":
+            return choose_early(self.dice, self.list_members()[self.dice.random() < 0.7 :])
+        groups = defaultdict(list)
+        for person, own_kind in self._map_kinds().items():
+            if person in self.people and (not among or person in among):
+                groups[own_kind].append(person)
+        if not groups:
+            return next(person for person in among if person in self.people)
+        if kind not in groups:
+            kind = self.dice.choices(list(groups), [1 if key in {"outsider", "attendee"} else 3 for key in groups])[0]
+        return choose_early(self.dice, sorted(groups[kind], key=lambda person: person != "U0SECRETARY"))
 
     async def _pass_time(self) -> None:
-        workspace = self.steps.workspace
-        query = "SELECT id FROM meetings WHERE body = ? AND held_at > ? ORDER BY held_at"
-        meeting = self.steps.database.execute(query, (self.body, self.now().isoformat())).fetchone()
-        if self.dice.random() < 0.3 and meeting and meeting["id"] in await workspace.moments():
-            await self.steps.take("", "The next meeting is due", workspace.move(moment=meeting["id"]))
-            await self._run_command(self.members[0], "run")
-        else:
-            hours = self.dice.choice((1, 24, 24, 72))
-            await self.steps.take("", f"{hours} hours pass", workspace.advance(timedelta(hours=hours)))
+        await self.steps.pass_time(timedelta(hours=self.dice.choice((1, 24, 24, 72, 168))))
 
-    async def _answer_request(self, key: tuple[str, str]) -> None:
-        self._answered.add(key)
-        sent = {button.screen[:2] for button in self.steps.requests[key]}
-        screens = [screen for screen in self.steps.screens.list_messages() if screen[:2] in sent]
-        if buttons := list_buttons(*screens):
-            button = self.dice.choices(buttons, [3 if button.is_primary else 1 for button in buttons])[0]
-            await self.steps.press(button.screen.readers[0], button)
-            await self.follow(button.screen.readers[0])
+    async def _hold_meeting(self) -> None:
+        now, meetings = self.steps.now(), [m for m in self.steps.parts.meetings.values() if m.body == self.body]
+        ahead = [m.begins for m in meetings if m.ends == NEVER or (not m.ends and m.begins > now - timedelta(hours=6))]
+        ahead = [begins for begins in ahead if begins < now + MAX_WAIT]
+        if ahead and min(ahead) > now:
+            await self.steps.pass_time(min(ahead) - now)
+        visit = self.visit(self.choose_person(self.dice.choice(("chair", "chair", "officer"))))
+        await visit.type("/quorate run" if ahead else "/quorate meeting new")
+        await visit.follow(detours=0.15)
+
+    async def _press_untried(self) -> None:
+        buttons = [button for button in self.steps.screens.list_sent_buttons() if not self.memory.tried[button.goal]]
+        if buttons:
+            await self._press([button for button in buttons if not self.memory.tried[button.name]] or buttons)
+
+    async def _press(self, buttons: list[Button], weights: list[float] | None = None) -> None:
+        button = self.dice.choices(buttons, weights)[0]
+        visit = self.visit(self.choose_person(self.dice.choice(("chair", "")), button.screen.readers))
+        await visit.use(button)
+        await visit.follow(detours=0.15)
+
+    async def _retrace_route(self) -> None:
+        routes, tried = self.memory.routes, self.memory.tried
+        goals = [goal for goal, route in routes.items() if route.person in self.people]
+        new = [goal for goal in goals if not tried[routes[goal].name]]
+        if goals:
+            goal = (
+                new[-1] if new else min(goals, key=lambda goal: (tried[routes[goal].moves[-1][0]], self.dice.random()))
+            )
+            route = routes.pop(goal)
+            tried[f"route to {goal}"] += 1
+            if tried[f"route to {goal}"] <= MAX_RETRACES:
+                visit = self.visit(route.person, route.channel)
+                await visit.retrace(route)
+                await visit.follow()
+
+    async def _answer_request(self) -> None:
+        if unanswered := [key for key in self.steps.requests if key not in self._answered]:
+            key = min(reversed(unanswered), key=lambda key: self.memory.tried[key[0]])
+            self._answered.add(key)
+            sent = {button.screen[:2] for button in self.steps.requests[key]}
+            if buttons := [button for button in self.steps.screens.list_sent_buttons() if button.screen[:2] in sent]:
+                await self._press(buttons, [5 if button.is_primary else 1 for button in buttons])
+
+    async def _answer_together(self) -> None:
+        """Have the members all agree with one of the latest cards, or else split evenly."""
+        cards = [
+            screen[:2]
+            for screen in self.steps.screens.list_messages()
+            if screen.place == self.channel
+            and not screen.is_private
+            and any(button.name in _AGREEMENTS for button in list_buttons(screen))
+        ]
+        card, sides = cards and choose_early(self.dice, cards[::-1]), self.dice.choice((1, 1, 2))
+        for index, person in enumerate(self.list_members()):
+            buttons = list_buttons(*(s for s in self.steps.screens.list_messages(person) if s[:2] == card))
+            if len(buttons) >= sides:
+                await self.steps.press(person, buttons[index % sides])
+                await self.visit(person).finish(())
 
     async def _run_errand(self) -> None:
-        await self._run_command(self._choose_early(self.members), self.dice.choice(ERRANDS))
+        kind = self.dice.choices(list(ERRANDS), [len(verbs) for verbs in ERRANDS.values()])[0]
+        visit = self.visit(self.choose_person(kind))
+        await visit.type(f"/quorate {self.dice.choice(ERRANDS[kind])}")
+        await visit.follow(detours=0.2)
 
-    async def _run_command(self, person: str, verb: str) -> None:
-        is_in_channel = person in self.slack.world.channels[self.channel].members
-        await self.steps.type(
-            person, self.channel if is_in_channel else self.slack.dm_channel(person), f"/quorate {verb}"
-        )
-        await self.follow(person)
+    async def _type_command(self) -> None:
+        visit, tried = self.visit(self.choose_person(self.dice.choice(("chair", "officer", "")))), self.memory.tried
+        verb = min(VERBS, key=lambda verb: (tried[f"{visit.kind} /{verb}"], tried[f"/{verb}"], self.dice.random()))
+        tried.update((f"{visit.kind} /{verb}", f"/{verb}"))
+        await visit.type(f"/quorate {verb}")
+        await visit.follow()
 
-    async def _browse(self) -> None:
-        groups = self.steps.parts.group_by_kind(self.body) | {"outsider": OUTSIDERS, "first member": self.members[:1]}
-        groups = {kind: known for kind, group in groups.items() if (known := [p for p in group if p in self.people])}
-        self._kind = self.dice.choices(list(groups), [1 if kind in {"outsider", "attendee"} else 3 for kind in groups])[
-            0
-        ]
-        person, roll = self.dice.choice(groups[self._kind]), self.dice.random()
-        if roll > 0.8:
-            await self._walk_pages(person)
-            return
-        if roll < 0.15:
-            await self._run_command(person, self._choose_untried({verb: verb for verb in VERBS}))
-            return
-        screens = [await self.steps.open_home(person)] if roll < 0.3 else self.steps.screens.list_messages(person)
-        if buttons := list_buttons(*screens):
-            await self._press_untried(person, buttons)
-            await self.follow(person)
+    async def _use_kept_screen(self) -> None:
+        """Use an old screen. One that still has untried controls keeps its turn."""
+        visit, tried = self.visit(self.choose_person(self.dice.choice(("chair", "member", "")))), self.memory.tried
+        index = min(range(len(KEPT)), key=lambda index: (tried[f"kept {index}"], self.dice.random()))
+        if screen := show_kept_screen(self.steps, self.dice, self.body, visit.person, KEPT[index]):
+            await visit.use(visit.choose(list_controls(screen)))
+            tried[f"kept {index}"] += all(tried[control.name] for control in list_controls(screen))
+            await visit.follow()
 
-    def _choose_early(self, options: list[Any]) -> Any:
-        """Prefer the start of a list, so that several things happen to the same person or business."""
-        return self.dice.choices(options, [(place + 1) ** -1.5 for place in range(len(options))])[0]
+    async def _browse_without_part(self) -> None:
+        """Have someone who should be refused make several visits, which are mostly short."""
+        present = set(self._map_kinds().values())
+        kind = self.dice.choice([kind for kind in _WITHOUT_PART if kind in present] or [""])
+        for _ in range(5):
+            await self._browse(kind)
 
-    def _choose_untried(self, options: dict[Any, Any]) -> Any:
-        key = self.dice.choices(list(options), [(1 + self._tried[self._kind, key]) ** -2 for key in options])[0]
-        self._tried[self._kind, key] += 1
-        return options[key]
-
-    async def _press_untried(self, person: str, buttons: list[Button]) -> Button:
-        chosen = self._choose_untried(self._name_choices(person, buttons))
-        await self.steps.press(person, chosen)
-        return chosen
-
-    def _name_choices(self, person: str, buttons: list[Button]) -> dict[Any, Button]:
-        """Return one button of each sort, keyed by what it does and how many modals are open."""
-        depth = (self.slack.view(person) or {}).get("depth")
-        shuffled = self.dice.sample(buttons, len(buttons))
-        # A value in lower case names a destination. Any other is the ID of some business.
-        return {(button.name, button.value.islower() and button.value, depth): button for button in shuffled}
-
-    async def _walk_pages(self, person: str) -> None:
-        """Press one new button on Home, and then every new button on the pages beyond it. Submit nothing."""
-        screen = await self.steps.open_home(person)
-        while screen:
-            choices = self._name_choices(person, list_buttons(screen))
-            key = next((key for key in choices if not self._tried["walk", key]), None)
-            view = self.slack.view(person)
-            if key and not (view and view["submit"]):
-                self._tried["walk", key] += 1
-                await self.steps.press(person, choices[key])
-            elif view:
-                await self.steps.take(person, "goes back", self.slack.close(person))
-            screen = self.steps.screens.get_modal(person)
-
-    async def follow(self, person: str, *, to_finish: Sequence[str] = ()) -> bool:
-        """Work through the open modals, close them, and return whether anything was recorded.
-
-        With `to_finish`, press only buttons about one of those IDs, and stop when something is recorded.
-        """
-        has_recorded, pressed = bool(self.steps.effects.events), set()
-        for _ in range(MAX_SCREENS):
-            screen = self.steps.screens.get_modal(person)
-            if screen is None or (to_finish and has_recorded):
-                break
-            buttons = [button for button in list_buttons(screen) if (screen.id, button.name) not in pressed]
-            if to_finish:
-                buttons = [button for button in buttons if any(about in button.value for about in to_finish)]
-            is_form = self.slack.view(person)["submit"]
-            if buttons and (not is_form or (not to_finish and self.dice.random() < 0.5)):
-                pressed.add((screen.id, (await self._press_untried(person, buttons)).name))
-            elif not is_form or not await self._fill_in(person):
-                break
-            has_recorded |= bool(self.steps.effects.events)
-        await self.steps.close_all(person)
-        return has_recorded
-
-    async def _fill_in(self, person: str) -> bool:
-        """Submit the form, changing the fields that it rejects. Return whether it was accepted."""
-        await self._change_choice(person)
-        errors: dict[str, str] = {}
-        for _ in range(MAX_ATTEMPTS):
-            view = self.slack.view(person)
-            if not view or not view["submit"]:
-                return True
-            values = self._tick_most_members(view["blocks"])
-            for block in view["blocks"]:
-                name = block["block_id"]
-                if block["type"] != "input" or block["element"]["type"] == "file_input" or name in values:
-                    continue
-                is_filled = any(view["state"].get(name, {}).values())
-                chance = 0.1 if is_filled else 0.6 if block.get("optional") else 1
-                if block.get("optional") and block["element"]["type"] == "datepicker":
-                    chance = 0.2  # Most changes take effect at once.
-                if name in errors and is_filled and block.get("optional"):
-                    values[name] = None
-                elif name in errors and block["element"]["type"] == "datepicker":
-                    values[name] = (self.now() + timedelta(days=self.dice.choice((0, 7, 45, 45)))).date().isoformat()
-                elif name in errors or (not errors and self.dice.random() < chance):
-                    values[name] = self._choose_value(block["element"])
-            if not (errors := await self.steps.submit(person, values)):
-                return True
-        return False
-
-    async def _change_choice(self, person: str) -> None:
-        """Sometimes change a field that redraws the form."""
-        screen = self.steps.screens.get_modal(person)
-        fields = [block for block in screen.blocks if block.get("dispatch_action")]
-        if fields and self.dice.random() < 0.6:
-            block = self._choose_early(fields)
-            action, value = block["element"]["action_id"], super()._choose_value(block["element"])
-            await self.steps.press(person, Button(screen, action, block["block_id"], action, value))
-
-    def _choose_value(self, element: Any) -> Any:
-        match element["type"]:
-            case "static_select" | "radio_buttons":
-                return self._choose_early(options_of(element))["value"]
-            case "users_select" if self.dice.random() < 0.9:
-                return self.dice.choice(OUTSIDERS[:2] if self.dice.random() < 0.6 else self.members[:3])
-            case "email_text_input" | "plain_text_input" if "email" in element["action_id"]:
-                return f"person{next(self._markers)}@example.org"
-            case _:
-                return super()._choose_value(element)
-
-    def _choose_text(self, element: Any) -> str:
-        text = super()._choose_text(element)
-        return text if text.isdigit() or not text else f"zq{next(self._markers)}x {text}"
+    async def _browse(self, kind: str = "") -> None:
+        visit = self.visit(self.choose_person(kind))
+        buttons = [button for button in self.steps.screens.list_sent_buttons() if visit.person in button.screen.readers]
+        if buttons and self.dice.random() < (0.9 if kind else 0.7):
+            await visit.use(visit.choose(buttons))
+        else:
+            await visit.open_home()
+        await visit.follow()

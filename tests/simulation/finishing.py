@@ -9,14 +9,18 @@ from tests.simulation.curious_users import CuriousUsers
 from tests.simulation.screens import Button, list_buttons
 
 _OPEN = "decision IN (SELECT id FROM decisions WHERE state = 'open')"
+_NOT_VOTED = "NOT IN (SELECT decision, seat FROM ballots)"
+_ON_AGENDA = "item IN (SELECT id FROM agendaitems WHERE settled_at IS NULL)"
 _IN_SLACK = "person NOT IN (SELECT id FROM people WHERE kind = 'outside')"
 _AHEAD = """meeting IN (SELECT id FROM meetings WHERE held_at > :now
     EXCEPT SELECT meeting FROM sittings WHERE state IN ('closed', 'stood-down'))"""
 WAITING = {
     "a ruling on a vote": f"conflicts WHERE ruling IS NULL AND {_OPEN}",
-    "a ruling on an item": f"item_conflicts WHERE ruling IS NULL AND {_AHEAD}",
-    "a deputy for a vote": f"nominations WHERE {_IN_SLACK} AND state = 'offered' AND mandate IS NULL AND {_OPEN}",
-    "a proxy for a vote": f"proxies WHERE state = 'offered' AND mandate IS NULL AND {_OPEN}",
+    "a ruling on an item": f"item_conflicts WHERE ruling IS NULL AND {_AHEAD} AND {_ON_AGENDA}",
+    "a deputy for a vote": f"nominations WHERE {_IN_SLACK} AND state = 'offered' AND mandate IS NULL AND {_OPEN} "
+    f"AND (decision, seat) {_NOT_VOTED}",
+    "a proxy for a vote": f"proxies WHERE state = 'offered' AND mandate IS NULL AND {_OPEN} "
+    f"AND (decision, grantor) {_NOT_VOTED}",
     "cover": f"mandates WHERE {_IN_SLACK} AND state = 'offered' "
     f"AND coalesce(ends_at, '9') > :now AND (meeting IS NULL OR {_AHEAD})",
     "a handover": "handovers WHERE state = 'offered'",
@@ -31,24 +35,28 @@ ATTEMPTS = 3
 async def finish_everything(users: CuriousUsers) -> None:
     """Report each request that none of the people who were told can finish."""
     steps = users.steps
-    if not 9 <= users.now().hour < 17:  # Some requests are held overnight.
-        await steps.take("", "Morning comes", steps.workspace.advance(timedelta(hours=(10 - users.now().hour) % 24)))
+    await steps.run_jobs()
+    if not 9 <= users.steps.now().hour < 17:  # Some requests are held overnight.
+        await steps.pass_time(timedelta(hours=(10 - steps.now().hour) % 24))
     for name, source in WAITING.items():
         for request in _list_waiting(users, source):
             if not await _finish_stored(users, source, request):
                 steps.report(f"no one can finish: {name}", request)
     for name, value in list(steps.requests):
-        if not name.endswith(ONLY_READS) and not await _finish_sent(users, name, value):
+        is_request = not name.endswith(ONLY_READS)
+        if is_request and not await _finish_sent(users, name, value) and not await _finish_task(users, name, value):
             steps.report(f"no one can finish: {name}", steps.requests[name, value][0].screen.title)
+        else:
+            del steps.requests[name, value]
 
 
 def _list_waiting(users: CuriousUsers, source: str) -> list[str]:
-    rows = users.steps.database.execute(f"SELECT id FROM {source}", {"now": users.now().isoformat()})  # noqa: S608
+    rows = users.steps.database.execute(f"SELECT id FROM {source}", {"now": users.steps.now().isoformat()})  # noqa: S608
     return [row["id"] for row in rows]
 
 
 def _list_direct_buttons(users: CuriousUsers) -> list[Button]:
-    return list_buttons(*(screen for screen in users.steps.screens.list_messages() if screen.place.startswith("D")))
+    return [button for button in users.steps.screens.list_sent_buttons() if button.screen.place.startswith("D")]
 
 
 async def _list_task_buttons(users: CuriousUsers, person: str) -> list[Button]:
@@ -63,7 +71,7 @@ async def _list_task_buttons(users: CuriousUsers, person: str) -> list[Button]:
 async def _finish_stored(users: CuriousUsers, source: str, request: str) -> bool:
     steps = users.steps
     told = {button.screen.readers[0] for button in _list_direct_buttons(users) if request in button.value}
-    others = {row["person"] for row in steps.parts.roles if row["body"] == users.body} & set(users.people) - told
+    others = {post.person for post in steps.parts.list_posts(users.body)} & users.people - told
     for person in (*sorted(told), *sorted(others)):
         for attempt in range(2 * ATTEMPTS):
             if request not in _list_waiting(users, source):
@@ -74,8 +82,37 @@ async def _finish_stored(users: CuriousUsers, source: str, request: str) -> bool
                 await steps.close_all(person)
                 break
             await steps.press(person, buttons[attempt % len(buttons)])
-            await users.follow(person, to_finish=[request])
+            await users.visit(person).finish([request])
     return request not in _list_waiting(users, source)
+
+
+async def _finish_task(users: CuriousUsers, name: str, value: str) -> bool:
+    """Return whether the request has passed to someone else, as a task that leads to the same button."""
+    steps, asked = users.steps, {button.screen.readers[0] for button in users.steps.requests[name, value]}
+    if all(_has_part(users, person) for person in asked):
+        return False
+    for person in sorted({post.person for post in steps.parts.list_posts(users.body)} & users.people):
+        tasks = [button for button in await _list_task_buttons(users, person) if value in button.value]
+        for task in tasks:
+            if task.name != name:
+                await steps.press(person, task)
+            page = steps.screens.get_modal(person) or task.screen
+            if button := next((b for b in list_buttons(page) if (b.name, b.value) == (name, value)), None):
+                await steps.press(person, button)
+                if await users.visit(person).finish([value]):
+                    return True
+                break
+            if page.id == task.screen.id:
+                break
+            await steps.close(person)
+        await steps.close_all(person)
+    return False
+
+
+def _has_part(users: CuriousUsers, person: str) -> bool:
+    """Return False for someone who has lost their part, and has none in another committee."""
+    kinds = set(users.steps.parts.list_kinds(person))
+    return not kinds or bool(kinds - {"left", "former deputy"})
 
 
 async def _finish_sent(users: CuriousUsers, name: str, value: str) -> bool:
@@ -90,7 +127,8 @@ async def _finish_sent(users: CuriousUsers, name: str, value: str) -> bool:
         await steps.press(person, button)
         page = steps.screens.get_modal(person)
         is_notice = page and not (list_buttons(page) or steps.slack.view(person)["submit"] or steps.effects.refusals)
-        if await users.follow(person, to_finish=value.split(":")) or is_notice:
+        is_own = name == "task.open" or _has_part(users, person)  # A task is derived, so it passes with the role.
+        if await users.visit(person).finish(value.split(":")) or (is_notice and is_own):
             return True
         if any(effects.refusals - NO_PERMISSION for effects in steps.history[start:]):
             return True

@@ -1,106 +1,383 @@
-"""Who has a part in which business, worked out from the appointments, cover and rulings that the steps recorded.
+"""Who has a part in which business, worked out from the steps taken.
 
-It reads stored rows and imports none of Quorate's rules, so that it can disagree with them.
+It reads what people submitted or answered, and whether that was accepted. From Quorate's reply it takes only what
+identifies the business, and its dates. It reads no stored row and imports no rule, so it can disagree with both.
 """
 
 from __future__ import annotations
 
 import re
-import sqlite3
 from collections import defaultdict
-from datetime import datetime
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
 from typing import Any
+from zoneinfo import ZoneInfo
 
 MARKER = re.compile(r"zq\d+x")
 """The explorer puts a different marker in everything that it types."""
-_ROLES = """SELECT body, person, 'member' AS role, seat AS place FROM seats WHERE person <> ''
-    UNION SELECT body, person, 'attendee', attendee FROM attendances WHERE person <> ''
-    UNION SELECT body, person, 'officer', office FROM offices"""
-_BUSINESS = """SELECT d.id, body, title || ' ' || text AS words, confidential, opened_by AS author, meeting,
-        opened_at AS begins, coalesce(closed_at, closes_at, '9') AS ends
-        FROM decisions d LEFT JOIN tableddecisions t ON t.decision = d.id
-    UNION SELECT coalesce(decision, i.id), i.body, title || ' ' || words, confidential, proposed_by, meeting,
-        held_at, held_at FROM agendaitems i JOIN meetings m ON m.id = i.meeting"""
-_RULED_OUT = """SELECT * FROM (SELECT decision AS business, declared_by AS person, seat, ruling FROM conflicts
-    UNION SELECT item, declared_by, seat, ruling FROM item_conflicts) WHERE ruling IN ('withdraw', 'send-alternate')"""
-_GUESTS = """SELECT body, person, meeting FROM (SELECT meeting, person FROM invitations
-    UNION SELECT meeting, person FROM sendings UNION SELECT meeting, person FROM presences WHERE state = 'acting')
-    JOIN meetings ON meetings.id = meeting"""
+NEVER, DAY = datetime(9000, 1, 1, tzinfo=UTC), timedelta(days=1)
+NAMED = "named"
+_ZONE = ZoneInfo("Europe/London")
+_KINDS = {"seat": "member", "attendee": "attendee", "office": "officer"}
+
+
+@dataclass
+class Post:
+    """`place` is, for example, `seat:dental` or `office:secretariat`."""
+
+    body: str
+    place: str
+    person: str
+    begins: datetime
+    ends: datetime = NEVER
+
+
+@dataclass
+class Cover:
+    """A deputy for a period or, if `only` has its ID, for one vote or meeting. `NAMED` covers nothing yet."""
+
+    body: str
+    member: str
+    person: str
+    begins: datetime
+    ends: datetime = NEVER
+    only: str = ""
+    is_accepted: bool = False
+
+
+@dataclass
+class Meeting:
+    body: str
+    begins: datetime
+    ends: datetime | None = None
+    guests: set[str] = field(default_factory=set)
+
+
+@dataclass
+class Business:
+    """A vote or an agenda item. `markers` are those in its confidential words."""
+
+    id: str
+    body: str
+    author: str
+    begins: datetime
+    ends: datetime = NEVER
+    meeting: str = ""
+    is_confidential: bool = False
+    markers: set[str] = field(default_factory=set)
+
+
+@dataclass
+class Interest:
+    business: str
+    person: str
+    seat: str
+    ruling: str = ""
 
 
 class Parts:
-    """Everyone's part at one moment."""
+    """Everyone's part now. `record` keeps it up to date."""
 
-    def __init__(self, database: sqlite3.Connection, now: datetime) -> None:
-        def read(query: str) -> list[Any]:
-            return database.execute(query).fetchall()
+    def __init__(self, now: Callable[[], datetime]) -> None:
+        self._now = now
+        self.bodies: dict[str, str] = {}
+        """The IDs of the supplied committees, by key."""
+        self.meetings: dict[str, Meeting] = {}
+        self.business: dict[str, Business] = {}
+        self._posts: list[Post] = []
+        self._cover: dict[str, Cover] = {}
+        self._interests: dict[str, Interest] = {}
+        self._handovers: dict[str, Any] = {}
+        self._public: set[str] = set()
 
-        self._now = now.isoformat()
-        self.roles, self._business = read(_ROLES), read(_BUSINESS)
-        self._ruled_out, self._guests = read(_RULED_OUT), read(_GUESTS)
-        self._appointments = read("SELECT * FROM appointments WHERE state <> 'current'")
-        self._cover = read("SELECT * FROM mandates WHERE kind = 'alternate' AND state = 'accepted'")
-        self._vote_cover = read("SELECT * FROM nominations WHERE state = 'accepted'")
+    def list_posts(self, body: str) -> list[Post]:
+        now = self._now()
+        return [post for post in self._posts if post.body == body and post.begins <= now < post.ends]
 
-    def group_by_kind(self, body: str) -> dict[str, list[str]]:
-        """Return the people who have, had or will have a part in a committee."""
-        kinds = {
-            row["person"]: "left" if row["state"] == "ended" else "not started" for row in _in(body, self._appointments)
+    def map_kinds(self, body: str) -> dict[str, str]:
+        """Return the kind of each person who has, had or will have a part in a committee."""
+        now, cover = self._now(), self._list_cover(body)
+        kinds = {entry.person: "former deputy" for entry in self._cover.values() if entry.body == body}
+        kinds |= {
+            post.person: "left" if post.ends <= now else "not started" for post in self._posts if post.body == body
         }
-        kinds |= {row["person"]: row["role"] for row in _in(body, self.roles)}
-        covers = _in(body, self._cover + self._vote_cover)
-        away = {row["seat"] for row in covers}
-        kinds |= {row["person"]: "away" for row in _in(body, self.roles) if row["place"] in away}
-        kinds |= {row["person"]: "deputy" for row in covers}
-        kinds |= {row["person"]: "ruled out" for row in self._ruled_out if row["person"] in kinds}
-        groups = defaultdict(list)
-        for person, kind in sorted(kinds.items()):
-            groups[kind].append(person)
-        return dict(groups)
+        kinds |= {entry.person: "future deputy" for entry in cover}
+        cover = [entry for entry in cover if entry.begins <= now and entry.only != NAMED]
+        kinds |= {entry.person: "deputy" for entry in cover}
+        in_post = {post.person: _KINDS[post.place.partition(":")[0]] for post in self.list_posts(body)}
+        kinds |= in_post | {entry.member: "away" for entry in cover}
+        return kinds | {entry.person: "ruled out" for entry in self._list_ruled_out() if entry.person in in_post}
 
-    def has_part(self, person: str, body: str, decision: str | None) -> bool:
-        """Return whether someone has any part in a committee's business, or in this decision."""
-        rows = self.roles + self._guests
-        rows += [row for row in self._cover if (row["ends_at"] or "9") > self._now]
-        rows += [row for row in self._vote_cover if decision in {None, row["decision"]}]
-        return any(row["person"] == person for row in _in(body, rows))
+    def list_kinds(self, person: str) -> list[str]:
+        return [kind for body in self.bodies.values() if (kind := self.map_kinds(body).get(person))]
 
-    def list_public_markers(self) -> set[str]:
-        return {
-            marker for row in self._business if row["confidential"] is None for marker in MARKER.findall(row["words"])
-        }
+    def list_participants(self, body: str) -> set[tuple[str, str]]:
+        """Return each person who has a part in a committee, with the only vote that it is for, or else ""."""
+        people = {post.person for post in self.list_posts(body)}
+        people.update(*(meeting.guests for meeting in self.meetings.values() if meeting.body == body))
+        deputies = {(entry.person, entry.only * (entry.only in self.business)) for entry in self._list_cover(body)}
+        return {(person, "") for person in people} | deputies
+
+    def has_just_declined(self, person: str) -> bool:
+        """Return whether the last cover to end was a request to this person, which they had not accepted."""
+        ended = [entry for entry in self._cover.values() if entry.ends <= self._now()]
+        last = max(ended, key=lambda entry: entry.ends, default=None)
+        return last is not None and last.person == person and not last.is_accepted
 
     def map_readers(self) -> dict[str, set[str]]:
-        """Return who may read each marker in the title or text of confidential business."""
+        """Return who may read each marker that has only ever been confidential."""
         readers = defaultdict(set)
-        for business in self._business:
-            if business["confidential"] is not None:
-                for marker in MARKER.findall(business["words"]):
-                    readers[marker] |= self._list_readers(business)
-        return readers
+        for business in self.business.values():
+            if markers := business.markers - self._public:
+                people = self._list_readers(business)
+                for marker in markers:
+                    readers[marker] |= people
+        return dict(readers)
 
-    def _list_readers(self, business: Any) -> set[str]:
-        rulings = [row for row in self._ruled_out if row["business"] == business["id"]]
-        roles = _in(business["body"], self.roles)
-        holders = {(row["place"], row["person"]) for row in roles}
-        barred = {
-            row["seat"] for row in rulings if row["ruling"] == "withdraw" and (row["seat"], row["person"]) in holders
+    def _list_cover(self, body: str) -> list[Cover]:
+        """Return the accepted cover that has not ended, and whose member has not left."""
+        now, members = self._now(), {post.person for post in self.list_posts(body)}
+        accepted = (entry for entry in self._cover.values() if entry.body == body and entry.is_accepted)
+        return [entry for entry in accepted if now < entry.ends and entry.member in members]
+
+    def _list_ruled_out(self) -> list[Interest]:
+        return [entry for entry in self._interests.values() if entry.ruling in {"withdraw", "send-alternate"}]
+
+    def _list_readers(self, business: Business) -> set[str]:
+        rulings = [entry for entry in self._list_ruled_out() if entry.business == business.id]
+        withdrawn = {entry.person for entry in rulings if entry.ruling == "withdraw"}
+        replaced = {entry.person for entry in rulings} - withdrawn
+        readers = {
+            post.person
+            for post in self.list_posts(business.body)
+            if not post.place.startswith("attendee:") or post.person == business.author
         }
-        deputies = [row for row in _in(business["body"], self._cover) if _is_covering(row, business)]
-        deputies += [row for row in self._vote_cover if row["decision"] == business["id"]]
-        readers = [row for row in roles if row["role"] != "attendee" or row["person"] == business["author"]]
-        readers += [row for row in deputies if row["seat"] not in barred]
-        readers += [row for row in self._guests if row["meeting"] == business["meeting"]]
-        return {row["person"] for row in readers} - {row["person"] for row in rulings}
+        readers |= {
+            entry.person
+            for entry in self._list_cover(business.body)
+            if entry.member in replaced or (entry.member not in withdrawn and self._is_covering(entry, business))
+        }
+        return readers - {entry.person for entry in rulings}
+
+    def _is_covering(self, cover: Cover, business: Business) -> bool:
+        meetings = self._list_meetings_for(business)
+        if cover.only:
+            return cover.only == business.id or cover.only in meetings
+        is_during_vote = not business.meeting and cover.begins <= min(business.ends, self._now())
+        return is_during_vote or any(
+            cover.begins <= (meeting.ends or meeting.begins + DAY) and meeting.begins < cover.ends
+            for meeting in meetings.values()
+        )
+
+    def _list_meetings_for(self, business: Business) -> dict[str, Meeting]:
+        """Return its own meeting and, once that has started, the later ones to which it could be brought."""
+        own = self.meetings.get(business.meeting)
+        if own and not own.ends and own.begins > self._now():
+            return {business.meeting: own}
+        return {
+            key: meeting
+            for key, meeting in self.meetings.items()
+            if meeting.body == business.body and (meeting.ends or NEVER) >= business.begins
+        }
+
+    def record(self, command: Any, reply: Any) -> None:
+        """Take account of an accepted request. Classes are matched by name, so that older code can be explored."""
+        while hasattr(command, "command"):
+            command = command.command
+        for record in (
+            self._record_post,
+            self._record_meeting,
+            self._record_cover,
+            self._record_cover_answer,
+            self._record_words,
+            self._record_interest,
+        ):
+            record(type(command).__name__, command, reply)
+
+    def _record_post(self, name: str, command: Any, reply: Any) -> None:
+        match name:
+            case "AdoptBodies":
+                for (entry, _), adopted in zip(command.bodies, reply, strict=True):
+                    self.bodies[entry.key] = adopted.body
+                    places = [(f"seat:{seat}", person) for seat, person in entry.seats.items()]
+                    places += [(f"attendee:{place}", person) for place, person in entry.attendees.items()]
+                    places += [(f"office:{key}", person) for key, group in entry.officers.items() for person in group]
+                    self._posts += [Post(adopted.body, *place, self._now()) for place in places]
+            case "Appoint" | "EndAppointment" if hasattr(reply, "handover"):
+                self._handovers[reply.handover] = command
+            case "AnswerHandover" if command.agree and command.handover in self._handovers:
+                self.record(self._handovers.pop(command.handover), None)
+            case "Appoint" | "EndAppointment":
+                self._change_post(command, is_leaving=name == "EndAppointment")
+                if (name, command.body, command.place) == ("Appoint", self.bodies["cluster"], "seat:lead"):
+                    in_parent = replace(command, body=self.bodies["pcpg"], place="seat:cluster-lead", until="")
+                    self._change_post(in_parent, is_leaving=False)  # The Lead sits on the planning group.
+
+    def _change_post(self, command: Any, *, is_leaving: bool) -> None:
+        since = self._read_first_day(command.since)
+        for post in self._posts:
+            is_affected = command.person in {"", post.person} if is_leaving else not post.place.startswith("office:")
+            if (post.body, post.place) == (command.body, command.place) and is_affected and post.begins <= since:
+                post.ends = min(post.ends, since)
+        if not is_leaving:
+            self._posts.append(Post(command.body, command.place, command.person, since, _read_last_day(command.until)))
+
+    def _record_meeting(self, name: str, command: Any, reply: Any) -> None:
+        if name == "CallMeeting":
+            self.meetings[reply.meeting] = Meeting(command.body, datetime.fromisoformat(str(reply.held_at)))
+        key = getattr(command, "meeting", "") or getattr(reply, "meeting", "")
+        if not isinstance(key, str) or not (meeting := self.meetings.get(key)):
+            return
+        match name:
+            case "MoveMeeting":
+                meeting.begins = datetime.fromisoformat(str(reply.held_at))
+            case "StartMeeting" | "Begin":
+                meeting.begins, meeting.ends = min(meeting.begins, self._now()), NEVER
+                for entry in self._list_cover(meeting.body):
+                    if any(entry.person in ticked for ticked in getattr(command, "present", ())):
+                        self._add_deputy_at(key, entry.member, entry.person)
+            case "CloseMeeting" | "StandDown" if not getattr(reply, "missing", ()):
+                meeting.ends = self._now()
+            case "Invite" | "InviteGuest":
+                meeting.guests.add(command.person)
+            case "NoteActing":
+                self._add_deputy_at(key, self._find_holder(meeting.body, command.seat), command.person)
+
+    def _add_deputy_at(self, meeting: str, member: str, person: str) -> None:
+        cover = Cover(self.meetings[meeting].body, member, person, self._now(), only=meeting, is_accepted=True)
+        self._cover[f"{meeting} {member} {person}"] = cover
+
+    def _record_cover(self, name: str, command: Any, reply: Any) -> None:
+        match name:
+            case "ReportAbsence" if command.cover == "deputy":
+                self._ask_deputy(reply.request, command, command.target.partition(":")[2])
+            case "NameAlternate" if hasattr(reply, "mandate"):
+                self._ask_deputy(
+                    reply.mandate, command, {"meeting": command.meeting, NAMED: NAMED}.get(command.scope, "")
+                )
+            case "NominateAlternate" if vote := self.business.get(command.decision):
+                self._add_cover(
+                    reply.nomination, Cover(vote.body, command.act.person, command.person, self._now(), only=vote.id)
+                )
+            case "NameDeputy":
+                for only in (NAMED, *command.votes):
+                    self._ask_deputy("", command, only)
+            case "RecordAbsence":
+                period = self._read_first_day(command.first), _read_last_day(command.last)
+                for deputy in self._list_named(command.body, command.member):
+                    self._add_cover(reply.request, Cover(command.body, command.member, deputy, *period))
+
+    def _record_cover_answer(self, name: str, command: Any, reply: Any) -> None:
+        match name:
+            case "AnswerMandate" | "AnswerNomination" if cover := self._find_cover(command, reply):
+                cover.is_accepted, cover.begins = command.accept, max(cover.begins, self._now())
+            case "AnswerStanding" if command.only_when_away and (cover := self._find_cover(command, reply)):
+                cover.only = NAMED
+            case "ComeBack" if hasattr(reply, "asked"):
+                pass  # During a meeting, coming back is only a request to the chair.
+            case "EndMandate" | "CancelNomination" | "EndCoverAsOfficer" | "ComeBack":
+                if cover := self._find_cover(command, reply):
+                    cover.ends = self._now()
+
+    def _find_cover(self, command: Any, reply: Any) -> Cover | None:
+        """Return the cover that a button is about. If its form's reply gave no ID, match its people and its vote."""
+        request = getattr(command, "mandate", "") or getattr(command, "nomination", "") or command.cover
+        if request not in self._cover and getattr(reply, "kind", "") != "proxy":
+            for key, cover in reversed(self._cover.items()):
+                is_own = command.act.person in {cover.person, cover.member}
+                is_same = cover.only == getattr(reply, "decision", NAMED) and cover.body == getattr(
+                    reply, "body", cover.body
+                )
+                if (
+                    key.startswith("#")
+                    and is_own
+                    and is_same
+                    and cover.member == self._find_holder(cover.body, reply.seat)
+                ):
+                    self._cover[request] = self._cover.pop(key)
+                    break
+        return self._cover.get(request)
+
+    def _ask_deputy(self, request: str, command: Any, only: str) -> None:
+        member = self._find_holder(command.body, command.seat) or command.act.person
+        cover = Cover(command.body, member, command.person, self._now(), only=only)
+        if not only and getattr(command, "scope", "") != "standing":
+            cover.begins, cover.ends = self._read_first_day(command.first), _read_last_day(command.last)
+        self._add_cover(request, cover)
+
+    def _add_cover(self, request: str, cover: Cover) -> None:
+        """A named deputy needs no second acceptance."""
+        cover.is_accepted = cover.person in self._list_named(cover.body, cover.member)
+        key = request.rpartition(":")[2]
+        self._cover[key if key and key not in self._cover else f"#{len(self._cover)}"] = cover
+
+    def _list_named(self, body: str, member: str) -> list[str]:
+        cover = (entry for entry in self._list_cover(body) if entry.member == member)
+        return [entry.person for entry in cover if entry.only in {"", NAMED} and entry.ends == NEVER]
+
+    def _record_words(self, name: str, command: Any, reply: Any) -> None:
+        person, now = command.act.person, self._now()
+        about = self.business.get(getattr(command, "item", "") or getattr(command, "decision", ""))
+        match name:
+            case "CorrectDecision":
+                self.record(command.form, reply)
+            case "OpenDecision":
+                key = getattr(reply, "decision", f"waiting {len(self.business)}")
+                vote = Business(key, command.body, person, now, is_confidential=bool(command.confidential))
+                self._add_words(vote, command.title, command.text)
+            case "AddItem" if meeting := self.meetings.get(command.meeting):
+                item = Business(
+                    reply.item, meeting.body, person, now, NEVER, command.meeting, bool(command.confidential)
+                )
+                self._add_words(item, command.title, command.words)
+            case "PutDecision" | "EditItem" | "AddPaper" | "UploadPaper" if about:
+                self._add_words(about, command.title, getattr(command, "text", ""))
+            case "KeepConfidential" if about and command.reason:
+                about.is_confidential = True
+            case "KeepConfidential" | "Disclose" if about:
+                self._disclose([about])
+            case "KeepConfidential" if not command.reason:  # Quorate added this item, for earlier business.
+                markers = set(MARKER.findall(reply.title))
+                self._disclose(business for business in self.business.values() if business.markers & markers)
+            case "CloseDecision" | "CloseEarly" if about and hasattr(reply, "closed_at"):
+                about.ends = now
+        if name == "PutDecision" and about and hasattr(reply, "decision"):
+            self.business[reply.decision] = about
+
+    def _add_words(self, business: Business, *texts: str | None) -> None:
+        if business.body in self.bodies.values():
+            self.business[business.id] = business
+        (business.markers if business.is_confidential else self._public).update(
+            MARKER.findall(" ".join(filter(None, texts)))
+        )
+
+    def _disclose(self, disclosed: Iterable[Business]) -> None:
+        for business in disclosed:
+            business.is_confidential = False
+            self._public |= business.markers
+
+    def _record_interest(self, name: str, command: Any, reply: Any) -> None:
+        match name:
+            case "DeclareConflict" | "DeclareOnItem":
+                about = getattr(command, "item", "") or command.decision
+                self._interests[reply.conflict] = Interest(about, command.act.person, reply.seat)
+            case "RuleOnConflict" | "RuleOnItem" | "ChangeRuling" if command.conflict in self._interests:
+                self._interests[command.conflict].ruling = command.ruling.value
+            case "RuleOnConflict" | "RuleOnItem" | "ChangeRuling" if command.ruling.value != "withdraw":
+                # The business has come back under a new ID, so this may relax any ruling on that member.
+                for interest in self._list_ruled_out():
+                    if interest.seat == reply.seat:
+                        interest.ruling = command.ruling.value
+            case "AnswerWithdrawal" if command.agree:
+                self._interests.pop(command.conflict, None)
+
+    def _find_holder(self, body: str, seat: str) -> str:
+        return next((post.person for post in self.list_posts(body) if post.place == f"seat:{seat}"), "")
+
+    def _read_first_day(self, day: str) -> datetime:
+        return max(self._now(), datetime.fromisoformat(day).replace(tzinfo=_ZONE)) if day else self._now()
 
 
-def _in(body: str, rows: list[Any]) -> list[Any]:
-    return [row for row in rows if row["body"] == body]
-
-
-def _is_covering(cover: Any, business: Any) -> bool:
-    if cover["meeting"]:
-        return cover["meeting"] == business["meeting"]
-    return (cover["begins_at"] or cover["given_at"]) <= business["ends"] and business["begins"] < (
-        cover["ends_at"] or "9"
-    )
+def _read_last_day(day: str) -> datetime:
+    return datetime.fromisoformat(day).replace(tzinfo=_ZONE) + DAY if day else NEVER

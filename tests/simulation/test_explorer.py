@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from dataclasses import replace
 from random import Random
 from unittest.mock import AsyncMock, patch
@@ -16,17 +15,25 @@ from tests.simulation.checked_steps import open_checked_workspace
 from tests.simulation.curious_users import CuriousUsers
 from tests.simulation.explore import describe_reach
 from tests.simulation.finishing import finish_everything
+from tests.simulation.memory import Memory
+from tests.simulation.repeatable import run_repeatably
 from tests.simulation.screens import list_buttons
 from tests.stories.workspace import CHANNEL
 
 LEAD, MEMBER, GUEST = "U0LEAD", "U0DENTAL", "U0GUEST"
 
 
-@pytest.fixture
-async def steps(tmp_path):
-    async with open_checked_workspace(tmp_path) as steps:
-        await steps.take("", "Scheduled jobs run now, not during the test", steps.workspace.move(seconds=60))
-        yield steps
+def with_steps(test):
+    """Run a test of `steps` on the explorer's own event loop."""
+
+    async def run(folder):
+        async with open_checked_workspace(folder) as steps:
+            await test(steps)
+
+    def run_test(tmp_path):
+        run_repeatably(0, run(tmp_path))
+
+    return run_test
 
 
 def take_faults(steps):
@@ -61,6 +68,7 @@ async def declare(steps):
 
 
 @pytest.mark.provokes("incident")
+@with_steps
 async def test_an_incident_and_a_refusal_by_slack_are_reported(steps):
     async def post_nowhere(desk, _tap):
         await desk.client.chat_postMessage(channel="C0MISSING", text="Hello")
@@ -76,6 +84,7 @@ async def test_an_incident_and_a_refusal_by_slack_are_reported(steps):
     ]
 
 
+@with_steps
 async def test_a_change_by_someone_with_no_part_is_reported(steps):
     def record(tx, query):
         tx.log(tx.decision(query.body).body, "slack:decision:reminded", {}, decision=query.body)
@@ -91,6 +100,7 @@ async def test_a_change_by_someone_with_no_part_is_reported(steps):
     assert take_faults(steps) == ["changed without a part: decision:reminded"]
 
 
+@with_steps
 async def test_confidential_words_are_reported_if_an_outsider_or_a_ruled_out_member_sees_them(steps):
     await steps.type(LEAD, CHANNEL, "/quorate open")
     await press(steps, LEAD, "open.more")
@@ -104,8 +114,9 @@ async def test_confidential_words_are_reported_if_an_outsider_or_a_ruled_out_mem
         assert take_faults(steps) == ["read without a part: a message"], reader
 
 
+@with_steps
 async def test_a_request_that_no_one_can_finish_is_reported(steps):
-    users = CuriousUsers(steps, Random(0), "cluster", Counter())
+    users = CuriousUsers(steps, Random(0), "cluster", Memory())
     await declare(steps)
     assert steps.forms == {"interest.submit"}
     steps.requests.clear()
@@ -118,6 +129,7 @@ async def test_a_request_that_no_one_can_finish_is_reported(steps):
     assert take_faults(steps) == []
 
 
+@with_steps
 async def test_a_refused_button_is_reported_only_while_its_screen_is_fresh(steps):
     await send(steps, GUEST, "Will you vote?", make_abstain_button(steps))
     await press(steps, GUEST, "vote.abstain")

@@ -1,0 +1,112 @@
+"""Where an explorer's sequence starts: terms that may have further rules, and some business already under way."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from copy import deepcopy
+from datetime import timedelta
+from functools import cache
+from random import Random
+from typing import Any
+
+from bot.services.agenda.agenda import AddItem, add_item
+from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
+from bot.services.alternates.mandates import NameAlternate, name_alternate
+from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
+from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.decisions.opening import open_decision
+from bot.services.decisions.proposal import OpenDecision
+from bot.terms.reading import read_terms_data
+from storage.facts import Act
+from tests.simulation.curious_users import CuriousUsers
+from tests.simulation.form_filling import OUTSIDERS, SPARE_CHANNELS, choose_early
+from tests.simulation.initial_states import TWO
+
+_RULES = {
+    "cluster": (
+        ("consensus", {"before_a_vote": ["meeting", "remote"]}),
+        ("ballots", {"reasons": ["against"]}),
+        ("tie", {"casting_vote": True}),
+        ("channels.remote", {"amended": {"clause": "9"}, "stopped": {**TWO, "to_meeting": True}}),
+        ("meetings", {"on_request": {**TWO, "kind": "additional", "within_days": 14}}),
+        ("meetings.kinds.additional", {"short_notice": TWO}),
+        ("meetings.kinds.ordinary", {"short_notice": TWO}),
+    ),
+}
+"""Rules that have screens of their own, but are in none of the supplied terms."""
+_read_supplied = cache(read_terms_data)
+
+
+def vary_terms(dice: Random, committee: str) -> Callable[..., dict]:
+    """Return a replacement for `read_terms_data` that, half of the time, adds rules to this committee's terms."""
+    terms, share = deepcopy(_read_supplied(committee)), dice.choice((0, 0.7))
+    for path, rule in _RULES.get(committee, ()):
+        if dice.random() < share:
+            place = terms
+            for key in path.split("."):
+                place = place[key]
+            place.update(rule)
+    return lambda name, **_: terms if name == committee else _read_supplied(name)
+
+
+async def add_business(users: CuriousUsers) -> None:
+    """Have the Chair start open and confidential business, and then perhaps change some people's parts."""
+    steps, world, chair = users.steps, users.steps.slack.world, users.list_members()[0]
+    for channel in SPARE_CHANNELS:
+        world.join(world.channels[channel], world.app.bot_user)
+    meeting = next(key for key, meeting in steps.parts.meetings.items() if meeting.body == users.body)
+    for title, reason in (("Flu clinics", ""), ("A complaint", "Staffing")):
+        marked = f"{steps.make_marker()} {title}"
+        added = await _run(users, chair, add_item, AddItem, meeting=meeting, title=marked, confidential=reason)
+    declaration = {"service": declare_on_item, "command": DeclareOnItem, "item": added.item}
+    if users.committee == "cluster":  # The others have no votes between meetings.
+        vote = {"title": f"{steps.make_marker()} The lease", "text": f"{steps.make_marker()} Give notice."}
+        vote |= {"date": _format_day(users, 10), "time": "17:00", "decision_class": "ordinary", "confidential": "Legal"}
+        opened = await _run(users, chair, open_decision, OpenDecision, body=users.body, **vote)
+        declaration = {"service": declare_conflict, "command": DeclareConflict, "decision": opened.decision}
+    await _run(users, users.choose_person("member"), **declaration, kind="financial", nature="I own the building.")
+    await _change_people(users)
+
+
+async def _change_people(users: CuriousUsers) -> None:
+    dice, body = users.dice, users.body
+    deputy, successor = dice.sample(OUTSIDERS[:2], 2)
+    if dice.random() < 0.7:
+        first = dice.choice((0, 200))
+        period = {
+            "authority": True,
+            "scope": "period",
+            "first": _format_day(users, first),
+            "last": _format_day(users, first + 35),
+        }
+        member = users.choose_person("member")
+        asked = await _run(users, member, name_alternate, NameAlternate, body=body, person=deputy, **period)
+        if hasattr(asked, "mandate"):  # Some members can't have a deputy.
+            await _run(users, deputy, answer_mandate, AnswerMandate, mandate=asked.mandate, accept=True)
+    if dice.random() < 0.7:
+        leaver = choose_early(dice, users.list_members())
+        place = next(post.place for post in users.steps.parts.list_posts(body) if post.person == leaver)
+        since = _format_day(users, dice.choice((0, 0, 3)))
+        await _run(
+            users,
+            "U0SECRETARY",
+            appoint,
+            Appoint,
+            body=body,
+            place=place,
+            person=successor,
+            since=since,
+            agreed="Elected",
+        )
+
+
+async def _run(users: CuriousUsers, actor: str, service: Any, command: Any, **fields: Any) -> Any:
+    steps = users.steps
+    act = Act(team=steps.slack.world.team_id, person=actor, request="", via="story")
+    running = steps.desk.store.run(service, command(act=act, **fields))
+    return await steps.take(actor, f"starts with {service.__name__} {fields}", running)
+
+
+def _format_day(users: CuriousUsers, days_ahead: int) -> str:
+    return (users.steps.now() + timedelta(days=days_ahead)).date().isoformat()
