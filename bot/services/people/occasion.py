@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from bot.rules.terms.parts import Terms
 from bot.services.common.cover import list_cover_at, list_meeting_cover
+from bot.services.people.addresses import find_unconfirmed, is_unconfirmed_on
 from bot.services.people.at_meeting import named_for
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
@@ -39,6 +40,10 @@ class Occasion:
     @classmethod
     def for_vote(cls, tx: Transaction, decision: Decision, terms: Terms, chair: tuple[str, str] | None) -> Occasion:
         room, nominations = room_of(tx, decision), tx.nominations(decision=decision.id)
+        deputies = tuple((named.seat, named.person) for named in nominations if named.state is OfferState.ACCEPTED)
+        powerless = frozenset((seat, person) for seat, person in deputies if is_unconfirmed_on(tx, decision, person))
+        if room is not None:
+            powerless |= _find_powerless(tx, decision.body, room.meeting, room.there)
         return cls(
             body=decision.body,
             terms=terms,
@@ -46,8 +51,8 @@ class Occasion:
             secretaries=tuple(tx.officers(decision.body, SECRETARIAT)),
             present=None if room is None else frozenset(room.there.values()),
             chair=chair,
-            deputies=tuple((named.seat, named.person) for named in nominations if named.state is OfferState.ACCEPTED),
-            powerless=frozenset() if room is None else _find_powerless(tx, decision.body, room.meeting, room.there),
+            deputies=deputies,
+            powerless=powerless,
             recusals=recusals_on(tx, decision.id),
             interested=find_interested(tx, decision),
         )
@@ -59,6 +64,9 @@ class Occasion:
         acting = [(seat, person) for seat, person in meeting.there.items() if person != meeting.holders.get(seat)]
         deputies = [*acting, *list_named_deputies(tx, meeting)]
         today = [(cover.seat, cover.person) for cover in list_cover_at(tx, body, tx.now(), MandateKind.ALTERNATE)]
+        powerless = _find_powerless(tx, body, meeting.meeting.id, meeting.there) | set(today).difference(deputies)
+        if listed is not None and listed.confidential is not None:
+            powerless |= {(seat, person) for seat, person in deputies if find_unconfirmed(tx, body, person)}
         return cls(
             body=body,
             terms=meeting.terms,
@@ -67,8 +75,7 @@ class Occasion:
             present=None if meeting.sitting.began_at is None else frozenset(meeting.there.values()),
             chair=None if meeting.presider is None else (meeting.chair_seat, meeting.presider),
             deputies=tuple(dict.fromkeys((*deputies, *today))),
-            powerless=_find_powerless(tx, body, meeting.meeting.id, meeting.there)
-            | frozenset(today).difference(deputies),
+            powerless=powerless,
             recusals=recusals_on_item(tx, meeting, item),
             interested=frozenset() if listed is None else find_interested(tx, listed),
         )

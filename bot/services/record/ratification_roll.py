@@ -10,6 +10,7 @@ from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.missed import NO_LAPSES
 from bot.rules.facts.record import Alternate, Choice, MeetingVote
 from bot.services.matters.interests import list_interests
+from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.missed import lapsed_by
 from bot.services.people.seats import held_on, judged_as_of, terms_on
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
     from bot.services.record.roll import MeetingRoll
-    from storage.facts import Meeting
+    from storage.facts import Decision, Meeting
     from storage.transaction import Transaction
 
 
@@ -45,7 +46,8 @@ def asked_at(
         held = replace(held, there={seat: person for person, seat in seats.items()})
     item = find_ratification_item(tx, decision, meeting)
     roll = take_roll(tx, held, item, list_interests(tx, decision.matter))
-    vote = replace(_convert_roll(tx, roll), terms="" if held.body.terms == decision.terms else held.body.terms)
+    vote = _convert_roll(tx, roll, decision)
+    vote = replace(vote, terms="" if held.body.terms == decision.terms else held.body.terms)
     excluded = {*vote.vacant, *vote.barred}
     people = {seat.id: held.there.get(seat.id) or held.holders.get(seat.id) for seat in held.terms.seats}
     counted = {seat: person for seat, person in people.items() if person and seat not in excluded}
@@ -89,13 +91,15 @@ def _load_as_held(tx: Transaction, meeting: Meeting) -> MeetingFacts:
     )
 
 
-def _convert_roll(tx: Transaction, roll: MeetingRoll) -> MeetingVote:
+def _convert_roll(tx: Transaction, roll: MeetingRoll, decision: Decision) -> MeetingVote:
     """Convert a roll to the form in which a ratification stores it."""
     meeting, record = roll.meeting, roll.to_record()
     voteless = {
         nomination.seat
         for nomination in roll.facts.nominations
-        if nomination.authority is False or only_attends(tx, meeting.meeting.id, nomination.seat, nomination.person)
+        if nomination.authority is False
+        or only_attends(tx, meeting.meeting.id, nomination.seat, nomination.person)
+        or is_unconfirmed_on(tx, decision, nomination.person)
     }
     alternates = [replace(alternate, attends=alternate.seat in voteless) for alternate in record.alternates]
 

@@ -55,9 +55,9 @@ async def start(world, meeting, present=SEATS, by=LEAD):
     assert isinstance(started, Noted), started
 
 
-async def carry(world):
+async def carry(world, **proposal):
     """Carry a vote between meetings, and return its ratification item."""
-    decision = await world.opened()
+    decision = await world.opened(**proposal)
     await world.votes(decision, SEATS)
     await world.close(decision)
     world.now = HELD

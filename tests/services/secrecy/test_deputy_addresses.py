@@ -16,6 +16,8 @@ from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.duties.owed import owed_by
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.people.addresses import add_outside_person, give_address
+from bot.services.record.ratification_roll import asked_at
+from bot.services.record.rules_input import load_facts
 from bot.services.web.address_changes import (
     AnswerAddressChange,
     AskToChangeAddress,
@@ -32,6 +34,7 @@ from bot.text import words
 from bot.views.messages import render
 from tests.services.meeting_world import LEAD, gathered, put
 from tests.services.minutes.stored_world import change
+from tests.services.participation.routes import Business, carry, name_deputy, start
 from tests.services.participation.test_leaving import seat_person
 from tests.services.secrecy.months import accepted
 from tests.services.secrecy.test_deputies_and_leavers import (
@@ -42,7 +45,7 @@ from tests.services.secrecy.test_deputies_and_leavers import (
     reads_item,
     reads_vote,
 )
-from tests.services.world import OTHER, SECRETARY, Query
+from tests.services.world import OTHER, SEATS, SECRETARY, Query
 
 
 async def enter(world, by=DENTIST):
@@ -152,3 +155,19 @@ async def test_the_member_is_told_if_there_is_no_other_officer_to_ask(world):
     (news,) = await world.parcels("address-check-news")
     assert "there is no one to ask" in render("address-check-news", None, news["data"], (words(),)).text
     assert not await list_task_owners(world)
+
+
+@pytest.mark.parametrize("is_confirmed", [False, True])
+async def test_a_deputy_needs_a_confirmed_address_to_ratify_or_rule_on_confidential_business(world, is_confirmed):
+    item, deputy = await carry(world, **SECRET), await enter(world, LEAD)
+    await name_deputy(world, deputy, scope="meeting", meeting=item.meeting)
+    if is_confirmed:
+        await check(world, deputy)
+    await start(world, item.meeting, (f"lead:{deputy}", *(seat for seat in SEATS if seat != "lead")), by=SECRETARY)
+    asked = await world.look(
+        lambda tx: asked_at(tx, load_facts(tx, tx.decision(item.decision)), tx.meeting(item.meeting))
+    )
+    assert asked.vote.acting == ("lead",)
+    assert any(alternate.attends for alternate in asked.vote.alternates) is not is_confirmed
+    business = Business(world, item.id, is_vote=False)
+    assert set(await business.requests(await business.declare(DENTIST))) == {deputy if is_confirmed else SECRETARY}
