@@ -40,6 +40,7 @@ async def test_each_command_fills_in_its_form_and_starts_nothing(workspace):
         ("U0DENTAL", "views _", "away.send", "words"),
         (LEAD, "poll _", "decision.open", "title"),
         (LEAD, "urgent vote: _ > decision.urgent", "decision.urgent", "title"),
+        (LEAD, "urgent meeting about _ > meeting.call-extra", "meeting.call", "matters"),
         (LEAD, "meeting new _", "meeting.call", "matters"),
         (LEAD, "reschedule _", "meeting.move", "reason"),
         (LEAD, f"cancel {REF}: _", "decision.withdraw", "reason"),

@@ -37,7 +37,8 @@ WITHOUT_A_FORM = frozenset(
 """These act at once. Words may qualify them, as in "nothing except my pharmacy", so with words they ask first."""
 _REST_OF_NAME = {
     **dict.fromkeys(
-        ("open", "urgent", "new"), r"(an? )?(vote(?! of )|pleidlais|(decision|proposal|action|meeting)(?=$|:| on ))"
+        ("open", "urgent", "new"),
+        r"(an? )?(vote(?! of )|pleidlais|(decision|proposal|action|meeting)(?=$|:| on | about ))",
     ),
     "extraordinary": "meeting",
     "meeting": "(?i:new)",
