@@ -22,6 +22,7 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.references import telling
 from bot.rules.terms.interests import NOTHING
 from bot.services.conflicts.declaration_options import DeclarationQuery
+from bot.services.conflicts.withdrawing import WithdrawableQuery, list_withdrawable
 from bot.services.interests.declarations import (
     ChangeInterest,
     DeclareInterest,
@@ -37,11 +38,13 @@ from bot.services.interests.publication_notices import (
 )
 from bot.services.interests.register import (
     InterestQuery,
+    InterestsBrief,
     InterestsQuery,
     interest_of,
     interests_of,
 )
 from bot.views.bodies import publication
+from bot.views.components.blocks import Block
 from bot.views.people import declaration_form
 from bot.views.people import interests as views
 
@@ -133,7 +136,7 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     query = InterestsQuery(act=tap.act, body=tap.value, channel=tap.channel)
     register = await desk.read(interests_of, query)
     words = await desk.words(tap)
-    await desk.open_modal(tap, views.nobody(words) if register is None else views.register(register, words))
+    await desk.open_modal(tap, views.nobody(words) if register is None else await _render_register(desk, tap, register))
     return None
 
 
@@ -158,7 +161,13 @@ async def withhold(desk: HandlerContext, tap: Interaction) -> Answer:
 async def _refresh_register(desk: HandlerContext, tap: Interaction) -> None:
     register = await desk.read(interests_of, InterestsQuery(act=tap.act, body=tap.value))
     if register is not None:
-        await desk.update_modal(tap, views.register(register, await desk.words(tap)))
+        await desk.update_modal(tap, await _render_register(desk, tap, register))
+
+
+async def _render_register(desk: HandlerContext, tap: Interaction, register: InterestsBrief) -> Block:
+    own = tuple(declared.made.id for declared in register.mine.on_matters) if register.mine else ()
+    withdrawable = await desk.read(list_withdrawable, WithdrawableQuery(act=tap.act, conflicts=own))
+    return views.register(register, await desk.words(tap), withdrawable)
 
 
 async def _open_interest_form(desk: HandlerContext, tap: Interaction) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.meeting_answers import RUN, refresh_current_modal, respond_to_meeting_form
+from bot.handlers.core.meeting_answers import RUN, refresh_current_modal, respond_to_meeting_form, show_result_page
 from bot.handlers.votes.declaring import open_form
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.abstaining import AskedToAbstain, AskToAbstain, ask_to_abstain
@@ -83,7 +83,9 @@ async def ask_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def ask_to_withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
     """Ask to withdraw an interest that was declared in error, and say who must agree."""
-    result = await desk.run(withdraw_interest, WithdrawInterest(act=tap.act, conflict=tap.value))
+    is_on_page = tap.view.get("type") == "modal"
+    act = tap.act_on_page if is_on_page else tap.act
+    result = await desk.run(withdraw_interest, WithdrawInterest(act=act, conflict=tap.value))
     if isinstance(result, InterestWithdrawal):
         words = await desk.words(tap)
         if result.asked is not None:
@@ -92,7 +94,10 @@ async def ask_to_withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
         else:
             outcome = words.say("in-error-agreed" if result.state is InError.AGREED else "interest-done.no-one")
         reply = note([outcome])
-        await desk.send_ephemeral(tap, reply.text, reply.blocks)
+        if not (is_on_page and await desk.update_modal(tap, pages.receipt(outcome, words))):
+            await desk.send_ephemeral(tap, reply.text, reply.blocks)
+    else:
+        await show_result_page(desk, tap, result, "")
     return None
 
 

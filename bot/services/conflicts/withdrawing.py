@@ -36,6 +36,12 @@ class AnswerWithdrawal:
     agree: bool
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WithdrawableQuery:
+    act: Act
+    conflicts: tuple[str, ...]
+
+
 @service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InterestWithdrawal:
@@ -51,7 +57,7 @@ def withdraw_interest(tx: Transaction, command: WithdrawInterest) -> InterestWit
     If the terms let members decide for themselves, it is withdrawn at once.
     """
     named = find_entry(tx, command.conflict)
-    if named is None or named.declared_by != command.act.person or named.raised_by is not None:
+    if named is None or not _is_own(named, command.act.person):
         return refuse_unknown("no-such-offer")
     entry = find_open_entry(tx, named) or named
     subject = load_subject(tx, entry)
@@ -86,6 +92,23 @@ def answer_withdrawal(tx: Transaction, command: AnswerWithdrawal) -> InterestWit
     subject.tell_member(_mark(tx, subject, entry, InError.REFUSED), None)
     request_rulings(tx, subject.record.matter)
     return InterestWithdrawal(state=InError.REFUSED)
+
+
+def list_withdrawable(tx: Transaction, query: WithdrawableQuery) -> frozenset[str]:
+    """Return those of the entries that the actor can ask to withdraw now, one for each interest."""
+    by_interest: dict[str, str] = {}
+    for conflict in query.conflicts:
+        entry = find_entry(tx, conflict)
+        if entry is None or not _is_own(entry, query.act.person):
+            continue
+        open_entry = find_open_entry(tx, entry)
+        if open_entry is not None and open_entry.in_error is None:
+            by_interest.setdefault(get_interest_id(entry), entry.id)
+    return frozenset(by_interest.values())
+
+
+def _is_own(entry: Conflict | ItemConflict, person: str) -> bool:
+    return entry.declared_by == person and entry.raised_by is None
 
 
 def find_open_entry(tx: Transaction, entry: Conflict | ItemConflict) -> Conflict | ItemConflict | None:

@@ -24,11 +24,12 @@ from bot.views.components.earlier import marked
 from bot.views.components.files import as_a_file
 from bot.views.components.form import Field, question
 from bot.views.decisions.conflicts import on_matters
+from bot.views.decisions.in_error import render_ask_button
 from bot.views.decisions.open_votes import render_own_ruling, render_question
 from bot.views.people.declaration_form import render_register_fields
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Sequence
 
     from bot.rules.terms.parts import Terms
     from bot.services.interests.open_votes import OpenVote
@@ -68,14 +69,14 @@ def ending(interest: Interest, today: str, words: Words) -> Block:
     return form.sheet("interest.end", "interest-end", [intro, form.day(field, entered=today)], words, about=interest.id)
 
 
-def register(brief: InterestsBrief, words: Words) -> Block:
-    """Render the register of interests. The reader's own come first, with buttons to change or end them."""
+def register(brief: InterestsBrief, words: Words, withdrawable: Collection[str] = ()) -> Block:
+    """Render the register of interests. The reader's own come first, with buttons to change, end or withdraw them."""
     if brief.barred is not None:
         return pages.refusal(brief.barred, brief.terms, words)
     blocks = [
         header(own(brief.body.name, NAME)),
         rich(paragraph(words.say("interests-published" if brief.body.public else "interests-open"))),
-        *_render_own_interests(brief, words),
+        *_render_own_interests(brief, words, withdrawable),
         *(block for outstanding in brief.outstanding for block in _render_outstanding(outstanding, words)),
         divider(),
         header(words.say("interests-everybody")),
@@ -147,10 +148,11 @@ def declare_buttons(body: str, words: Words, *, nothing: bool) -> Block:
     )
 
 
-def _render_own_interests(brief: InterestsBrief, words: Words) -> list[Block]:
+def _render_own_interests(brief: InterestsBrief, words: Words, withdrawable: Collection[str]) -> list[Block]:
     mine = brief.mine
     blocks = [rich(paragraph(words.say("interests-yours"), bold=True))]
-    matters = on_matters(mine.on_matters, brief.terms, words) if mine else []
+    declared = mine.on_matters if mine else ()
+    matters = on_matters(tuple(on for on in declared if on.made.id not in withdrawable), brief.terms, words)
     if mine is None or not mine.interests:
         matters = [*own_entries(mine, words), *matters]
     else:
@@ -160,6 +162,10 @@ def _render_own_interests(brief: InterestsBrief, words: Words) -> list[Block]:
                 _render_entry_buttons(index, interest, words),
             ]
     blocks += [rich(bullets(matters))] if matters else []
+    for on in declared:
+        if on.made.id in withdrawable:
+            row = actions(f"in-error.{on.made.id}", render_ask_button(on.made.id, words))
+            blocks += [rich(bullets(on_matters((on,), brief.terms, words))), row]
     is_undeclared = mine is None or not (mine.interests or mine.nothing)
     blocks.append(declare_buttons(brief.body.id, words, nothing=is_undeclared))
     if brief.body.public and mine is not None and (mine.interests or mine.on_matters):

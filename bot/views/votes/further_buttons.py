@@ -12,6 +12,7 @@ from bot.views.components.files import file_button
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import awaits_confirmation, move_on, to_next_agenda
 from bot.views.decisions.hindrances import in_dispute
+from bot.views.decisions.in_error import render_ask_button
 from bot.views.decisions.money import keyed, may_say, may_take_back
 from bot.views.decisions.ties import CASTING_ANSWERS
 from bot.views.votes.recorded_votes import stand_by, withdrawable
@@ -50,6 +51,7 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
     options += _offer_disclosure(brief, reader, words)
     if reader.seats or reader.acting_for:
         options += [buttons.declare(brief, words), *([] if brief.needs_no_vote else [buttons.away(brief, words)])]
+        options += _offer_in_error(brief, reader, words)
     options += [_make_button(brief, action, key, words) for action, key in _list_statements(brief, reader)]
     if not options:
         return [actions("acts", *main)] if main else []
@@ -83,6 +85,15 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
         controls.append(_make_button(brief, "decision.again", "button-again", words))
     controls += [*_offer_disclosure(brief, reader, words), file_button("notice", brief.id, words)]
     return [actions("acts", *controls)]
+
+
+def _offer_in_error(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[Block]:
+    """Offer to withdraw the reader's interest. If they have several, open the register, where they choose which."""
+    own = (entry for entry in brief.conflicts if entry.declared_by == reader.person.id)
+    withdrawable = [entry.id for entry in own if entry.raised_by is None and entry.in_error is None]
+    if len(withdrawable) > 1:
+        return [button("interests.show", words.say("button-in-error"), brief.body.id)]
+    return [render_ask_button(conflict, words) for conflict in withdrawable]
 
 
 def _is_chair_or_opener(brief: DecisionBrief, reader: ReaderBrief) -> bool:
