@@ -23,6 +23,14 @@ async def test_withdrawing_is_refused_before_the_form(workspace):
     assert workspace.slack.view(LEAD)["callback_id"] == "page.refusal"
 
 
+async def test_the_receipt_and_the_result_offer_nothing_that_would_be_refused(workspace):
+    await workspace.told(LEAD, "You can change it until")
+    await write(workspace, remove_chair)
+    assert workspace.slack.actions(await workspace.told(LEAD, "You can’t change it.")) == ["decision.needed"]
+    await workspace.move(moment=next(moment for moment in await workspace.moments() if moment.endswith(":close")))
+    assert "decision.again" not in workspace.slack.actions(await workspace.told(LEAD, "No decision: not quorate"))
+
+
 async def test_editing_notes_is_refused_in_the_committees_own_words(workspace):
     await begun(workspace)
     await write(workspace, close)

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import check_role
-from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import roles_in
 from bot.services.people.seats import is_signatory
 from bot.services.record.signatories import bar_to_naming
@@ -29,15 +27,3 @@ def check_may_appoint(tx: Transaction, body: Body, place: str, *, by: str, perso
 def has_lapsed(tx: Transaction, body: Body, handover: Handover) -> bool:
     person = "" if handover.leaves else handover.person
     return check_may_appoint(tx, body, handover.place, by=handover.asked_by, person=person) is not None
-
-
-def refresh_handover_requests(tx: Transaction, body_id: str, asker: str) -> None:
-    """Update the requests that someone has sent, after their own roles have changed."""
-    handovers = {handover.id: handover for handover in tx.handovers(body_id) if handover.asked_by == asker}
-    if not handovers or (body := tx.body(body_id)) is None:
-        return
-    for person in filter(None, {*tx.holders(body.id).values(), *tx.officers(body.id, SECRETARIAT)}):
-        for sent in tx.messages_to(person, body.id, None):
-            if sent.kind == "handover-asked" and (handover := handovers.get(str(sent.data["handover"]))):
-                data = {**sent.data, "state": "lapsed" if has_lapsed(tx, body, handover) else handover.state.value}
-                notify_about_body(tx, sent.kind, body, person, handover.id, data=data, anew=True)

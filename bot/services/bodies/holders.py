@@ -9,8 +9,11 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import begins
-from bot.services.bodies.appointing_rights import refresh_handover_requests
+from bot.rules.facts.record import Channel
+from bot.services.bodies.handover_requests import refresh_handover_requests
 from bot.services.bodies.leavers import end_earlier_cover, end_leavers_cover
+from bot.services.common.messages import refresh_card, refresh_receipt
+from bot.services.decisions.proposals import reassign_proposals
 from bot.services.decisions.successors import reseat_interests
 from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import load_meeting
@@ -125,6 +128,7 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
         case PlaceKind.SEAT:
             tx.appoint(appointment.body, appointment.place, None)
             _leave_meeting(tx, appointment)
+            _refresh_open_votes(tx, appointment)
         case PlaceKind.ATTENDEE:
             tx.leave_attendance(appointment.body, appointment.place)
         case PlaceKind.OFFICE:
@@ -133,11 +137,22 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
     data |= {"why": why} if why in ENDING_CODES else {"agreed": tx.text(why)}
     tx.log(appointment.body, "slack:appointment:ended", {**data, "person": appointment.person})
     redraw_for(tx, appointment.body, appointment.person)
-    refresh_handover_requests(tx, appointment.body, appointment.person)
     has_successor = why in ("succeeded", BY_TERMS)
+    refresh_handover_requests(tx, appointment, has_successor=has_successor)
+    reassign_proposals(tx, appointment.body, appointment.person)
     reassign_requests(tx, appointment.body, leaver=appointment.person, has_successor=has_successor)
     if not has_successor:  # A successor is asked on taking the place.
         forward_all_requests(tx, appointment.body)
+
+
+def _refresh_open_votes(tx: Transaction, appointment: Appointment) -> None:
+    """Update what depends on who holds a seat: its receipt, the person's requests and the card's quorum."""
+    for decision in tx.decisions(appointment.body, DecisionState.OPEN, limit=LOOKED_THROUGH):
+        if decision.channel is Channel.REMOTE:
+            refresh_card(tx, decision)
+        tx.redraw(decision=decision.id, to=appointment.person)
+        if (ballot := tx.live_ballot(decision.id, appointment.place)) is not None:
+            refresh_receipt(tx, ballot)
 
 
 def _leave_meeting(tx: Transaction, appointment: Appointment) -> None:
@@ -242,13 +257,15 @@ def _take_place(tx: Transaction, appointment: Appointment) -> None:
             end_earlier_cover(tx, appointment)
             for decision in tx.decisions(appointment.body, DecisionState.OPEN, limit=LOOKED_THROUGH):
                 reseat_interests(tx, decision)
+            _refresh_open_votes(tx, appointment)
         case PlaceKind.ATTENDEE:
             tx.attend(appointment.body, appointment.place, appointment.person)
         case PlaceKind.OFFICE:
             tx.name_officer(appointment.body, appointment.place, appointment.person)
     forward_all_requests(tx, appointment.body)
     reassign_requests(tx, appointment.body)
-    refresh_handover_requests(tx, appointment.body, appointment.person)
+    reassign_proposals(tx, appointment.body, appointment.person)
+    refresh_handover_requests(tx, appointment)
 
 
 def redraw_for(tx: Transaction, of: str, person: str) -> None:

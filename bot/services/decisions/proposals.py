@@ -194,6 +194,18 @@ def _notify_openers(tx: Transaction, body: Body, proposal: Proposal, ref: str = 
         )
 
 
+def reassign_proposals(tx: Transaction, body_id: str, person: str) -> None:
+    """After a person's roles change, send them the open proposals that they can now answer, or remove their buttons."""
+    proposals = [proposal for proposal in tx.proposals_open(body_id) if proposal.route != BY_MEETING]
+    if not proposals or (body := tx.body(body_id)) is None:
+        return
+    can_answer = person in openers(tx, body)
+    for proposal in proposals:
+        if can_answer or tx.posted_at(f"proposal-made:{proposal.id}:{person}"):
+            data = describe_proposal(body, proposal) | {"moved": not can_answer}
+            notify_about_body(tx, "proposal-made", body, person, proposal.id, data=data, anew=True)
+
+
 def describe_proposal(body: Body, one: Proposal, ref: str = "") -> dict[str, object]:
     """Return the data of a message about a proposal. `ref` is that of the vote that was started for it."""
     return {

@@ -5,10 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import asks_for_authority
+from bot.rules.days.dates import DAY
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
 from bot.services.bodies.appointing_rights import has_lapsed
-from bot.services.bodies.handovers import seconders
+from bot.services.bodies.handover_requests import seconders
 from bot.services.common.cover import list_cover_requests
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.proposals import openers
@@ -25,7 +26,7 @@ from bot.services.petitions.single_requests import list_answerers
 from bot.services.record.matter_questions import list_possible_reviewers, select_reviewers
 from bot.services.setup.checks import others, terms_of
 from storage.facts import DraftState, ItemState, MandateKind, SittingState
-from storage.facts.proposals import BY_MEETING
+from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -99,6 +100,8 @@ def _list_proposal_duties(here: BodyThatDay) -> Iterator[Duty]:
             "clause": clause,
         }
         due = here.within(proposal.proposed_at)
+        if proposal.route == BY_URGENT_VOTE:
+            due = min(due, here.day(proposal.proposed_at) + DAY)
         yield here.owed(name, proposal.id, due, list_owners(here.tx, here.body), name, **fields)
 
 

@@ -91,6 +91,8 @@ class ReaderBrief:
     """The reader was a deputy on this decision, and can no longer vote or change their vote."""
     has_no_role: bool = False
     """The decision is over, and its reader, who took part in it, now has no role in the committee."""
+    has_left_seat: bool = False
+    """The reader cast `my_ballot` in a role that they have since left, so can't change it."""
     deputy_vote: DeputyVote | None = None
 
 
@@ -147,6 +149,7 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         is_former_opener=reader == decision.opened_by and Role.OPENER not in roles,
         has_no_role=not is_open and bool(seats or acting) and not get_viewer_roles(tx, decision.body, reader),
         has_cover_ended=bool(acting) and check_deputy_period(tx, decision, terms, reader) is not None,
+        has_left_seat=own is not None and own.capacity is Capacity.SELF and own.seat not in seats,
         not_yet=None
         if seats or acting
         else unconfirmed

@@ -77,6 +77,7 @@ handover-agreed-where = Cytundeb: { $agreed }
 handover-what = Ni fydd dim yn newid nes bod ail berson yn cytuno.
 handover-agreed = Mae { $who } wedi cytuno, felly mae’r newid mewn grym.
 handover-declined = Nid yw { $who } wedi cytuno, felly nid oes dim wedi newid.
+handover-moved = Nid oes angen i chi ateb mwyach, gan fod rolau wedi newid.
 handover-lapsed = Nid oes angen i chi ateb mwyach. Mae’r person a ofynnodd wedi gadael ei rôl.
 handover-sent = Mae { $who } wedi cael eich cais. Ni fydd dim yn newid nes bod ail berson yn cytuno.
 handover-sent-ends = Mae { $who } wedi cael eich cais. Byddai { $leaving } yn colli’r rôl, felly ni fydd dim yn newid nes bod ail berson yn cytuno.

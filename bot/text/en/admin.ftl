@@ -77,6 +77,7 @@ handover-agreed-where = Agreed by: { $agreed }
 handover-what = Nothing changes until a second person agrees.
 handover-agreed = { $who } agreed, so the change has been made.
 handover-declined = { $who } did not agree, so nothing has changed.
+handover-moved = You no longer need to answer, because roles have changed.
 handover-lapsed = You no longer need to answer. The person who asked has left their role.
 handover-sent = Request sent to { $who }. Nothing changes until a second person agrees.
 handover-sent-ends = Request sent to { $who }. { $leaving } would lose this role, so nothing changes until a second person agrees.

@@ -102,8 +102,9 @@ def can_vote(brief: DecisionBrief) -> bool:
 
 
 def is_vote_changeable(brief: DecisionBrief) -> bool:
-    """Return whether the terms allow changing a vote, and the reader is not a deputy whose cover has ended."""
-    return brief.terms.ballots.may_change and not (brief.reader and brief.reader.has_cover_ended)
+    """Return whether the terms allow changing a vote, and the reader still has the role or cover that they voted in."""
+    reader = brief.reader
+    return brief.terms.ballots.may_change and not (reader and (reader.has_cover_ended or reader.has_left_seat))
 
 
 def can_change_vote(brief: DecisionBrief) -> bool:
@@ -114,7 +115,9 @@ def can_change_vote(brief: DecisionBrief) -> bool:
         return reader.deputy_vote.can_replace
     if brief.consenting:
         return bool(find_own_response(brief))
-    return reader.my_ballot is not None and (is_vote_changeable(brief) or reader.my_ballot[1] in brief.taken_down)
+    if reader.my_ballot is None or reader.has_left_seat:
+        return False
+    return is_vote_changeable(brief) or reader.my_ballot[1] in brief.taken_down
 
 
 def _can_send_deputy(brief: DecisionBrief, reader: ReaderBrief) -> bool:

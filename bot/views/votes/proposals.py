@@ -48,8 +48,9 @@ def made(_brief: object, data: Data, words: Words) -> Message:
     cost = words.say("proposal-amount", amount=amount) if amount else ""
     source = words.say("proposal-made.footer", **facts)  # Small print cannot show a mention.
     proposal = [section(strong(facts["title"]), cost, source), rich(quote(text))]
-    if text_of(data, "by"):
-        outcome = words.say("proposal-taken-up" if text_of(data, "ref") else "proposal-declined", **facts)
+    if text_of(data, "by") or data.get("moved"):
+        answer = "proposal-taken-up" if text_of(data, "ref") else "proposal-declined"
+        outcome = words.say("handover-moved" if data.get("moved") else answer, **facts)
         return message([outcome, facts["title"], source], [section(outcome), *proposal])
     question = words.say("proposal-made.urgent" if data.get("urgent") else "proposal-made")
     proposal_id = text_of(data, "proposal") or "-"

@@ -1,0 +1,109 @@
+"""Who can approve a handover, and the requests to them, which follow later changes of role."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.bodies.appointing_rights import has_lapsed
+from bot.services.common.messages import describe_body, notify_about_body
+from bot.services.people.addresses import are_independent
+from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.places import in_charge
+from bot.services.people.seats import signing_office
+from bot.services.record.signatories import naming_body
+from storage.facts import AppointmentState, PlaceKind
+
+if TYPE_CHECKING:
+    from bot.rules.terms.parts import Terms
+    from storage.facts import Appointment, Body
+    from storage.facts.bodies import Handover
+    from storage.transaction import Transaction
+
+
+def seconders(tx: Transaction, one: Handover) -> tuple[str, ...]:
+    """Return the people who can currently approve a handover."""
+    body = tx.body(one.body)
+    return () if body is None else list_approvers(tx, one.asked_by, *list_uninvolved(tx, body, one))
+
+
+def list_approvers(tx: Transaction, asker: str, officers: set[str], members: set[str]) -> tuple[str, ...]:
+    """Return the officers who are independent of the requester, or else the members who are."""
+    independent = {person for person in officers | members if are_independent(tx, asker, person)}
+    return tuple(sorted(officers & independent or independent))
+
+
+def list_uninvolved(tx: Transaction, body: Body, handover: Handover) -> tuple[set[str], set[str]]:
+    """Return the officers and the members who neither ask for a change, nor gain or lose by it."""
+    home = _find_approving_body(tx, body, handover)
+    involved = {handover.asked_by, handover.person, *list_leavers(tx, handover)}
+    chairs, secretariat = in_charge(tx, home.id, tx.terms(home.terms))
+    members = {person for person in tx.holders(home.id).values() if person}
+    return {*chairs, *secretariat} - involved, members - involved
+
+
+def _find_approving_body(tx: Transaction, body: Body, handover: Handover) -> Body:
+    """Return the handover's own body or, for a signatory, the body that names the signatories."""
+    terms = tx.terms(body.terms)
+    return naming_body(tx, body, terms) if handover.place == f"office:{signing_office(terms)}" else body
+
+
+def list_leavers(tx: Transaction, handover: Handover) -> tuple[str, ...]:
+    """Return the people who would lose the place."""
+    current = (post for post in tx.appointments(handover.body) if post.state is AppointmentState.CURRENT)
+    held = (post for post in current if _is_same_place(handover, post))
+    if handover.leaves:
+        return tuple(post.person for post in held if handover.person in ("", post.person))
+    return tuple(post.person for post in held if post.kind is not PlaceKind.OFFICE)
+
+
+def _is_same_place(handover: Handover, appointment: Appointment) -> bool:
+    return handover.place == f"{appointment.kind.value}:{appointment.place}"
+
+
+def refresh_handover_requests(tx: Transaction, changed: Appointment, *, has_successor: bool = False) -> None:
+    """After an appointment starts or ends, ask those who can now approve, and remove everyone else's buttons."""
+    for body in tx.bodies():
+        for handover in tx.handovers(body.id):
+            if changed.body in (body.id, _find_approving_body(tx, body, handover).id):
+                # Ask no one new halfway through a succession, or about a handover that is being carried out.
+                is_applying = _is_same_place(handover, changed) and (
+                    changed.kind is PlaceKind.SEAT or handover.person in ("", changed.person)
+                )
+                _refresh(tx, body, handover, changed.person, asks_more=not (has_successor or is_applying))
+
+
+def _refresh(tx: Transaction, body: Body, handover: Handover, changed_person: str, *, asks_more: bool) -> None:
+    home, is_lapsed = _find_approving_body(tx, body, handover), has_lapsed(tx, body, handover)
+    approvers = () if is_lapsed else seconders(tx, handover)
+    current = describe_handover(body, tx.terms(body.terms), handover, list_leavers(tx, handover))
+    for person in filter(None, {*tx.holders(home.id).values(), *tx.officers(home.id, SECRETARIAT), changed_person}):
+        sent = (message.data for message in tx.messages_to(person, body.id, None) if message.kind == "handover-asked")
+        earlier = next((dict(data) for data in sent if data["handover"] == handover.id), None)
+        if person in approvers and asks_more:
+            queue_request(tx, body, person, current)
+        elif earlier is not None:
+            state = earlier["state"] if person in approvers else "lapsed" if is_lapsed else "moved"
+            queue_request(tx, body, person, earlier | {"state": state})
+
+
+def queue_request(tx: Transaction, body: Body, person: str, data: dict[str, object]) -> None:
+    """Queue the approval request for a person, or update it once it has been answered."""
+    notify_about_body(tx, "handover-asked", body, person, str(data["handover"]), data=data, anew=True)
+
+
+def describe_handover(body: Body, terms: Terms, handover: Handover, leaving: tuple[str, ...]) -> dict[str, object]:
+    kind, _, place = handover.place.partition(":")
+    return {
+        **describe_body(body, terms),
+        "handover": handover.id,
+        "by": handover.asked_by,
+        "leaves": handover.leaves,
+        "person": handover.person,
+        "leaving": list(leaving),
+        "place": place,
+        "title": next((seat.title for seat in terms.seats if kind == PlaceKind.SEAT and seat.id == place), ""),
+        "since": handover.since,
+        "agreed": handover.agreed,
+        "state": handover.state.value,
+        "answered_by": handover.answered_by or "",
+    }
