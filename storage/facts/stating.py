@@ -20,6 +20,10 @@ class Said(StrEnum):
     VIEW = "view"
 
 
+CONSENSUS_ANSWERS = frozenset({Said.AGREE, Said.CONCERN, Said.BLOCK})
+"""The possible answers at the consensus stage."""
+
+
 class StepKind(StrEnum):
     """A one-off procedural step on a decision.
 

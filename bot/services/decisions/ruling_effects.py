@@ -21,10 +21,10 @@ from bot.services.decisions.successors import reseat_interests
 from bot.services.people.recusals import Recusals, find_stopped_deputies, recusals_on
 from bot.services.people.ruling_requests import redraw_requests
 from bot.services.record.awaited_rulings import awaited, redraw_rulings
-from bot.services.record.facts import CONSENSUS_ANSWERS
 from bot.services.record.outcomes import outcome_now, overtaken
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, OfferState
+from storage.facts.stating import CONSENSUS_ANSWERS
 
 if TYPE_CHECKING:
     from datetime import datetime

@@ -12,7 +12,8 @@ from bot.rules.decision.missed import NO_LAPSES, Lapses, Missed, find_lapses, fi
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.services.people.came import Came, came, held, seated_since
-from storage.facts import DecisionState, Said
+from storage.facts import DecisionState
+from storage.facts.stating import CONSENSUS_ANSWERS
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -23,7 +24,6 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 _AWAY, _THERE = frozenset({Came.APOLOGIES, Came.NEITHER}), frozenset({Came.MEMBER, Came.ALTERNATE})
-_ANSWERS = frozenset({Said.AGREE, Said.CONCERN, Said.BLOCK})
 
 
 def lapsed_by(tx: Transaction, body: str, terms: Terms, until: datetime) -> Lapses:
@@ -116,7 +116,7 @@ def _list_recent_votes(tx: Transaction, body: str, most: int, until: datetime) -
 def _find_responders(tx: Transaction, decision: Decision) -> frozenset[str]:
     """Return the seats that did not miss a vote: they responded, gave a proxy, declared an interest or were vacant."""
     seats = {row.seat for row in tx.ballots(decision.id)}
-    seats |= {row.seat for row in tx.statements(decision.id) if row.kind in _ANSWERS}
+    seats |= {row.seat for row in tx.statements(decision.id) if row.kind in CONSENSUS_ANSWERS}
     seats |= {row.grantor for row in tx.proxies(decision.id)} | {row.seat for row in tx.conflicts(decision.id)}
     return frozenset(seats | {row.seat for row in tx.electorate(decision.id) if row.person is None})
 

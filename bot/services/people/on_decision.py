@@ -22,6 +22,7 @@ from bot.services.people.room import room_of
 from bot.services.people.seats import judged_as_of, seated_under, signing_under, sitting_still
 from bot.services.people.unconfirmed_alternates import only_attends, unsent
 from storage.facts import DecisionState, MandateKind, OfferState
+from storage.facts.stating import CONSENSUS_ANSWERS
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -100,7 +101,29 @@ def seats_of(tx: Transaction, decision: Decision, person: str) -> tuple[str, ...
     countable = {elector.seat for elector in electorate if elector.person is not None} - doubled
     holders = sitting_still(tx, decision.body, countable)
     held = (seat for seat in countable if holders[seat] == person)
-    return tuple(sorted(held, key=lambda seat: (seat not in frozen, seat)))
+    seats = tuple(sorted(held, key=lambda seat: (seat not in frozen, seat)))
+    return _put_voting_seat_first(tx, decision, person, seats) if len(seats) > 1 else seats
+
+
+def _put_voting_seat_first(tx: Transaction, decision: Decision, person: str, seats: tuple[str, ...]) -> tuple[str, ...]:
+    """Order the seats of someone who gained one during a vote. `seats` starts with the one that they had.
+
+    As when a vote opens, they count in the seat with an office, which the quorum may need. But they stay in a seat
+    where they have a vote or cover, so as never to count twice, and avoid one whose vote a predecessor has used.
+    """
+    terms, live = tx.terms_on(decision), (OfferState.OFFERED, OfferState.ACCEPTED)
+    votes = {(ballot.seat, ballot.cast_by) for ballot in tx.ballots(decision.id)}
+    responses = (entry for entry in tx.statements(decision.id) if entry.kind in CONSENSUS_ANSWERS)
+    uses = votes | {(response.seat, response.person) for response in responses}
+    uses |= {(proxy.grantor, proxy.lodged_by) for proxy in tx.proxies(decision.id) if proxy.state in live}
+    uses |= {(offer.seat, offer.nominated_by) for offer in tx.nominations(decision=decision.id) if offer.state in live}
+    used, original = {seat for seat, _ in uses}, tx.elector_seats(decision.id, person)
+
+    def rank(seat: str) -> tuple[bool, ...]:
+        is_own = (seat, person) in uses or (seat in used and seat in original)
+        return (seat, person) not in votes, not is_own, seat in used, terms.seat(seat).office is None
+
+    return tuple(sorted(seats, key=rank))
 
 
 def doubled_seats(terms: Terms, electorate: Iterable[Elector]) -> frozenset[str]:

@@ -76,6 +76,8 @@ class SeatBrief:
     not_counted: str = ""
     """After the close, why the seat's vote was not counted: a code from `Outcome.refused`, or `not-sent`."""
     organisations: tuple[str, ...] = ()
+    voted_elsewhere: bool = False
+    """Its member gained a seat during the vote, and has cast their one vote in the other."""
     awaits_alternate: bool = False
     """Its member may not vote, and an alternate who is free of the conflict still may."""
     proxied: bool = False

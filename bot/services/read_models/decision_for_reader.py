@@ -28,7 +28,7 @@ from bot.services.record.disputes import dispute_of, is_in_force, list_successor
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.first_asked import find_first_asked
 from bot.services.record.outcomes import outcome_now
-from bot.services.record.owing_votes import find_proxied_seats, list_outstanding_votes
+from bot.services.record.owing_votes import find_proxied_seats, find_seats_voted_elsewhere, list_outstanding_votes
 from bot.services.record.periods import periods_of
 from bot.services.record.presence_denials import ratified_since
 from bot.services.record.ratification_meetings import may_be_asked
@@ -333,6 +333,7 @@ def seat_briefs(facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> 
     alternates, barred, responded = facts.alternates, facts.recused, facts.responded
     people, answered = facts.holders, facts.answered
     proxied = find_proxied_seats(terms, facts) if facts.decision.state is DecisionState.OPEN else frozenset()
+    voted_elsewhere = find_seats_voted_elsewhere(facts)
     plain = [
         SeatBrief(
             seat=seat.id,
@@ -344,6 +345,7 @@ def seat_briefs(facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> 
             recused=seat.id in barred,
             awaits_alternate=seat.id in facts.ruled.for_alternates - responded,
             doubled=seat.id in facts.doubled,
+            voted_elsewhere=seat.id in voted_elsewhere,
             organisations=tuple(seat.organisations),
         )
         for seat in terms.seats

@@ -10,7 +10,8 @@ from bot.rules.facts.record import THIRD_EDITION, Capacity, CastingEnd, Channel,
 from bot.services.people.recusals import Recusals, find_stopped_deputies, possible_recusals, recusals
 from bot.services.people.room import Room
 from bot.services.people.unconfirmed_alternates import latest
-from storage.facts import OfferState, Said, StepKind
+from storage.facts import OfferState, StepKind
+from storage.facts.stating import CONSENSUS_ANSWERS
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -30,8 +31,6 @@ if TYPE_CHECKING:
     )
     from storage.facts.around_meetings import Denial, Sending
 
-CONSENSUS_ANSWERS = frozenset({Said.AGREE, Said.CONCERN, Said.BLOCK})
-"""The possible answers at the consensus stage."""
 CASTING_ENDS = {
     StepKind.CASTING_DECLINED: CastingEnd.DECLINED,
     StepKind.CASTING_LAPSED: CastingEnd.LAPSED,

@@ -74,13 +74,22 @@ def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
         return tuple(
             (s, p) for s, p in there.items() if s in terms.voters and s not in settled and p not in facts.unconfirmed
         )
-    settled |= facts.lapses.voteless.keys()
+    settled |= facts.lapses.voteless.keys() | find_seats_voted_elsewhere(facts)
     alternates = {seat: person for seat, person in facts.alternates.items() if person not in facts.unconfirmed}
     return tuple(
         (seat, alternates.get(seat, person))
         for seat, person in facts.holders.items()
         if person is not None and seat not in settled and terms.seat(seat).votes
     )
+
+
+def find_seats_voted_elsewhere(facts: DecisionFacts) -> frozenset[str]:
+    """Return the unused seats whose member has cast their one vote in another seat, and has no deputy in this one."""
+    voters = {ballot.cast_by for ballot in facts.ballots} | {
+        response.person for response in facts.consensus.values() if facts.consenting
+    }
+    seats = frozenset(seat for seat, person in facts.holders.items() if person in voters)
+    return seats.difference(facts.responded, facts.alternates)
 
 
 def list_outstanding_votes(terms: Terms, facts: DecisionFacts) -> tuple[str, ...]:

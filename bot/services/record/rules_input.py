@@ -19,7 +19,6 @@ from bot.services.people.unconfirmed_alternates import latest
 from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_vote_called
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.facts import (
-    CONSENSUS_ANSWERS,
     DecisionFacts,
     find_barred_seats,
     find_stopped_seats,
@@ -29,6 +28,7 @@ from bot.services.record.presence_denials import fallen
 from storage.canonical import canonical
 from storage.facts import OfferState, Said, StepKind
 from storage.facts.around_meetings import Denies
+from storage.facts.stating import CONSENSUS_ANSWERS
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -22,12 +22,12 @@ from bot.services.people.on_decision import Right, check_alternate_authority, ri
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.facts import CONSENSUS_ANSWERS
 from bot.services.record.owing_votes import list_asked
 from bot.services.record.periods import still_discussed
 from bot.services.record.rules_input import load_facts
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, Said, Statement, Step, StepKind
+from storage.facts.stating import CONSENSUS_ANSWERS
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:

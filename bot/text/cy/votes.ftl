@@ -63,6 +63,7 @@ card-quorum-office = { $stage ->
    *[vote] Dim cworwm nes bydd { $who } wedi pleidleisio
  }
 card-quorum-deputy = Dim cworwm nes bydd { $alternate } yn cymryd rhan ar ran { $who }
+card-quorum-voted-elsewhere = Dim cworwm: mae { $who } wedi pleidleisio mewn rôl arall, felly mae angen ailddechrau’r bleidlais
 card-quorum-barred = Dim cworwm: mae angen { $who }, sydd ddim yn cael pleidleisio
 card-quorum-count = Dim cworwm nes bydd { $count } arall { $stage ->
     [meeting] yn bresennol

@@ -75,6 +75,7 @@ card-quorum-office = { $stage ->
    *[vote] Not quorate until { $who } votes
  }
 card-quorum-deputy = Not quorate until { A($alternate) } takes part for { $who }
+card-quorum-voted-elsewhere = Not quorate: { $who } voted in another role, so this vote needs restarting
 card-quorum-barred = Not quorate without { $who }, who can’t vote
 card-quorum-count = Not quorate until { $count } more { $stage ->
     [meeting] { $count ->

@@ -81,6 +81,7 @@ def silent(brief: DecisionBrief) -> list[SeatBrief]:
     if brief.needs_no_vote or (brief.outcome is not None and brief.outcome.present is None):
         return []
     pending = [seat for seat in brief.seats if is_asked(brief, seat) and not seat.has_voted and seat.via is None]
+    pending = [seat for seat in pending if not seat.voted_elsewhere]
     short = brief.room is None and brief.outlook is not None and brief.outlook.quorate is False
     return pending if short else [seat for seat in pending if not spoken_for(brief, seat.seat)]
 

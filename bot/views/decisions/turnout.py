@@ -76,9 +76,11 @@ def _lacks_a_group(outlook: Outlook) -> bool:
 
 
 def _find_office_state(brief: DecisionBrief, office: str) -> str:
-    """Return "office" or "in-person" if the officer can take part, "deputy" if only a deputy can, or else "barred"."""
+    """Return "office" or "in-person" if the officer can take part, "deputy" if only a deputy can, or else why not."""
     seats = [seat for seat in brief.seats if seat.seat in list_office_seats(brief, office)]
     in_person = needs_in_person(brief, list_office_seats(brief, office))
+    if seats and all(seat.voted_elsewhere for seat in seats):
+        return "voted-elsewhere"
     if not seats or not all(seat.recused for seat in seats):
         return "in-person" if in_person else "office"
     return "deputy" if not in_person and any(seat.awaits_alternate for seat in seats) else "barred"

@@ -1,0 +1,80 @@
+"""A member who becomes Chair during a vote has one vote, which can meet a quorum that needs the Chair."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.text import words
+from bot.views.votes.vote_details import render_details
+from tests.services.participation.test_declared_in_error import assert_verifies
+from tests.services.participation.test_leaving import seat_person
+from tests.services.votes.test_one_vote import acts
+from tests.services.votes.test_proxy_votes import give
+from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
+from tests.views.reading import read
+
+GP = PEOPLE["gp"]
+OTHERS = [seat for seat in SEATS if seat not in ("lead", "gp")]
+
+
+async def read_result(world, decision):
+    await world.close(decision)
+    return (await world.brief(decision)).outcome.result
+
+
+@pytest.mark.parametrize(("others", "result"), [(7, "lost"), (8, "carried"), (9, "carried")])
+async def test_the_new_chair_votes_once_as_chair_and_nine_are_still_needed(world, tmp_path, others, result):
+    decision = await world.opened()
+    await seat_person(world, "lead", GP)
+    assert (await world.vote(decision, "gp", Choice.AGAINST)).seat == "lead"
+    assert (await world.vote(decision, "gp")).replaced is Choice.AGAINST
+    refused(await world.vote(decision, "gp", seat="gp"), "one-person-one-vote")
+    assert not (await world.brief(decision, GP)).reader.owes
+    await world.votes(decision, OTHERS[:others])
+    assert await read_result(world, decision) == result
+    await assert_verifies(world, tmp_path)
+
+
+async def test_the_new_chair_keeps_their_own_vote_if_the_former_chair_voted(world):
+    decision = await world.opened()
+    await world.vote(decision, "lead")
+    await seat_person(world, "lead", GP)
+    assert (await world.vote(decision, "gp")).seat == "gp"
+
+
+@pytest.mark.parametrize("cover", ["proxy", "deputy"])
+async def test_the_new_chair_does_not_vote_beside_their_own_cover(world, cover):
+    decision = await world.opened()
+    if cover == "proxy":
+        await give(world, decision, "gp", "dental", Choice.FOR)
+    else:
+        await acts(world, decision, "gp")
+    await seat_person(world, "lead", GP)
+    assert (await world.vote(decision, "gp")).seat == "gp"
+    await world.vote(decision, COLLEAGUE)
+    assert (await world.close(decision)).votes_for == 1
+
+
+@pytest.mark.parametrize("is_late", [False, True])
+async def test_an_interest_declared_in_the_old_role_applies_to_the_vote_as_chair(world, is_late):
+    decision = await world.opened()
+    declared = await world.do(declare_conflict, DeclareConflict, GP, decision=decision, kind="financial", nature="Bid")
+    await seat_person(world, "lead", GP)
+    await world.votes(decision, ["gp", *OTHERS])
+    if is_late:
+        assert await read_result(world, decision) == "undetermined"
+    await world.do(rule_on_conflict, RuleOnConflict, SECRETARY, conflict=declared.conflict, ruling=Ruling.SPEAK)
+    assert await read_result(world, decision) == "inquorate"
+
+
+async def test_a_new_chair_who_had_already_voted_is_told_why_the_vote_is_not_quorate(world):
+    decision = await world.opened()
+    await world.votes(decision, ["gp", *OTHERS])
+    await seat_person(world, "lead", GP)
+    assert (await world.vote(decision, "gp")).seat == "gp"
+    details = "\n".join(read(render_details(await world.brief(decision, GP), words())["blocks"]))
+    assert "the Lead voted in another role" in details
+    assert "Yet to vote" not in details
+    assert await read_result(world, decision) == "inquorate"
