@@ -205,7 +205,6 @@ INTEREST_READERS = {
     *("read_models/items", "read_models/minutes_editions", "read_models/outside"),
     "registers/doubtful_results",
     *("registers/decisions", "registers/interests", "registers/overlooked_rulings", "registers/taking_part"),
-    "registers/doubtful_results",
 }
 
 
