@@ -191,7 +191,7 @@ class Model:
             is_absent = meeting and not meeting.is_closed and earlier not in meeting.attendance.values()
             has_part = earlier == SECRETARY or (self.get_seat(earlier) and not is_absent)
             is_current = earlier in readings[0] and rulings[person] is None
-            if has_part and rulings.get(earlier, MAY_VOTE) == MAY_VOTE and not is_current:
+            if has_part and earlier not in rulings and not is_current:
                 readings.append({earlier})
         return readings
 
@@ -203,19 +203,19 @@ class Model:
     def _list_current_rulers(self, matter: str, person: str, meeting: Meeting | None) -> list[set[str]]:
         """The readings differ on who is skipped, and on whether a ruling stays with a meeting that has closed.
 
-        In doubt are someone whose interest was ruled harmless, a deputy whose member has an interest that does not
-        stop them, and a deputy who covers between meetings but has no open vote on the matter.
+        In doubt are a deputy whose member has an interest that does not stop them, and a deputy who covers between
+        meetings but has no open vote on the matter.
         """
         rulings = self.get_rulings(matter)
         deputies = {deputy: member for member, deputy, _ in self.deputies}
-        skipped = {person, *(other for other, ruling in rulings.items() if ruling != MAY_VOTE)}
+        skipped = {person, *rulings}
         skipped |= {deputy for deputy, member in deputies.items() if rulings.get(member) == NO_PART}
         is_covered = meeting or any(not decision.closed for decision in self.list_decisions(matter))
         doubtful = {deputy for deputy, member in deputies.items() if member in rulings or not is_covered}
         occasions = (meeting, None) if meeting and meeting.is_closed else (meeting,)
         return [
-            self._find_rulers(matter, occasion, {*skipped, *cleared, *acting})
-            for occasion, cleared, acting in product(occasions, ((), rulings), (doubtful, ()))
+            self._find_rulers(matter, occasion, {*skipped, *acting})
+            for occasion, acting in product(occasions, (doubtful, ()))
         ]
 
     def _find_rulers(self, matter: str, meeting: Meeting | None, skipped: set[str]) -> set[str]:
