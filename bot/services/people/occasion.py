@@ -34,8 +34,8 @@ class Occasion:
     powerless: frozenset[tuple[str, str]]
     """Those who are unconfirmed, cover today but not on this occasion, or attended in a role that has since ended."""
     recusals: Recusals
-    interested: frozenset[str]
-    """The people whose interest in the matter rules them out or awaits a ruling."""
+    interested: Mapping[str, bool]
+    """The people with an interest in the matter, and whether a ruling has let each of them vote."""
 
     @classmethod
     def for_vote(cls, tx: Transaction, decision: Decision, terms: Terms, chair: tuple[str, str] | None) -> Occasion:
@@ -77,7 +77,7 @@ class Occasion:
             deputies=tuple(dict.fromkeys((*deputies, *today))),
             powerless=powerless,
             recusals=recusals_on_item(tx, meeting, item),
-            interested=frozenset() if listed is None else find_interested(tx, listed),
+            interested={} if listed is None else find_interested(tx, listed),
         )
 
 

@@ -110,12 +110,14 @@ def _list_eligible(occasion: Occasion, interest: Conflict | ItemConflict | None 
 
     Anyone who is absent from a meeting comes last. No one rules if they, or the member for whom they act, have an
     interest that no ruling has cleared. Nor does an unconfirmed deputy, because a ruling can remove votes.
+    Someone who has an interest but can vote rules only if no one else could.
     """
     terms, holders = occasion.terms, occasion.holders
     barred, never = occasion.recusals.seats, occasion.recusals.people
     if interest is not None:
-        barred |= {interest.seat, *(seat for seat, person in holders.items() if person in occasion.interested)}
-        never |= {interest.declared_by, *occasion.interested}
+        uncleared = {person for person, can_vote in occasion.interested.items() if not can_vote}
+        barred |= {interest.seat, *(seat for seat, person in holders.items() if person in uncleared)}
+        never |= {interest.declared_by, *uncleared}
         never |= {person for seat, person in occasion.deputies if seat == interest.seat}
     never |= {person for seat in barred if (person := holders.get(seat))}
     rulers = [
@@ -125,7 +127,8 @@ def _list_eligible(occasion: Occasion, interest: Conflict | ItemConflict | None 
     ]
     rulers += [Presiding(person=person, as_what=SECRETARIAT) for person in occasion.secretaries]
     rulers.sort(key=lambda ruler: _is_absent(occasion, ruler))
-    return [ruler for ruler in rulers if ruler.person not in never]
+    able = [ruler for ruler in rulers if ruler.person not in never]
+    return [ruler for ruler in able if interest is None or ruler.person not in occasion.interested] or able
 
 
 def _is_absent(occasion: Occasion, ruler: Presiding) -> bool:

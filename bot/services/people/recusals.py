@@ -110,8 +110,8 @@ def list_asked_about(tx: Transaction, decision: str, seat: str) -> set[str]:
     return {person for entry in entries for person in (entry.asked, entry.ruled_by) if person}
 
 
-def find_interested(tx: Transaction, subject: Decision | AgendaItem) -> frozenset[str]:
-    """Return the people whose interest in the matter rules them out or still awaits a ruling.
+def find_interested(tx: Transaction, subject: Decision | AgendaItem) -> dict[str, bool]:
+    """Return the people with an interest in the matter, and whether a ruling has let each of them vote.
 
     An open vote and an ordinary item have an entry for every interest, which saves reading the whole matter.
     """
@@ -122,7 +122,9 @@ def find_interested(tx: Transaction, subject: Decision | AgendaItem) -> frozense
         is_complete, interests = subject.kind is ItemKind.MATTER, tx.item_conflicts(subject.meeting, subject.id)
     if not is_complete:
         interests = list_interests(tx, subject.matter)
-    return frozenset(interest.declared_by for interest in interests if interest.ruling is not Ruling.TAKE_PART)
+    standing = [interest for interest in interests if interest.in_error is not InError.AGREED]
+    uncleared = {interest.declared_by for interest in standing if interest.ruling is not Ruling.TAKE_PART}
+    return {interest.declared_by: interest.declared_by not in uncleared for interest in standing}
 
 
 def is_barred_from_speaking(tx: Transaction, decision: str, seat: str, person: str, *, acting: bool) -> bool:

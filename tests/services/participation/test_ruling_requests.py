@@ -8,6 +8,7 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.coming import CheckAgendas, check_agendas
+from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
 from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
 from bot.services.decisions.vote_reminders import Remind, remind
@@ -39,7 +40,7 @@ async def record_ratification(world, business, by):
 
 
 @pytest.mark.parametrize("route", ROUTES)
-async def test_a_chair_rules_on_no_one_until_their_own_interest_is_cleared(world, route):
+async def test_a_chair_with_an_interest_rules_on_no_one_even_if_they_can_vote(world, route):
     business, inbox = await set_up(world, route), Inbox(world, LEAD)
     declared = await business.declare(GP)
     assert await inbox.count() == 1
@@ -49,8 +50,16 @@ async def test_a_chair_rules_on_no_one_until_their_own_interest_is_cleared(world
     asked = await world.do(ask_to_abstain, AskToAbstain, LEAD, about=business.id, seat="dental", reason="A rival")
     refused(asked, "not-presiding")
     assert await business.rule(own, SECRETARY, Ruling.TAKE_PART)
-    assert await inbox.count() == 1
-    assert await business.rule(declared, LEAD)
+    assert await inbox.count() == 0
+    assert not await business.rule(declared, LEAD)
+    assert await business.rule(declared, SECRETARY)
+
+
+async def test_a_chair_who_can_vote_despite_an_interest_rules_if_no_one_else_could(world):
+    await world.do(appoint, Appoint, LEAD, body=world.body, place="seat:gp", person=SECRETARY, agreed="The PCPG")
+    business = await set_up(world, "remote")
+    assert await business.rule(await business.declare(LEAD), SECRETARY, Ruling.TAKE_PART)
+    assert await business.rule(await business.declare(SECRETARY), LEAD)
 
 
 async def test_the_chairs_unruled_interest_in_a_vote_also_applies_at_its_ratification(world):
