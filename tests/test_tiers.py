@@ -66,7 +66,7 @@ def get_make_arguments(target):
     return shlex.split(re.sub(r"-n \d+|--dist \w+", "", script.rpartition("-m pytest")[2]))
 
 
-@pytest.mark.e2e
+@pytest.mark.long
 def test_every_test_is_in_exactly_one_tier():
     quick, e2e, long, everything = (
         collect(ROOT, *get_make_arguments(target)) for target in ("test", "test-e2e", "test-long", "test-all")

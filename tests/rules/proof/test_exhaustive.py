@@ -81,8 +81,9 @@ class TestEveryAssignment:
         for size in range(LEAST.get(name, 1), SMALL + 1):
             agree(name, size, each)
 
+    @pytest.mark.long
     def test_to_seven_seats_but_for_the_exchange_of_like_ones(self, name):
-        """Where more than a few hundred are left, six seats, or five, and seven among the long proofs."""
+        """Where more than a few hundred are left, use six seats, or five."""
         size = next(size for size in range(LARGE, 0, -1) if few_enough(name, size))
         assert (name == ONLY_BY_CASTING) != ("carried" in agree(name, size, some))
 
