@@ -9,6 +9,7 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
 from bot.services.common.messages import list_members, notify_about_body
 from bot.services.common.outside_copies import copy_outside
+from bot.services.people.confidence import decision_told
 from storage.facts.petitions import Backing, Petition, Wanted
 
 if TYPE_CHECKING:
@@ -138,11 +139,14 @@ def _is_confidential(tx: Transaction, petition: Petition) -> bool:
 
 
 def show(tx: Transaction, body: Body, petition: Petition, **more: object) -> None:
-    """Post or refresh a petition's message in the channel. A confidential one goes to each member privately."""
+    """Post or refresh a petition's message in the channel. A confidential one goes to members who may read it."""
     data = told_of(tx, body, petition, **more)
     if data["confidential"]:
+        about = petition.decision or str((petition.form or {}).get("after") or "")
+        vote = tx.decision(about) if about else None
         for person in list_members(tx, body.id):
-            notify_about_body(tx, "petition", body, person, petition.id, data=data, anew=True)
+            if vote is None or decision_told(tx, vote, person) is vote:
+                notify_about_body(tx, "petition", body, person, petition.id, data=data, anew=True)
         return
     key, decision = f"petition:{petition.id}", petition.decision
     tx.post("petition", body=body.id, to=body.channel, key=key, decision=decision, data=data, share=True)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.rules.facts.record import Ruling
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.petitions.joining import Join, join
 from bot.services.petitions.stopping import AskToStop, StopAsked, ask_to_stop
@@ -58,6 +60,18 @@ async def test_once_the_vote_has_closed_nobody_stops_it(world):
     await world.close(decision.id, decision.closes_at + timedelta(minutes=1))
     refused(await world.do(join, Join, WEST, petition=made.petition), "petition-over", "7")
     refused(await asks(world, decision, WEST), "petition-over", "7")
+
+
+async def test_a_member_who_must_withdraw_is_not_sent_a_request_to_stop_a_confidential_vote(world):
+    await residents(world)
+    await seconds(world, await proposes(world, confidential="Legal advice"), SOUTH)
+    (decision,) = await opened(world)
+    interest = {"decision": decision.id, "kind": "financial", "nature": "It is my firm."}
+    declared = await world.do(declare_conflict, DeclareConflict, WEST, **interest)
+    await world.do(rule_on_conflict, RuleOnConflict, CHAIR, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
+    await asks(world, decision, EAST)
+    told = {message["to"] for message in await world.parcels("petition") if message["data"]["wants"] == "stop"}
+    assert told & {NORTH, SOUTH, WEST, CHANNEL} == {NORTH, SOUTH}
 
 
 async def test_only_where_the_terms_say_so(world):
