@@ -45,7 +45,7 @@ NO_PERMISSION = {permission.otherwise for permission in PERMISSIONS.values()} | 
 OPEN_TO_ANYONE = (
     *("person:", "language:", "calendar-address:", "browser:", "account:", "paper:issued"),
     *("alternate:answered", "action:done", "ballot:objected", "objection:withdrawn", "count:denied"),
-    *("conflict:in-error-asked", "item-conflict:in-error-asked"),
+    *("conflict:in-error-asked", "item-conflict:in-error-asked", "disclosure:withheld", "disclosure:allowed"),
 )
 """Events that need no part: settings, downloads, answering what one was asked, and objecting to one's own record."""
 OPTIONAL = {
