@@ -208,7 +208,10 @@ def test_a_reminder_that_is_no_longer_owed_is_not_sent():
     assert RENDER["reminder"](b.closed(), {"seat": "dental"}, SAY) is None
 
 
-@pytest.mark.parametrize("kind", sorted(RENDER_EXPIRED.keys() - AT_MEETINGS.keys() - {"matter-told"}))
+NOT_VOTE_REQUESTS = {"matter-told", "quorum-warning", "ratification-notice"}
+
+
+@pytest.mark.parametrize("kind", sorted(RENDER_EXPIRED.keys() - AT_MEETINGS.keys() - NOT_VOTE_REQUESTS))
 def test_what_was_sent_and_asks_for_nothing_more_says_so_without_a_voting_button(kind):
     answered, over = b.opened(reader=b.reader(owes=False)), b.closed()
     tongue = (SAY,)
