@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from bot.rules.facts.findings import Finding
-from bot.services.common.permissions import PERMISSIONS, check_role
+from bot.services.common.permissions import PERMISSIONS, check_role, not_met
 from bot.services.common.roles import Role
 from bot.services.decisions.presence_counted import counted_as
 from bot.services.people.on_decision import right_to_vote
 from bot.services.people.presiding import presider
+from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.my_votes import MeantQuery, check_officer, meant_here
 from storage.facts import Decision
@@ -23,6 +24,8 @@ def _check_choice(tx: Transaction, query: MeantQuery, decision: Decision) -> Fin
     if not query.offered_for:
         return check_officer(tx, query, decision) if query.to else None
     person, terms, needed = query.act.person, tx.terms_on(decision), PERMISSIONS[query.offered_for].roles
+    if query.offered_for in {"consensus", "vote-opening"} and not at_consensus(tx, terms, decision):
+        return not_met(terms, "no-consensus-sought", "consensus", ref=decision.ref)
     if Role.HOLDER in needed:
         right = right_to_vote(tx, decision, terms, person, None)
         return right if isinstance(right, Finding) else None

@@ -7,6 +7,7 @@ import pytest
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.common.fields import FieldErrors
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.read_models.decision_choices import list_choices
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from bot.services.votes.consensus import (
     AnswerConsensus,
@@ -16,10 +17,11 @@ from bot.services.votes.consensus import (
     answer_consensus,
     move_to_vote,
 )
+from bot.services.votes.my_votes import MeantQuery
 from storage.facts import Said
 from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.deciding import TALKS, seeking_agreement
-from tests.services.world import ATTENDING, DEADLINE, PEOPLE, refused
+from tests.services.world import ATTENDING, DEADLINE, PEOPLE, SECRETARY, refused
 
 SIX = ("lead", "gp", "pharmacy", "optometry", "nursing", "ahp")
 
@@ -180,3 +182,15 @@ async def test_words_that_are_too_long_are_answered_at_the_field(world, words):
     world = await seeking_agreement(world)
     wrong = await says(world, await world.opened(), "gp", Said.CONCERN, words)
     assert wrong.errors["words"].facts["over"] == 1
+
+
+@pytest.mark.parametrize(("act", "refused_person"), [("consensus", SECRETARY), ("vote-opening", PEOPLE["gp"])])
+async def test_a_command_offers_only_proposals_at_the_consensus_stage(world, act, refused_person):
+    world = await seeking_agreement(world)
+    talking, voting = await world.opened(), await world.opened(title="Opening hours", text="Open on Saturdays.")
+    await says(world, voting, "dental", Said.CONCERN, "Who pays?")
+    assert isinstance(await moves_on(world, voting), VoteOpened)
+    channel = await world.look(lambda tx: tx.body(world.body).channel)
+    for person, offered in ((PEOPLE["lead"], [talking]), (refused_person, [])):
+        choices = await world.ask(list_choices, MeantQuery, person, typed="", channel=channel, offered_for=act)
+        assert [decision.id for decision, refusal in choices if refusal is None] == offered

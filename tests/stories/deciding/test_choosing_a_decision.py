@@ -16,9 +16,11 @@ async def test_no_decision_is_offered_on_which_the_command_would_be_refused(demo
 
     await slack.command("U0LEAD", CHANNEL, "/quorate open")
     assert not (await slack.submit("U0LEAD", {"title": "Opening hours", "text": "Open on Saturdays."})).errors
-    for verb in ("views", "agree", "concern", "block", "money", "authority", "authorised", "position"):
+    for verb in ("agree", "concern", "block", "move-on"):  # The cluster votes straight away between meetings.
+        assert await count_choices("U0LEAD", verb) == 0, verb
+    for verb in ("views", "money", "authority", "authorised", "position"):
         assert [await count_choices(person, verb) for person in ("U0DENTAL", "U0SIGNATORY")] == [2, 0], verb
-    for verb, officer in (("withdraw", "U0LEAD"), ("move-on", "U0LEAD"), ("record", "U0SECRETARY")):
+    for verb, officer in (("withdraw", "U0LEAD"), ("record", "U0SECRETARY")):
         assert [await count_choices(person, verb) for person in (officer, "U0DENTAL")] == [2, 0], verb
     assert await count_choices("U0DENTAL", "object") == 0
     await slack.command("U0SECRETARY", CHANNEL, f"/quorate record {demo.demo.opened}")
