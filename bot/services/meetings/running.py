@@ -243,9 +243,8 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     meeting = change(
         tx, meeting, state=SittingState.CLOSED, closed_at=now, financial_log=log if command.confirmed else None, item=""
     )
-    tx.log(
-        meeting.body.id, "slack:meeting:closed", {"meeting": meeting.meeting.id, "log": tx.text(log) if log else None}
-    )
+    data = {"meeting": meeting.meeting.id, "log": tx.text(log) if log else None}
+    tx.log(meeting.body.id, "slack:meeting:closed", data)
     review_ties(tx, meeting.meeting.id)
     tx.checkpoint(meeting.body.id)
     _defer_unfinished(tx, meeting, now)

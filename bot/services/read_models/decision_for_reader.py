@@ -328,13 +328,12 @@ def _hide_instruction(proxy: LodgedProxy, terms: Terms, reader: str | None) -> L
     return proxy if is_asked or proxy.lodged_by == reader else replace(proxy, instruction=None)
 
 
-def seat_briefs(facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> tuple[SeatBrief, ...]:
-    """Describe every seat of the electorate, including its vote only if the terms show votes at this stage."""
+def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBrief]:
     alternates, barred, responded = facts.alternates, facts.recused, facts.responded
-    people, answered = facts.holders, facts.answered
+    people = facts.holders
     proxied = find_proxied_seats(terms, facts) if facts.decision.state is DecisionState.OPEN else frozenset()
     voted_elsewhere = find_seats_voted_elsewhere(facts)
-    plain = [
+    return [
         SeatBrief(
             seat=seat.id,
             title=seat.title,
@@ -351,7 +350,11 @@ def seat_briefs(facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> 
         for seat in terms.seats
         if seat.id in people
     ]
-    shown = terms.ballots.shown
+
+
+def seat_briefs(facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> tuple[SeatBrief, ...]:
+    """Describe every seat of the electorate, including its vote only if the terms show votes at this stage."""
+    plain, answered, shown = _list_seats_without_votes(facts, terms), facts.answered, terms.ballots.shown
     if outcome is not None:
         chosen_by = {vote.proxy: vote.cast_by for vote in facts.proxy_votes}
         proxies = {
