@@ -109,6 +109,13 @@ async def _finish_task(users: CuriousUsers, name: str, value: str) -> bool:
     return False
 
 
+def _must_pass_on(users: CuriousUsers, button: Button) -> bool:
+    """Return whether someone else must be asked instead. A task is derived, so it passes with the role by itself."""
+    meeting = users.steps.parts.meetings.get(button.value)
+    is_over = meeting is not None and meeting.ends is not None and meeting.ends <= users.steps.now()
+    return not (is_over or button.name == "task.open" or _has_part(users, button.screen.readers[0]))
+
+
 def _has_part(users: CuriousUsers, person: str) -> bool:
     """Return False for someone who has lost their part, and has none in another committee."""
     kinds = set(users.steps.parts.list_kinds(person))
@@ -127,8 +134,7 @@ async def _finish_sent(users: CuriousUsers, name: str, value: str) -> bool:
         await steps.press(person, button)
         page = steps.screens.get_modal(person)
         is_notice = page and not (list_buttons(page) or steps.slack.view(person)["submit"] or steps.effects.refusals)
-        is_own = name == "task.open" or _has_part(users, person)  # A task is derived, so it passes with the role.
-        if await users.visit(person).finish(value.split(":")) or (is_notice and is_own):
+        if await users.visit(person).finish(value.split(":")) or (is_notice and not _must_pass_on(users, button)):
             return True
         if any(effects.refusals - NO_PERMISSION for effects in steps.history[start:]):
             return True
