@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral
@@ -29,7 +31,8 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     if not tap.value:
         await desk.open_modal(tap, duty_pages.choosing_duty(tasks, words))
         return None
-    line = next((task for task in tasks if f"{task.owed.body}:{task.owed.key}" == tap.value), None)
+    earlier = (replace(task, owed=duty, earlier=()) for task in tasks for duty in task.earlier)
+    line = next((task for task in (*tasks, *earlier) if f"{task.owed.body}:{task.owed.key}" == tap.value), None)
     await desk.open_modal(tap, duty_pages.choosing_duty((), words) if line is None else duty_pages.saying(line, words))
     return None
 

@@ -1,10 +1,11 @@
-"""A private screen about a decision has no button that its reader would be refused."""
+"""A private screen has no button that its reader would be refused."""
 
 from __future__ import annotations
 
 from datetime import timedelta
 
 from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.duties.lists import DutiesQuery, duties_to_say
 from bot.views.components.blocks import actions, button
 from storage.facts import Act
 from tests.stories.workspace import CHANNEL
@@ -43,3 +44,16 @@ async def test_the_chair_who_follows_up_a_declined_signature_is_not_asked_to_sig
     await slack.press(LEAD, reminder["channel"], reminder["ts"], "task.open")
     assert "declined" in str(slack.view(LEAD)["blocks"])
     assert "signature.sign" not in slack.actions(slack.view(LEAD))
+
+
+async def test_an_overdue_task_can_be_marked_as_done_after_the_next_in_its_series_is_overdue_too(demo):
+    slack, bot, secretary = demo.slack, demo.demo.bot, "U0SECRETARY"
+    await demo.advance(timedelta(days=75))
+    act = Act(team=slack.world.team_id, person=secretary, request="", via="story")
+    tasks = await bot.store.read(duties_to_say, DutiesQuery(act=act, channel="C0PMG"))
+    missed = next(duty for task in tasks for duty in task.earlier)
+    done = button("duty.done", "Mark as done", f"{missed.body}:{missed.key}")
+    reminder = await bot.client.chat_postMessage(channel=secretary, text="Overdue", blocks=[actions("task", done)])
+    await slack.press(secretary, reminder["channel"], reminder["ts"], "duty.done")
+    assert slack.view(secretary)["private_metadata"] == done["value"]
+    assert (await slack.submit(secretary, {"note": "Sent by post."})).result == "clear"
