@@ -111,7 +111,7 @@ def around(tx: Transaction, house: MeetingFacts, reader: str | None, then: Meeti
         silent=silent,
         undeclared=undeclared(tx, house) if house.sitting.state is SittingState.SITTING else (),
         nothing=tuple(dict.fromkeys(entry.seat for entry in tx.nothing_declared(house.meeting.id))),
-        mine=tuple(seat for seat in silent if seat in mine),
+        mine=tuple(seat for seat in silent if seat in mine and reader in house.in_post.values()),
         views=tx.views_shared(house.meeting.id),
         invitations=tx.invitations(house.meeting.id),
         absent={seat: arranged(tx, house, seat) for seat in apologies},

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import stands_down
 from bot.rules.facts.record import Capacity
+from bot.services.agenda.agenda import check_may_agree
 from bot.services.alternates.deputy_votes import can_replace_deputy_vote, find_member_covered
 from bot.services.common.looking import get_viewer_roles
 from bot.services.common.permissions import PERMISSIONS
@@ -111,6 +112,8 @@ class MeetingReader:
     invites: bool = False
     """The reader may invite a guest for an item."""
     presides: bool = False
+    may_agree: bool | None = None
+    """Whether the terms let the reader set this meeting's agenda. If None, those who may run it are taken to."""
     adds: bool = True
     """The reader may propose an agenda item."""
     edits_agenda: bool = False
@@ -201,5 +204,6 @@ def reader_of(
         presides=Role.PRESIDING in roles,
         invites=unfit_at(tx, "invitation", house, person) is None,
         edits_agenda=ahead and not roles.isdisjoint(PERMISSIONS["agenda-edit"].roles),
+        may_agree=check_may_agree(tx, house, person) is None,
         adds=not roles.isdisjoint(PERMISSIONS["agenda-item"].roles),
     )

@@ -118,7 +118,8 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     row += [*offer_uploads(brief, words), *invite(brief, words), *mark(brief, words)]
     row += papers_buttons(brief, words)
     unset = not brief.agenda_waits and needs_agreement(brief)
-    if reader is not None and _has_business(brief) and (reader.sets_agenda or (unset and reader.may_run)):
+    may_agree = reader is not None and (reader.may_run if reader.may_agree is None else reader.may_agree)
+    if reader is not None and _has_business(brief) and (reader.sets_agenda or (unset and may_agree)):
         row.insert(0, button("agenda.agree", words.say("button-agree-agenda"), brief.meeting.id))
     if brief.around.mine:
         row.append(nothing_to_declare(brief, words))

@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
+from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.common.fields import FieldErrors
 from bot.services.meetings.running import SettleItem, settle_item
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import meeting_brief
 from storage.facts import ItemKind, ItemState
-from tests.services.meeting_world import LEAD, SEVEN, gathered, look, matters, put
+from tests.services.meeting_world import HELD, LEAD, SEVEN, called, gathered, look, matters, put
 from tests.services.world import PEOPLE
 
 THERE = ("lead", *SEVEN)
@@ -68,3 +73,14 @@ async def test_a_form_with_another_mistake_settles_nothing(world):
     assert "title" in answer.errors
     assert (await declarations(world, meeting)).state is ItemState.ACCEPTED
     assert len(await matters(world, meeting)) == 2
+
+
+async def test_a_former_member_is_not_asked_to_declare_for_a_meeting_that_was_never_run(world):
+    meeting = await called(world)
+    world.now = HELD + timedelta(days=5)
+    assert (await look(world, meeting, PEOPLE["gp"])).around.mine == ("gp",)
+    await world.do(end_appointment, EndAppointment, LEAD, body=world.body, place="seat:gp", agreed="Resigned")
+    seen = await world.ask(
+        meeting_brief, MeetingQuery, PEOPLE["gp"], meeting=meeting, reader=PEOPLE["gp"], channel="C0CLUSTER"
+    )
+    assert seen.around.mine == ()

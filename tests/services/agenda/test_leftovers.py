@@ -11,6 +11,8 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
+from bot.text import words
+from bot.views.meetings.pages import agenda as render_agenda
 from storage.facts import ItemKind, ItemState
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, LEAD, add, agree, attended, called, close, gathered, here, look, put
@@ -203,3 +205,10 @@ async def test_a_deferred_item_stays_on_the_agenda_when_its_motion_replaces_anot
     motion = await put(world, second, item=flu.id, text=text, same_matter={winter.matter: "replaces"})
     entry = {entry.item.id: entry for entry in (await look(world, second)).items}[flu.id]
     assert (entry.item.state, [vote.decision.id for vote in entry.put]) == (ItemState.ACCEPTED, [motion.decision])
+
+
+async def test_only_those_who_may_call_an_extraordinary_meeting_are_offered_its_agenda_to_agree(world):
+    await partners(world)
+    meeting = await extraordinary(world, "Winter beds")
+    for person, is_offered in ((FINANCE, True), (CHIEF, False)):
+        assert ("agenda.agree" in str(render_agenda(await look(world, meeting, person), words()))) is is_offered
