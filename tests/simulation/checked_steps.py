@@ -53,6 +53,8 @@ OPTIONAL = {
     *("alternate.send", "mandate.end", "away.cancel", "away.back", "proxy.revoke"),
 }
 """Buttons that undo something, chase someone else or offer a deputy. No one is waiting for them to be pressed."""
+BY_THE_PARENT = ("report:answered", "handover:", "appointment:")
+"""The planning group answers the cluster's reports, and appoints its signatory."""
 ROUTINE_REFUSALS = {"hash_conflict", "already_in_channel"}
 """Slack's answers that Quorate expects in normal use."""
 MAX_STEP_SECONDS = 600
@@ -253,9 +255,14 @@ class CheckedSteps:
             if len(self.effects.events) == 1 and body in participants and not kind.startswith(OPEN_TO_ANYONE):
                 if kind == "alternate:ended" and self.parts.has_just_declined(person):
                     continue
+                if body == self.parts.bodies["cluster"] and self._is_act_of_parent(kind, person, participants):
+                    continue
                 votes = {vote for participant, vote in participants[body] if participant == person}
                 if not (votes & {"", event["decision"]} if event["decision"] else votes):
                     self.report(f"changed without a part: {kind}", f"{person} {self.parts.list_kinds(person)}")
+
+    def _is_act_of_parent(self, kind: str, person: str, participants: dict[str, set[tuple[str, str]]]) -> bool:
+        return kind.startswith(BY_THE_PARENT) and (person, "") in participants[self.parts.bodies["pcpg"]]
 
     def _check_reading(self, screens: list[Screen], earlier: dict[str, set[str]]) -> None:
         readers = self.parts.map_readers()
