@@ -122,6 +122,10 @@ class OfferQueries(BallotQueries):
     def answer_nomination(self, nomination: str, state: OfferState, at: datetime) -> None:
         NOMINATIONS.update(self._link, self.team, nomination, {"state": state, "answered_at": at})
 
+    def attach_nomination(self, nomination: str, mandate: str) -> None:
+        """Make a nomination for one vote part of a mandate, so that it is over when the mandate is."""
+        NOMINATIONS.update(self._link, self.team, nomination, {"mandate": mandate})
+
     def open_nominations_of(self, person: str) -> tuple[Nomination, ...]:
         """Return the nominations that a person has accepted for decisions that are still open."""
         return self._all(NOMINATIONS, _SELECT_OPEN_NOMINATIONS, person=person)

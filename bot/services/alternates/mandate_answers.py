@@ -6,19 +6,21 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import LIMIT, join_open_votes
 from bot.services.alternates.mandate_messages import offer_change, refresh_mandate_messages, tell_mandate
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.alternates.mandates import cannot_act, cannot_carry, put_into_effect
 from bot.services.alternates.nominations import answer_with_naming
 from bot.services.alternates.offers import end_nomination, end_proxy
-from bot.services.common.cover import ENDED_ON_REQUEST, list_current_cover, list_register
+from bot.services.common.cover import ENDED_ON_REQUEST, is_in_force, list_current_cover, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import refresh_card, refresh_receipt
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.on_decision import is_meeting_over
+from bot.services.people.recusals import recusals_on
 from bot.services.people.ruling_requests import forward_body_requests
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState
 from storage.queries.inbox import service_result
@@ -28,7 +30,7 @@ if TYPE_CHECKING:
 
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body, Decision
+    from storage.facts import Body, Decision, Nomination
     from storage.transaction import Transaction
 
 
@@ -206,6 +208,20 @@ def end_for_later(
         tell_mandate(tx, "standing-question", body, ended, mandate.given_by, anew=True)
 
 
+def is_ended_with(tx: Transaction, decision: Decision, nomination: Nomination, mandate: Mandate) -> bool:
+    """Return whether ending a mandate also ends cover that its deputy was given for one vote between meetings.
+
+    It does if the deputy is removed. It does if a present absence ends too, unless a ruling gave them the vote.
+    """
+    is_same = (nomination.seat, nomination.person, nomination.state) == (mandate.seat, mandate.person, mandate.state)
+    if not is_same or nomination.mandate is not None or decision.channel is Channel.MEETING:
+        return False
+    if mandate.only_when_away:
+        return True
+    is_away = mandate.state is OfferState.ACCEPTED and mandate.is_for_absence and is_in_force(mandate, tx.now())
+    return is_away and nomination.seat not in recusals_on(tx, decision.id).for_alternates
+
+
 def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why: str, *, keeps_votes: bool) -> None:
     """End a mandate's effect on one open decision.
 
@@ -213,14 +229,17 @@ def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why:
     """
     touched = False
     for nomination in tx.nominations(decision=decision.id):
-        if nomination.mandate != mandate.id or nomination.state not in LIVE_OFFER_STATES:
+        is_single = why == ENDED_ON_REQUEST and is_ended_with(tx, decision, nomination, mandate)
+        if not (is_single or nomination.mandate == mandate.id) or nomination.state not in LIVE_OFFER_STATES:
             continue
         live = tx.live_ballot(decision.id, nomination.seat)
         if live is None or live.cast_by != nomination.person:
             end_nomination(tx, decision, nomination, why)
             touched = True
-        else:
-            refresh_receipt(tx, live)
+            continue
+        if is_single:
+            tx.attach_nomination(nomination.id, mandate.id)
+        refresh_receipt(tx, live)
     chosen = {vote.proxy for vote in tx.proxy_votes(decision.id)}
     for proxy in tx.proxies(decision.id):
         is_kept = keeps_votes and (proxy.instruction is not None or proxy.id in chosen)

@@ -18,7 +18,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.seats import judged_as_of
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
-from storage.facts import Act, Mandate, PresenceState, SittingState
+from storage.facts import Act, Mandate, Nomination, OfferState, PresenceState, SittingState
 from storage.transaction import Transaction
 
 
@@ -61,13 +61,22 @@ def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked 
 
 def ask_for_returned_votes(tx: Transaction, body: str, member: str, cover: str) -> None:
     """Ask a member for each open vote that was with the deputy whose mandate or nomination, `cover`, has ended."""
+    ended = tx.mandate(cover)
     for vote in tx.unsettled(body):
         if check_timing("ballot", vote, tx.now()) is not None:
             continue
-        seats = {offer.seat for offer in tx.nominations(decision=vote.id) if cover in (offer.id, offer.mandate)}
-        for seat, person in owing(tx.terms_on(vote), load_facts(tx, vote)) if seats else ():
+        was_covered = any(
+            cover in (offer.id, offer.mandate) or (ended is not None and _has_ended_since(offer, ended))
+            for offer in tx.nominations(decision=vote.id)
+        )
+        for seat, person in owing(tx.terms_on(vote), load_facts(tx, vote)) if was_covered else ():
             if person == member:
                 notify(tx, "reminder", vote, member, f"{vote.id}:{seat}:{cover}", data={"seat": seat})
+
+
+def _has_ended_since(offer: Nomination, mandate: Mandate) -> bool:
+    is_since = bool(offer.answered_at and mandate.ended_at and offer.answered_at >= mandate.ended_at)
+    return is_since and (offer.seat, offer.state) == (mandate.seat, OfferState.ENDED)
 
 
 def _were_apologies_for(tx: Transaction, meeting: MeetingFacts, ended: list[Mandate]) -> bool:

@@ -197,7 +197,7 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate) -> Finding | Non
             return not_met(terms, "cover-in-own-vote", "alternates", ref=decision.ref)
     for cover in ending:
         end(tx, body, cover, ENDED_ON_REQUEST, keeps_votes=True)
-    for nomination in singles.values():
+    for nomination in _list_single_votes(tx, mandate).values():  # Only motions at a meeting are left.
         _end_nomination(tx, body, nomination)
     if meeting is not None and meeting.there.get(mandate.seat) == mandate.person:
         note(tx, meeting, mandate.seat, mandate.person, PresenceState.LEFT, tx.now())

@@ -128,6 +128,7 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
     acting = () if unconfirmed else tuple(dict.fromkeys(accepted))
     roles = offices(tx, decision, terms, reader) | ({Role.PRESIDING} if presiding == reader else set())
     own = next((ballot for ballot in facts.ballots if ballot.cast_by == reader), None)
+    voted_for = own.seat if own is not None and own.capacity is Capacity.ALTERNATE else ""
     is_open = decision.state is DecisionState.OPEN
     barred = facts.ruled.barred(dict.fromkeys(seats, reader)).intersection(seats)
     barred |= facts.ruled.barred(dict.fromkeys(acting, reader), acting=True).intersection(acting)
@@ -148,10 +149,10 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         corrects=may_correct(tx, facts, terms, roles) and check_free_to_end(facts, terms, reader) is None,
         withdraws=check_withdrawal(tx, facts, terms, reader, roles) is None,
         voted_at=own.cast_at if own is not None else None,
-        voted_for=own.seat if own is not None and own.capacity is Capacity.ALTERNATE else "",
+        voted_for=voted_for,
         is_former_opener=reader == decision.opened_by and Role.OPENER not in roles,
         has_no_role=not is_open and bool(seats or acting) and not get_viewer_roles(tx, decision.body, reader),
-        has_cover_ended=bool(acting) and check_deputy_period(tx, decision, terms, reader) is not None,
+        has_cover_ended=check_deputy_period(tx, decision, terms, reader) is not None if acting else bool(voted_for),
         has_left_seat=own is not None and own.capacity is Capacity.SELF and own.seat not in seats,
         not_yet=None
         if seats or acting

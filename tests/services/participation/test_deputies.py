@@ -247,7 +247,7 @@ async def test_removing_a_named_deputy_ends_their_cover_for_one_vote_and_keeps_w
     await world.vote(decision, COLLEAGUE)
     refused(await remove(world, named.mandate, LEAD), "cover-in-own-vote")
     await remove(world, named.mandate)
-    refused(await world.vote(decision, COLLEAGUE, Choice.AGAINST), "no-seat")
+    refused(await world.vote(decision, COLLEAGUE, Choice.AGAINST), "cover-period-over")
     assert (await world.close(decision)).votes_for == 1
 
 

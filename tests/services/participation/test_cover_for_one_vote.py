@@ -1,0 +1,65 @@
+"""Cover for one vote ends when the member is back or the deputy is removed. What was cast stands."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.meetings.coming_back import ComeBack, come_back
+from bot.views.decisions.readers import can_change_vote
+from tests.services.alternates.naming import end
+from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.participation.test_declared_in_error import assert_verifies
+from tests.services.participation.test_deputies import MEMBER, go_away, register, remove
+from tests.services.world import COLLEAGUE, refused
+
+
+async def cover_a_vote(world):
+    decision = await world.opened()
+    return decision, await go_away(world, f"vote:{decision}")
+
+
+@pytest.mark.parametrize("how", ["back", "removed", "officer"])
+async def test_a_deputy_who_is_told_that_cover_has_ended_can_neither_cast_nor_change_a_vote(world, tmp_path, how):
+    named = await register(world)
+    (voted, _), (waiting, _) = await cover_a_vote(world), await cover_a_vote(world)
+    await world.vote(voted, COLLEAGUE)
+    if how == "removed":
+        await end(world, named)
+    else:
+        cover = await go_away(world)
+        await (remove(world, cover) if how == "officer" else world.do(come_back, ComeBack, MEMBER, mandate=cover))
+        assert [m["decision"] for m in await world.parcels("reminder") if cover in m["key"]] == [waiting]
+    refused(await world.vote(voted, COLLEAGUE, Choice.AGAINST), "cover-period-over")
+    refused(await world.vote(waiting, COLLEAGUE), "no-seat" if how == "removed" else "member-not-away")
+    assert (await world.brief(waiting, MEMBER)).reader.owes
+    assert (await world.close(voted)).votes_for == 1
+    await assert_verifies(world, tmp_path)
+
+
+async def test_cancelling_later_leave_keeps_cover_for_a_vote(world):
+    await register(world)
+    decision, _ = await cover_a_vote(world)
+    await world.do(come_back, ComeBack, MEMBER, mandate=await go_away(world, first="2026-11-25"))
+    assert (await world.vote(decision, COLLEAGUE)).seat == "dental"
+
+
+async def test_coming_back_leaves_a_vote_with_the_deputy_if_a_ruling_gave_it_to_them(world):
+    await register(world)
+    decision, nomination = await cover_a_vote(world)
+    await rule(world, await declare(world, decision, "dental"), Ruling.SEND_ALTERNATE)
+    await world.do(come_back, ComeBack, MEMBER, mandate=await go_away(world))
+    assert (await world.look(lambda tx: tx.nomination(nomination))).state == "accepted"
+    assert (await world.vote(decision, COLLEAGUE)).seat == "dental"
+
+
+async def test_after_an_officer_ends_it_the_vote_cannot_be_changed_but_a_ruling_still_sets_it_aside(world):
+    await register(world)
+    decision, nomination = await cover_a_vote(world)
+    await world.vote(decision, COLLEAGUE)
+    assert can_change_vote(await world.brief(decision, COLLEAGUE))
+    interest = await declare(world, decision, COLLEAGUE)
+    await remove(world, nomination)
+    assert not can_change_vote(await world.brief(decision, COLLEAGUE))
+    await rule(world, interest, Ruling.WITHDRAW)
+    assert (await world.close(decision)).votes_for == 0
