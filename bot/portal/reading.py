@@ -43,7 +43,15 @@ CHANGE_VOTE = "vote.change"
 REFUSALS = frozenset({"refusal", "private-answer"})
 """Messages that answer one press, and so never lead a later visit."""
 BEFORE_MEETING = frozenset(
-    {"meeting-notice", "meeting-moved", "meeting-tomorrow", "agenda", "absent-asked", "proxy-holder-away"}
+    {
+        "meeting-notice",
+        "meeting-moved",
+        "meeting-tomorrow",
+        "agenda",
+        "absent-asked",
+        "proxy-holder-away",
+        "deputy-away",
+    }
 )
 """Messages that the panel replaces once the meeting has started."""
 

@@ -49,7 +49,7 @@ IN_FULL = frozenset({
     "ratification-prompt", "ratification-notice", "not-ratified", "restore-deadline", "conflict-ruling",
     "conflict-ruled", "ruling-given", "ruled-after-close", "alternate-offer", "alternate-answered", "alternate-ended",
     "proxy-offer", "proxy-answered", "proxy-void", "proxy-ballot", "proxy-reminder", "cover-requested",
-    "proxy-holder-away",
+    "proxy-holder-away", "deputy-away", "proxy-at-risk", "proxy-period-at-risk",
     "quorum-warning",
     "deputy-voted", "absence-recorded", "cover-ended-by-officer", "standing-question",
     "mandate-offer", "mandate-answered", "mandate-ended", "return-asked", "return-noted", "return-answered",

@@ -35,7 +35,7 @@ from bot.views.meetings.confidences import redact_for_notification
 from bot.views.minutes import actions as points
 from bot.views.minutes import copy_forms, corrections, drafted, letters
 from bot.views.papers import files
-from bot.views.people import access, cover_requests, mandates, missed, officer_cover, yearly
+from bot.views.people import absent_holders, access, cover_requests, mandates, missed, officer_cover, yearly
 from bot.views.votes import (
     abstaining,
     answers,
@@ -108,6 +108,7 @@ AT_MEETINGS: Mapping[str, Render] = {
     "chair-absent": _require_meeting(apologies.chair_absent),
     "short-notice": _require_meeting(short_notice.render_consent),
     "stand-in-named": _require_meeting(apologies.stand_in_named),
+    "deputy-away": _require_meeting(apologies.render_deputy_away),
     "proxy-holder-away": _require_meeting(apologies.render_proxy_holder_away),
     "view-given": _require_meeting(apologies.view_given),
     "minutes-released": _require_meeting(copy_forms.released),
@@ -207,6 +208,8 @@ RENDER: Mapping[str, Render] = {
     "return-asked": mandates.return_asked,
     "return-noted": mandates.return_noted,
     "return-answered": mandates.return_answered,
+    "proxy-at-risk": _require_decision(absent_holders.render_vote_warning),
+    "proxy-period-at-risk": absent_holders.render_period_warning,
     "proxy-ballot": _require_decision(mandates.proxy_ballot),
     "proxy-reminder": _require_decision(mandates.proxy_reminder),
     "proxy-receipt": _require_decision(mandates.proxy_receipt),

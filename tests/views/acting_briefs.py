@@ -96,6 +96,8 @@ def data(own: str):
         "deputy-voted": {"vote": "7Q3F-2K", "person": "U0ALTERNATE1"},
         "absence-recorded": told(own, **by_officer, begins_at=b.OPENED.isoformat()),
         "cover-ended-by-officer": told(own, **by_officer),
+        "proxy-at-risk": {"proxy": "P000000001"},
+        "proxy-period-at-risk": told(own, begins_at=b.OPENED.isoformat()),
         "return-asked": told(own),
         "return-noted": told(own),
         "return-answered": told(own, answer="yes"),

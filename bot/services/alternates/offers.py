@@ -40,6 +40,7 @@ def refresh_cover_messages(tx: Transaction, decision: Decision, seat: str = "") 
         elif proxy.state is not OfferState.ENDED:
             _refresh_messages(tx, proxy.id, proxy.holder_person, "proxy-ballot")
             _refresh_messages(tx, proxy.id, proxy.lodged_by, "proxy-answered")
+            refresh_absence_warning(tx, proxy)
 
 
 def refresh_nomination_messages(tx: Transaction, nomination: Nomination) -> None:
@@ -52,6 +53,13 @@ def refresh_proxy_messages(tx: Transaction, proxy: LodgedProxy) -> None:
     """Update the messages that both people already have about a proxy. This sends nothing new."""
     _refresh_messages(tx, proxy.id, proxy.holder_person, "proxy-offer", "proxy-ballot")
     _refresh_messages(tx, proxy.id, proxy.lodged_by, "cover-requested", "proxy-answered")
+    refresh_absence_warning(tx, proxy)
+
+
+def refresh_absence_warning(tx: Transaction, proxy: LodgedProxy) -> None:
+    """Update any warning that the holder of a free proxy is away."""
+    if proxy.instruction is None:
+        _refresh_messages(tx, proxy.id, proxy.lodged_by, "proxy-at-risk")
 
 
 def _refresh_messages(tx: Transaction, request: str, person: str, *kinds: str) -> None:

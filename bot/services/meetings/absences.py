@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Refusal
+from bot.services.alternates.absent_holders import warn_of_absence, warn_of_missed_vote
 from bot.services.alternates.mandate_answers import end
 from bot.services.alternates.mandate_messages import tell_mandate
 from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, UNTIL_BACK, Span, read_span
@@ -90,6 +91,8 @@ class AbsenceRecorded:
     """The member gets a direct message about the request or apologies, which is updated as they change."""
     keeps_cover: bool = False
     """No cover was chosen, but a deputy or proxy was already in place for the meeting."""
+    has_warned_givers: bool = False
+    """Members whose free proxy this person holds between meetings were told of the absence."""
 
 
 class LaterStepRefusedError(Exception):
@@ -112,7 +115,7 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
         deputy: Nomination | Mandate | None = _find_deputy_for_vote(tx, command, target_id)
         steps = _run_vote_steps(tx, command, target_id, is_new=deputy is None)
     else:
-        request = _build_deputy_request(command, tx.now().astimezone(ZoneInfo(zone)).date().isoformat())
+        request = _build_deputy_request(tx, body, command)
         span = read_span(tx, body, request, tx.now(), standing=True)
         if isinstance(span, FieldErrors):
             return span
@@ -133,9 +136,20 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
         outcome = replace(outcome, is_covered=confirm_request(tx, body, result) or outcome.is_covered)
     if kind == MEETING:
         outcome = replace(outcome, keeps_cover=_replace_earlier_cover(tx, body, command, outcome.request))
+    outcome = replace(outcome, has_warned_givers=_warn_proxy_givers(tx, body, command))
     names = {person: user.name for person, user in tx.people([outcome.asked, outcome.chair]).items()}
     outcome = replace(outcome, has_message=outcome.has_message or bool(outcome.request))
     return replace(outcome, asked_name=names.get(outcome.asked, ""), chair_name=names.get(outcome.chair, ""))
+
+
+def _warn_proxy_givers(tx: Transaction, body: Body, command: ReportAbsence) -> bool:
+    """Warn those whose proxy the absent member holds, and return whether any were. Views alone are not an absence."""
+    kind, _, target_id = command.target.partition(":")
+    if kind == VOTE:
+        vote = tx.decision(target_id) if command.cover != NO_ONE else None
+        return vote is not None and warn_of_missed_vote(tx, vote, command.act.person)
+    span = read_span(tx, body, _build_deputy_request(tx, body, command), tx.now(), standing=True)
+    return isinstance(span, Span) and warn_of_absence(tx, body, command.act.person, span)
 
 
 def _replace_earlier_cover(tx: Transaction, body: Body, command: ReportAbsence, request: str) -> bool:
@@ -217,12 +231,13 @@ def _run_meeting_steps(
             yield note_self(tx, NoteSelf(act=act, meeting=meeting.meeting.id, state=PresenceState.APOLOGIES))
 
 
-def _build_deputy_request(command: ReportAbsence, today: str) -> NameAlternate:
+def _build_deputy_request(tx: Transaction, body: Body, command: ReportAbsence) -> NameAlternate:
     """Build the request for a deputy, for one meeting, for a period or as a standing deputy.
 
     A standing deputy starts at once, so a later first day makes it a period, which needs its last day.
     """
     meeting = command.target.partition(":")[2]
+    today = tx.now().astimezone(ZoneInfo(tx.terms(body.terms).time_zone)).date().isoformat()
     scope = MEETING if meeting else PERIOD
     if scope == PERIOD and command.cover == DEPUTY and not command.last:
         scope = UNTIL_BACK if command.until_back else STANDING if command.first <= today else PERIOD

@@ -70,6 +70,8 @@ class Absent:
     """Those who have this member's free proxy but have sent apologies, so that it is no cover."""
     proxy_givers: tuple[str, ...] = ()
     """Those whose free proxy this member holds."""
+    absent_deputies: tuple[str, ...] = ()
+    """The deputies who have sent apologies themselves. They are not among `alternates`."""
 
     @property
     def awaited(self) -> str:
@@ -85,6 +87,8 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
     free = [mandate for mandate in cover if mandate.kind is MandateKind.PROXY and mandate.instruction is None]
     unusable = [mandate for mandate in free if mandate.seat == seat and sent_apologies(tx, house, mandate.person)]
     named = [mandate for mandate in live if mandate.kind is MandateKind.ALTERNATE]
+    excused = tuple(mandate.person for mandate in named if sent_apologies(tx, house, mandate.person))
+    named = [mandate for mandate in named if mandate.person not in excused]
     accepted = [mandate for mandate in named if mandate.state is OfferState.ACCEPTED]
     return Absent(
         seat=seat,
@@ -94,6 +98,7 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
         proxy=any(mandate.kind is MandateKind.PROXY and mandate not in unusable for mandate in live),
         view=any(view.seat == seat for view in tx.views_shared(house.meeting.id)),
         absent_holders=tuple(mandate.person for mandate in unusable),
+        absent_deputies=excused,
         proxy_givers=tuple(m.given_by for m in free if m.holder == seat and m.state is OfferState.ACCEPTED),
     )
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.alternates.absent_holders import has_proxies_at_risk, warn_of_absence
 from bot.services.alternates.mandate_answers import MandateEnded, end, list_ending_with
 from bot.services.alternates.mandate_spans import PERIOD, UNTIL_BACK, Span, meet, read_span, span_of
 from bot.services.alternates.mandates import cannot_act, seat_in, start_cover
@@ -89,19 +90,27 @@ def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded |
     if isinstance(reason, FieldErrors):
         return reason
     meetings = [meeting for meeting in ahead if span.ends_at and meet(tx, span, Span(meeting=meeting.meeting.id))]
-    deputy = _choose_deputy(tx, body, seat, span, has_meetings=bool(meetings))
+    affects_others = bool(meetings) or has_proxies_at_risk(tx, body, command.member, span)
+    deputy = _choose_deputy(tx, body, seat, span, affects_others=affects_others)
     if isinstance(deputy, Finding):
         return FieldErrors(errors={"member": deputy})
 
     cover = start_cover(tx, body, _build_cover(tx, deputy, span)).mandate if deputy else ""
     for meeting in meetings:
         _send_apologies(tx, meeting, seat, command.member)
+    has_warned = warn_of_absence(tx, body, command.member, span)
     period = {name: at.isoformat() for name, at in (("begins_at", span.begins_at), ("ends_at", span.ends_at)) if at}
     facts = {"given_by": command.member, "person": deputy.person if deputy else "", "mandate": cover, **period}
     tx.log(body.id, "slack:absence:recorded", {**facts, "of_seat": seat, "reason": tx.text(reason)})
     _tell(tx, "absence-recorded", body, {**facts, "reason": reason})
     apologies = tuple(meeting.meeting.held_at for meeting in meetings)
-    return AbsenceRecorded(zone=terms.time_zone, asked=facts["person"], is_covered=bool(cover), apologies=apologies)
+    return AbsenceRecorded(
+        zone=terms.time_zone,
+        asked=facts["person"],
+        is_covered=bool(cover),
+        apologies=apologies,
+        has_warned_givers=has_warned,
+    )
 
 
 def _read_reason(typed: str) -> str | FieldErrors:
@@ -111,9 +120,9 @@ def _read_reason(typed: str) -> str | FieldErrors:
 
 
 def _choose_deputy(
-    tx: Transaction, body: Body, seat: str, span: Span, *, has_meetings: bool
+    tx: Transaction, body: Body, seat: str, span: Span, *, affects_others: bool
 ) -> Mandate | Finding | None:
-    """Return the member's first deputy who is free, None if only apologies can be sent, or why nothing can be."""
+    """Return the member's first deputy who is free, None if others only need telling, or why there is nothing to do."""
     own = [mandate for mandate in list_current_cover(tx, body.id) if mandate.seat == seat]
     if any(mandate.begins_at and meet(tx, span_of(mandate), span) for mandate in own):
         return Finding(code="absent-already-covered", met=False, reading="entry")
@@ -122,7 +131,7 @@ def _choose_deputy(
     deputy = next((mandate for mandate, obstacle in zip(named, obstacles, strict=True) if obstacle is None), None)
     if deputy is not None and deputy.person == tx.act.person:
         return Finding(code="absent-own-cover", met=False, reading="entry")
-    if deputy is None and not has_meetings:
+    if deputy is None and not affects_others:
         return next(iter(obstacles), Finding(code="absent-no-deputy", met=False, reading="entry"))
     return deputy
 

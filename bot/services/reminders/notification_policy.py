@@ -70,7 +70,7 @@ TABLE: tuple[Told, ...] = (
             *("deputy-voted", "absence-recorded", "cover-ended-by-officer", "standing-question"),
             *("ballot-void", "proxy-void", "alternate-ended", "mandate-ended", "conflict-ruled", "ruled-after-close"),
             *("item-ruled", "counted", "appointed", "body-joined", "appointment-over", "handover-answered"),
-            *("invitation-ended", "earlier-ruling", "rules-left"),
+            *("invitation-ended", "earlier-ruling", "rules-left", "proxy-at-risk", "proxy-period-at-risk"),
         ),
     ),
     Told(
@@ -187,7 +187,7 @@ TABLE: tuple[Told, ...] = (
         who="that member, anyone whose proxy they hold and, if the Chair is away, the person who will chair",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
-        kinds=("absent-asked", "chair-absent", "chair-handed", "view-given", "proxy-holder-away"),
+        kinds=("absent-asked", "chair-absent", "chair-handed", "view-given", "proxy-holder-away", "deputy-away"),
     ),
     Told(
         what="The secretary records a show of hands",

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel, Choice
+from bot.services.alternates.offers import refresh_absence_warning
 from bot.services.common.messages import notify, refresh_card, refresh_notification, refresh_receipt
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
@@ -76,6 +77,7 @@ def cast_for_proxy(tx: Transaction, command: CastForProxy) -> ProxyVoteCast | Re
             action_ts=command.act.action_ts,
         )
     )
+    refresh_absence_warning(tx, proxy)
     return _log_proxy_vote(tx, decision, vote, prior.choice if prior is not None and vote.live else None)
 
 

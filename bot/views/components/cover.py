@@ -83,10 +83,14 @@ def describe_not_covered(asked: str, names: Mapping[str, str], words: Words) -> 
 
 
 def list_proxy_warnings(absent: Absent, names: Mapping[str, str], words: Words) -> list[str]:
-    """Warn a member of each free proxy, given or held, that an absence from the meeting leaves uncast."""
+    """Warn a member of an absent deputy, and of each free proxy, given or held, that an absence leaves uncast."""
     return [
         words.say(key, who=own(names.get(other, ""), MAX_NAME_LENGTH) or person(other))
-        for key, people in (("absent-proxy-given", absent.absent_holders), ("absent-proxy-held", absent.proxy_givers))
+        for key, people in (
+            ("deputy-away", absent.absent_deputies),
+            ("absent-proxy-given", absent.absent_holders),
+            ("absent-proxy-held", absent.proxy_givers),
+        )
         for other in people[:MAX_ROWS]
     ]
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.in_person import find_needed_in_person
-from bot.services.people.proxy_notices import APOLOGIES, WARNINGS
+from bot.services.people.proxy_notices import APOLOGIES, EXPECTED, PRESENT, WARNINGS
 from bot.text import Words, body_words, holder_of, own, own_lines, person, strong
 from bot.views.components.blocks import (
     Block,
@@ -20,7 +20,7 @@ from bot.views.components.blocks import (
     section,
     top_text,
 )
-from bot.views.components.cover import describe_cover, list_proxy_warnings, render_cover_rows
+from bot.views.components.cover import MAX_NAME_LENGTH, describe_cover, list_proxy_warnings, render_cover_rows
 from bot.views.components.message_data import text_of
 from bot.views.meetings.items import item_title
 
@@ -80,7 +80,19 @@ def render_proxy_holder_away(brief: MeetingBrief, data: Data, words: Words) -> M
     """Tell a member that the holder of their proxy is missing a meeting, and what that means for their vote."""
     state = text_of(data, "state") or APOLOGIES
     lead = words.say(f"proxy-holder-{state}", who=holder_of(brief.terms, text_of(data, "seat"), words))
-    if state not in WARNINGS:
+    return _render_missing_cover(brief, data, words, lead)
+
+
+def render_deputy_away(brief: MeetingBrief, data: Data, words: Words) -> Message:
+    """Tell a member that the deputy who was to cover a meeting has sent apologies for it."""
+    keys = {APOLOGIES: "deputy-away", EXPECTED: "deputy-away-back", PRESENT: "deputy-away-back"}
+    who = own(text_of(data, "name"), MAX_NAME_LENGTH) or person(text_of(data, "who"))
+    lead = words.say(keys.get(text_of(data, "state") or APOLOGIES, "deputy-away-over"), who=who)
+    return _render_missing_cover(brief, data, words, lead)
+
+
+def _render_missing_cover(brief: MeetingBrief, data: Data, words: Words, lead: str) -> Message:
+    if (text_of(data, "state") or APOLOGIES) not in WARNINGS:
         return render_about_meeting(brief, words, lead, [])
     if brief.sitting.state not in ("called", "sitting"):
         return render_about_meeting(brief, words, lead, [_describe_state(brief, words)])

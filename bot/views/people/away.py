@@ -247,5 +247,6 @@ def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
         lines.append(words.say("away-chair-named", who=name_both_ways(outcome.chair, outcome.chair_name)[0]))
     lines += [words.say("away-views-sent")] if outcome.shared_views else []
     lines = lines or [words.say("away-nothing-to-miss")]
+    lines += [words.say("away-givers-warned")] if outcome.has_warned_givers else []
     lines[0] = strong(lines[0])
     return message(lines, [section(*lines)])

@@ -59,6 +59,7 @@ def render_absence_confirmation(outcome: AbsenceRecorded, words: Words) -> Messa
     if outcome.apologies:
         days = words.listing(words.due(held_at, outcome.zone) for held_at in outcome.apologies)
         lines.append(words.say("away-apologies-sent", days=days))
+    lines += [words.say("away-givers-warned")] if outcome.has_warned_givers else []
     return note(lines)
 
 
