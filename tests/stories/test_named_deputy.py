@@ -5,7 +5,7 @@ from __future__ import annotations
 from tests.databases import sqlite_url
 from tests.outside.phone import Phone
 from tests.stories.test_away import CHAIR, DEPUTY, HOLDER, MEMBER, away
-from tests.stories.workspace import open_workspace, shown
+from tests.stories.workspace import CHANNEL, open_workspace, shown
 
 __all__ = ["away"]
 SECRETARY = "U0SECRETARY"
@@ -60,6 +60,40 @@ async def test_commands_fill_in_the_form_and_do_nothing_until_it_is_sent(away):
     await away.send(MEMBER)
     await away.workspace.answer(DEPUTY, "Will you be Siân Maddocks’s deputy?", "mandate.accept")
     assert (await away.stored())["deputies"] == [(MEMBER, DEPUTY, "accepted")]
+
+
+async def test_an_absence_is_recorded_and_ended_by_command(away):
+    workspace, slack = away.workspace, away.slack
+    await away.enter(MEMBER, "/deputy")
+    await away.send(MEMBER, person=DEPUTY)
+    await workspace.answer(DEPUTY, "Will you be", "mandate.accept")
+    await away.enter(CHAIR, "/away @Siân")
+    assert away.presets(CHAIR)[2] == "proxy"
+    await away.enter(SECRETARY, "/away @Siân until 8 Dec")
+    await away.send(SECRETARY, reason="Unwell")
+    await workspace.told(MEMBER, "24 Nov to 8 Dec")
+    assert "You’re voting on behalf of" in await read_home(away, DEPUTY)
+    for typed in ("back", "I’m back", "Rwy’n ôl"):
+        await away.enter(MEMBER, f"/{typed}")
+        listed = [message for message in slack.messages(CHANNEL, MEMBER) if message["ephemeral"]][-1]
+        assert "away.back" in slack.actions(listed), typed
+    await slack.press(MEMBER, CHANNEL, listed["ts"], "away.back")
+    assert not slack.actions(await workspace.told(MEMBER, "The cover has since ended"))
+
+
+async def test_either_person_can_end_cover_for_one_vote(away):
+    workspace = away.workspace
+    await away.enter(MEMBER, "/deputy @Ffion")
+    await away.send(MEMBER)
+    await workspace.answer(DEPUTY, "Will you be", "mandate.accept")
+    await workspace.answer(MEMBER, "will vote on your behalf", "away.cancel")
+    await away.enter(MEMBER, "card")
+    await away.send(MEMBER)
+    await away.enter(DEPUTY, "/acting")
+    listed = await workspace.shown_privately(DEPUTY, away.decision.ref)
+    await away.slack.press(DEPUTY, CHANNEL, listed["ts"], "away.cancel")
+    await workspace.told(MEMBER, "Vote yourself, or ask someone else")
+    assert [state for _, _, state in (await away.stored())["deputies"]] == ["ended", "declined"]
 
 
 async def test_a_member_by_email_does_the_same_on_the_page(tmp_path):

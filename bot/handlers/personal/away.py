@@ -10,6 +10,7 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_decision_command
 from bot.handlers.core.typed_people import run_for_person
 from bot.handlers.personal.acting import refresh_list
+from bot.handlers.personal.officer_cover import open_for_typed_member
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
@@ -67,6 +68,8 @@ def _make_opener(kind: str = "", cover: str = "", *, names_target: bool = False)
         value = f"{kind}:{tap.value}" if names_target else "" if tap.value == "any" else tap.value
         target, body = (value, "") if ":" in value else (kind, value)
         typed = await read_typed(desk, tap, cover)
+        if typed.is_member and cover in ("", NO_ONE) and await open_for_typed_member(desk, tap, typed):
+            return None
         target = f"{VOTE}:{typed.vote}" if typed.vote else PERIOD if typed.is_period else target
         wanted = cover or (PROXY if typed.is_member or typed.instruction else "")
         query = AwayQuery(act=tap.act, channel=tap.channel, body=body, key=typed.key, target=target)
@@ -185,6 +188,7 @@ async def cancel_request(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def on_back(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(come_back, ComeBack(act=tap.act, mandate=tap.value))
+    await refresh_list(desk, tap)
     return None
 
 

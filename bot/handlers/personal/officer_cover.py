@@ -8,6 +8,7 @@ from bot.handlers.core.interactions import Interaction
 from bot.services.alternates.overview import ActingQuery, read_cover_list
 from bot.services.meetings.absences import AbsenceRecorded
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence
+from bot.services.read_models.typed_cover import TypedCover
 from bot.views.components import pages
 from bot.views.people.officer_cover import (
     END,
@@ -28,6 +29,15 @@ async def open_form(desk: HandlerContext, tap: Interaction) -> Answer:
         view = pages.page(words, "refusal", [words.say("ending-nothing" if tap.name == END else "absence-not-yours")])
     await desk.open_modal(tap, view)
     return None
+
+
+async def open_for_typed_member(desk: HandlerContext, tap: Interaction, typed: TypedCover) -> bool:
+    """Open Record absence if an officer with no vote to give away has named a member. Return whether it opened."""
+    brief = await desk.read(read_cover_list, ActingQuery(act=tap.act, channel=tap.channel, key=typed.key))
+    if brief is None or brief.seats or not brief.can_record:
+        return False
+    await desk.open_modal(tap, render_absence_form(brief, await desk.words(tap), typed))
+    return True
 
 
 async def submit_absence(desk: HandlerContext, tap: Interaction) -> Answer:

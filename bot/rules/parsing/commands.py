@@ -8,7 +8,8 @@ from bot.rules.parsing.references import telling
 _PUNCTUATION = " .,;:!?'\"`/*_~"
 _PHRASES = {
     "dates": ("next dates", "dyddiadau nesaf"),
-    "acting": ("who acts for whom", "pwy sy’n gweithredu dros bwy"),
+    "acting": ("who acts for whom", "pwy sy’n gweithredu dros bwy", "i'm back", "rwy'n ôl", "record absence"),
+    "away": ("i'm away",),
     "votes": ("my votes", "fy mhleidleisiau"),
     "interests": ("declared interests",),
     "alternate": ("name an alternate", "enwi dirprwy"),
@@ -17,7 +18,7 @@ _PHRASES = {
     "decisions": ("cofrestr",),
 }
 COMMAND_BY_PHRASE = {phrase: command for command, phrases in _PHRASES.items() for phrase in phrases}
-"""The labels that Home's buttons had in earlier releases, which could also be typed."""
+"""Button labels that can also be typed, including those that Home had in earlier releases."""
 _COMMAND_BY_CANCELLED = {
     **dict.fromkeys(("proxy", "deputy", "alternate", "cover", "procsi", "dirprwy"), "acting"),
     **dict.fromkeys(("away", "absence", "leave"), "away"),

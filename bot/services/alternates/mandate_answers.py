@@ -15,7 +15,7 @@ from bot.services.alternates.nominations import answer_with_naming
 from bot.services.alternates.offers import end_nomination, end_proxy
 from bot.services.common.cover import ENDED_ON_REQUEST, is_in_force, list_current_cover, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import refresh_card, refresh_receipt
+from bot.services.common.messages import notify_about_body, refresh_card, refresh_receipt
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
@@ -204,6 +204,9 @@ def end_for_later(
     tell_mandate(tx, "mandate-offer", body, ended, mandate.person, anew=True)
     if mandate.state is OfferState.ACCEPTED and mandate.recorded_by is None:
         tell_mandate(tx, "mandate-answered", body, ended, mandate.given_by, anew=True)
+    if mandate.recorded_by and (report := tx.parcel(f"absence-recorded:{mandate.id}:{mandate.given_by}")):
+        facts = {**report.data, "has_ended": True}
+        notify_about_body(tx, "absence-recorded", body, mandate.given_by, mandate.id, data=facts, anew=True)
     if mandate.change_offered:
         tell_mandate(tx, "standing-question", body, ended, mandate.given_by, anew=True)
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Capacity
+from bot.rules.facts.record import Capacity, Channel
 from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for, refresh_nomination_messages
 from bot.services.common.cover import list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
@@ -249,11 +249,15 @@ def _record_answer(tx: Transaction, decision: Decision, nomination: Nomination, 
 
 
 def cancel_nomination(tx: Transaction, command: CancelNomination) -> NominationAnswered | Refusal:
-    """Let a member withdraw their request to a deputy, until a vote has been cast for their seat."""
+    """Let a member withdraw their request, or a deputy hand back one vote, until a vote is cast for the seat."""
     nomination = tx.nomination(command.nomination)
     decision = tx.lock_decision(nomination.decision, exclusive=True) if nomination and nomination.decision else None
     nomination = tx.nomination(command.nomination)
-    if nomination is None or decision is None or nomination.nominated_by != command.act.person:
+    if nomination is None or decision is None:
+        return refuse_unknown("no-such-offer")
+    is_single = nomination.mandate is None and decision.channel is not Channel.MEETING
+    is_handed_back = is_single and nomination.person == command.act.person
+    if not is_handed_back and nomination.nominated_by != command.act.person:
         return refuse_unknown("no-such-offer")
     terms = tx.terms_on(decision)
     finding = check_timing("nomination", decision, tx.now()) or seat_settled(tx, decision, terms, nomination.seat)
@@ -261,8 +265,11 @@ def cancel_nomination(tx: Transaction, command: CancelNomination) -> NominationA
         finding = not_met(terms, "offer-ended", "alternates", state=nomination.state.value)
     if finding is not None:
         return refuse(tx, "nomination", finding, decision)
-    end_nomination(tx, decision, nomination, "cancelled")
-    refresh_card(tx, decision)
+    if is_handed_back:
+        _record_answer(tx, decision, nomination, accept=False)
+    else:
+        end_nomination(tx, decision, nomination, "cancelled")
+        refresh_card(tx, decision)
     return NominationAnswered(
         nomination=nomination.id, decision=decision.id, ref=decision.ref, seat=nomination.seat, accepted=False
     )

@@ -10,7 +10,7 @@ from bot.rules.facts.record import Channel
 from bot.services.alternates.candidates import People, candidates
 from bot.services.alternates.mandate_spans import MeetingLine, meetings_ahead
 from bot.services.alternates.mandates import seat_in
-from bot.services.common.cover import list_current_cover
+from bot.services.common.cover import is_in_force, list_current_cover
 from bot.services.common.looking import LIVE_OFFER_STATES, can_see_in_body
 from bot.services.common.permissions import check_role, check_timing, not_met
 from bot.services.common.roles import Role
@@ -51,6 +51,8 @@ class MandateLine:
     held_at: datetime | None
     returning: bool = False
     own: bool = False
+    is_away_now: bool = False
+    """It covers an absence that has begun."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -103,6 +105,8 @@ class ActingBrief:
     """The names of the people in the cover that is listed, by ID."""
     for_votes: tuple[VoteCoverLine, ...] = ()
     """The reader's own cover for single votes."""
+    held_for_votes: tuple[VoteCoverLine, ...] = ()
+    """The cover for single votes that the reader has accepted from others."""
     can_record: bool = False
     """The reader may record another member's absence."""
     endable: tuple[MandateLine | VoteCoverLine, ...] = ()
@@ -161,6 +165,7 @@ def read_cover_list(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
     return replace(
         brief,
         for_votes=tuple(own),
+        held_for_votes=tuple(line for line in for_votes if (line.person, line.state) == (person, OfferState.ACCEPTED)),
         can_record=check_role("absence-recording", roles, brief.terms) is None,
         endable=(*(_build_line(tx, replace(m, instruction=None)) for m in mandates), *deputies),
         names={**brief.names, **dict(brief.members), **{who: user.name for who, user in people.items()}},
@@ -222,6 +227,7 @@ def _build_line(tx: Transaction, mandate: Mandate, *, back: bool = False) -> Man
     return MandateLine(
         mandate=mandate,
         held_at=covered_meeting.held_at if covered_meeting else None,
+        is_away_now=mandate.state is OfferState.ACCEPTED and bool(mandate.begins_at) and is_in_force(mandate, tx.now()),
         returning=present.get(mandate.seat) == mandate.person,
     )
 

@@ -266,6 +266,6 @@ def _tell(tx: Transaction, kind: str, body: Body, facts: dict[str, str]) -> None
     second = next((officer for officer in officers if officer and officer not in people.values()), "")
     names = {key: user.name if (user := tx.person(person)) else "" for key, person in people.items()}
     data = {**facts, **names, "by": tx.act.person, "body": body.name, "body_id": body.id, "zone": terms.time_zone}
-    about = tx.new_id()
+    about = facts.get("mandate") or tx.new_id()
     for person in filter(None, (facts["given_by"], second)):
         notify_about_body(tx, kind, body, person, about, data={**data, "to": person})

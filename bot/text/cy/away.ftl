@@ -145,6 +145,7 @@ naming-votes = { $count ->
     [one] Dirprwyo yn y bleidlais agored hefyd
    *[other] Dirprwyo yn y pleidleisiau agored hyn hefyd
  }
+naming-votes-hint = Os ticiwch hyn, gofynnir iddynt bleidleisio yn eich lle.
 named-ask = Fyddwch chi’n { MEDDAL($alternate) } ar ran { $member }?
 named-effect = Cewch wybod bob tro y bydd { $first } yn absennol, a gallwch wrthod.
 named-held = Mae { $member } wedi eich enwi’n { MEDDAL($alternate) }.
@@ -188,6 +189,7 @@ officer-reason = Rheswm
 absence-not-yours = Ni allwch gofnodi absenoldeb yn y pwyllgor hwn. Gofynnwch i’r ysgrifennydd.
 absence-done = Rydych wedi cofnodi’r absenoldeb.
 absence-covered = Bydd { $who } yn dirprwyo.
+absence-cover-ended = Mae’r trefniant wedi dod i ben ers hynny.
 absence-uncovered = Ni fydd neb yn dirprwyo.
 absence-recorded = Mae { $by } wedi cofnodi bod { $member } yn absennol.
     .own = Mae { $by } wedi cofnodi eich bod yn absennol.

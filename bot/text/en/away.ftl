@@ -145,6 +145,7 @@ naming-votes = { $count ->
     [one] Also cover the open vote
    *[other] Also cover these open votes
  }
+naming-votes-hint = If ticked, they’re asked to vote instead of you.
 named-ask = Will you be { $member }’s { $alternate }?
 named-effect = You’ll be told each time { $first } is away, and can decline.
 named-held = You’re { $member }’s named { $alternate }.
@@ -188,6 +189,7 @@ officer-reason = Reason
 absence-not-yours = You can’t record an absence in this committee. Ask its secretary.
 absence-done = Absence recorded.
 absence-covered = { $who } will deputise.
+absence-cover-ended = The cover has since ended.
 absence-uncovered = No one will deputise.
 absence-recorded = { $by } has recorded that { $member } is away.
     .own = { $by } has recorded that you’re away.

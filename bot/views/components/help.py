@@ -150,6 +150,7 @@ MEANT = {
     **dict.fromkeys(("why", "result"), "explain"),
     **dict.fromkeys(("propose", "poll"), "open"),
     **dict.fromkeys(("cymraeg", "welsh", "english"), "language"),
+    **dict.fromkeys(("back", "absence", "cover"), "acting"),
     "action": "actions",
     "amend": "status",
     "delegate": "away",

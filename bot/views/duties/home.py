@@ -23,7 +23,7 @@ from bot.views.components.blocks import (
 from bot.views.components.cover import describe_cover, render_cover_rows
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import count_turnout
-from bot.views.decisions.titles import by_names
+from bot.views.decisions.titles import by_names, sitting
 from bot.views.decisions.translation import read_in
 from bot.views.decisions.vote_blocks import format_title, render_vote
 from bot.views.duties.buttons import render_remind_button, render_row_button
@@ -103,7 +103,9 @@ def _render_to_do(brief: HomeBrief, words: Words, *, several: bool) -> list[Bloc
     for line in (line for line in tasks if line in chosen):
         if line is vote and brief.vote is not None:
             committee = own(line.body.name, MAX_COMMITTEE_LENGTH) if several else ""
-            blocks += render_vote(read_in(brief.vote, words), words, committee, live=True)
+            seats = brief.vote.reader.acting_for if brief.vote.reader else ()
+            on_behalf = [words.say("request-as-deputy", seat=sitting(brief.vote, seat, words)) for seat in seats]
+            blocks += render_vote(read_in(brief.vote, words), words, committee, *on_behalf, live=True)
         else:
             blocks.append(_render_task(line, words, several=several))
     if "accessory" in blocks[0]:

@@ -87,7 +87,13 @@ def render_naming_form(away: AwayBrief, words: Words, entered: Mapping[str, str]
     votes = [(vote.id, own(vote.title, MAX_TITLE), "") for vote in away.absences if vote.kind == VOTE]
     if votes and away.terms.alternates is not None and away.terms.alternates.votes:
         label = words.say("naming-votes", count=len(votes))
-        also = Field(name="votes", label=label, optional=True, action=f"votes.{away.body.id}")
+        also = Field(
+            name="votes",
+            label=label,
+            hint=words.say("naming-votes-hint"),
+            optional=True,
+            action=f"votes.{away.body.id}",
+        )
         blocks.append(form.ticked(also, votes, entered=entered.get("votes", "").split(",")))
     title, submit = words.say("naming-title", **own_words), words.say("away-submit-deputy", **own_words)
     return form.modal(NAMING, title, blocks, submit=submit, close=words.say("close-form"), about=away.body.id)

@@ -8,6 +8,7 @@ from bot.services.alternates.overview import ActingBrief, MandateLine, VoteCover
 from bot.services.common.fields import REASON_LIMIT
 from bot.services.meetings.absences import AbsenceRecorded
 from bot.services.read_models.decision import DecisionBrief
+from bot.services.read_models.typed_cover import TypedCover
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, message, note, quote, rich, section
@@ -20,11 +21,12 @@ RECORD, END = "absence.record", "cover.end"
 MAX_COMMITTEE, MAX_NAME, MAX_RADIO_BUTTONS = 100, 25, 10
 
 
-def render_absence_form(brief: ActingBrief, words: Words) -> Block:
+def render_absence_form(brief: ActingBrief, words: Words, typed: TypedCover | None = None) -> Block:
+    typed = typed or TypedCover()
     blocks = [
-        form.one_of(question("member", "absence-member", words), brief.members),
-        form.day(question("first", "away-from", words, optional=True)),
-        form.day(question("last", "absence-to", words, optional=True)),
+        form.one_of(question("member", "absence-member", words), brief.members, entered=typed.person),
+        form.day(question("first", "away-from", words, optional=True), entered=typed.first),
+        form.day(question("last", "absence-to", words, optional=True), entered=typed.last),
     ]
     return _render_form(RECORD, words.say("button-record-absence"), blocks, brief, words)
 
@@ -77,6 +79,8 @@ def absence_recorded(_brief: DecisionBrief | None, data: Data, words: Words) -> 
         span(words, text_of(data, "zone") or HOME_ZONE, None, begins, ends),
         _describe_deputy(_read_names(data)["who"] if mandate else "", words),
     ]
+    if data.get("has_ended"):
+        return _render_report("absence-recorded", data, words, [notes[0], words.say("absence-cover-ended")], None)
     return _render_report("absence-recorded", data, words, notes, back_button(mandate, words) if mandate else None)
 
 

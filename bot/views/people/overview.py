@@ -17,7 +17,7 @@ from bot.views.components.blocks import (
     section,
     select_menu,
 )
-from bot.views.components.cover import describe_scope, end_button, end_label, remove_button
+from bot.views.components.cover import back_button, describe_scope, end_button, end_label, remove_button
 from bot.views.people.names import name_both_ways
 
 if TYPE_CHECKING:
@@ -45,9 +45,10 @@ def acting(brief: ActingBrief, words: Words) -> Message:
             blocks.append(section(words.say("return-asked-between"), accessory=rejoin))
         lines += [lead, *details]
     blocks += [_render_vote_cover(brief, cover, words) for cover in brief.for_votes[:MAX_MANDATES]]
+    blocks += [_render_held_vote(brief, cover, words) for cover in brief.held_for_votes[:MAX_MANDATES]]
     own_ids = {line.mandate.id for _, line in mine}
     others = [_describe_other(brief, line, words) for line in brief.named if line.mandate.id not in own_ids]
-    if not (mine or others or brief.for_votes):
+    if not (mine or others or brief.for_votes or brief.held_for_votes):
         others = [words.say("acting-none", **body_words(brief.terms))]
     blocks += [section(*others[start : start + MAX_OTHERS]) for start in range(0, len(others), MAX_OTHERS)]
     blocks += _render_buttons(brief, words)
@@ -63,6 +64,7 @@ def _render_buttons(brief: ActingBrief, words: Words) -> list[Block]:
     )
     own_words = body_words(brief.terms)
     row = [button(action, words.say(key, **own_words), brief.body.id) for action, key, applies in offered if applies]
+    row = [*[back_button(line.mandate.id, words) for line in brief.given if line.own and line.is_away_now][:1], *row]
     if others := [button("acting.show", words.called(own(name, 60)), ident) for ident, name in brief.committees]:
         row.append(select_menu(words.say("acting-other-committee"), *others[:MAX_COMMITTEES]))
     return [actions(f"{BUTTONS}{brief.body.id}", *row)] if row else []
@@ -75,6 +77,14 @@ def _render_vote_cover(brief: ActingBrief, cover: VoteCoverLine, words: Words) -
     cancel = row_button("away.cancel", key, f"{kind}:{cover.id}", cover.ref, words)
     state = words.say("acting-state-offered") if cover.state == "offered" else ""
     return section(strong(lead), words.say("away-vote", title=cover.ref), state, accessory=cancel)
+
+
+def _render_held_vote(brief: ActingBrief, cover: VoteCoverLine, words: Words) -> Block:
+    who = name_both_ways(cover.member, brief.names.get(cover.member, ""))[0]
+    lead = words.say(f"acting-held-{cover.kind}", who=who, **body_words(brief.terms))
+    end = row_button("away.cancel", "button-mandate-end", f"nomination:{cover.id}", cover.ref, words)
+    can_end = cover.kind == "alternate" and not cover.is_cast
+    return section(strong(lead), words.say("away-vote", title=cover.ref), accessory=end if can_end else None)
 
 
 def _describe_own(brief: ActingBrief, line: MandateLine, side: str, words: Words) -> list[str]:

@@ -7,10 +7,13 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, own, own_lines, spoken, strong
 from bot.views.components.blocks import (
+    Block,
     Message,
+    actions,
     note,
     quote,
     rich,
+    row_button,
 )
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
@@ -73,12 +76,23 @@ def alternate_answered(brief: DecisionBrief, data: Data, words: Words) -> Messag
         return _ask_deputy_to_vote(brief, offer, words)
     who = by_names(brief, [offer.person if offer else text_of(data, "person")], words)
     if accepted:
-        return render_notice(brief, words, [_describe_deputy(brief, offer, who, words)])
+        return render_notice(
+            brief, words, [_describe_deputy(brief, offer, who, words)], *_offer_to_end(brief, offer, words)
+        )
     is_barred = offer is not None and member_barred(brief, offer.seat)
     advice = words.say("cover-ask-another" if is_barred else "cover-vote-or-ask")
     return render_notice(
         brief, words, [words.say("cover-deputy-declined", who=who), advice if _is_unvoted(brief) else ""]
     )
+
+
+def _offer_to_end(brief: DecisionBrief, offer: Nomination | None, words: Words) -> list[Block]:
+    """Return the button with which a member takes back a vote that their deputy has not yet cast."""
+    if offer is None or offer.state != "accepted" or brief.channel == "meeting" or not _is_unvoted(brief):
+        return []
+    return [
+        actions("away", row_button("away.cancel", "button-mandate-end", f"nomination:{offer.id}", brief.ref, words))
+    ]
 
 
 def _is_unvoted(brief: DecisionBrief) -> bool:
