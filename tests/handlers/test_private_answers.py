@@ -101,8 +101,10 @@ async def test_no_answer_to_one_member_is_read_by_another(workspace):
         await asking.types(typed)
     await asking.looks_at_message("card", workspace.card(DENTAL))
     await asking.looks_at_home()
-    assert asking.wrong == []
-    assert asking.pressed >= LOOKS - LATER
+    secretary = Asking(workspace.slack, "U0SECRETARY", GP, LEAD)  # She has a choice of committees.
+    await secretary.types("acting")
+    assert asking.wrong == secretary.wrong == []
+    assert asking.pressed | secretary.pressed >= LOOKS - LATER
 
 
 async def test_nor_is_what_is_asked_of_a_meeting_and_a_decision_that_are_over(workspace):
