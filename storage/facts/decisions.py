@@ -212,3 +212,5 @@ class Nomination:
     """Whether the alternate has delegated authority, or None if the terms do not ask."""
     standing: bool | None = None
     """Whether the member is not away: the deputy is a standing one, or the member came to the meeting after all."""
+    had_voted: bool | None = None
+    """True if it ended after the deputy voted. They keep their place within any limit on the number of deputies."""

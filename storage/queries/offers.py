@@ -122,6 +122,9 @@ class OfferQueries(BallotQueries):
     def answer_nomination(self, nomination: str, state: OfferState, at: datetime) -> None:
         NOMINATIONS.update(self._link, self.team, nomination, {"state": state, "answered_at": at})
 
+    def mark_nomination_voted(self, nomination: str) -> None:
+        NOMINATIONS.update(self._link, self.team, nomination, {"had_voted": True})
+
     def attach_nomination(self, nomination: str, mandate: str) -> None:
         """Make a nomination for one vote part of a mandate, so that it is over when the mandate is."""
         NOMINATIONS.update(self._link, self.team, nomination, {"mandate": mandate})

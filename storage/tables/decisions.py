@@ -187,6 +187,7 @@ class Nominations(Row, table=True):
     mandate: str | None
     authority: bool | None
     standing: bool | None
+    had_voted: bool | None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("bodies", "body"),

@@ -70,6 +70,9 @@ def _refresh_messages(tx: Transaction, request: str, person: str, *kinds: str) -
 def end_nomination(tx: Transaction, decision: Decision, nomination: Nomination, why: str) -> None:
     """End a nomination and notify the alternate."""
     tx.answer_nomination(nomination.id, OfferState.ENDED, tx.now())
+    ballot = tx.live_ballot(decision.id, nomination.seat)
+    if ballot is not None and ballot.cast_by == nomination.person:
+        tx.mark_nomination_voted(nomination.id)
     data = {"nomination": nomination.id, "why": why}
     on_record = {**data, "of_seat": nomination.seat}
     tx.log(decision.body, "slack:alternate:ended", on_record, decision=decision.id)

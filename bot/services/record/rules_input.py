@@ -248,8 +248,11 @@ def build_alternates(facts: DecisionFacts, seats: frozenset[str], *, until: date
 
     Use the members' confirmations up to `until`, and leave out anyone whom the member denies sending.
     """
+    voters = {(ballot.seat, ballot.cast_by) for ballot in facts.ballots}
     named = dict.fromkeys(
-        nomination.seat for nomination in facts.nominations if nomination.state is OfferState.ACCEPTED
+        offer.seat
+        for offer in facts.nominations
+        if offer.state is OfferState.ACCEPTED or (offer.had_voted and (offer.seat, offer.person) in voters)
     )
     cleared, barred, possibly_barred = facts.cleared, facts.ruled.people, facts.unruled.people
     sent, sendings = facts.alternates, latest(facts.sendings, until)

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.meetings.coming_back import ComeBack, come_back
 from bot.views.decisions.readers import can_change_vote
-from tests.services.alternates.naming import end
+from tests.services.alternates.naming import answer, appoint, end, name
 from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.participation.test_declared_in_error import assert_verifies
 from tests.services.participation.test_deputies import MEMBER, go_away, register, remove
-from tests.services.world import COLLEAGUE, refused
+from tests.services.world import COLLEAGUE, OTHER, refused, terms_data
 
 
 async def cover_a_vote(world):
@@ -63,3 +65,21 @@ async def test_after_an_officer_ends_it_the_vote_cannot_be_changed_but_a_ruling_
     assert not can_change_vote(await world.brief(decision, COLLEAGUE))
     await rule(world, interest, Ruling.WITHDRAW)
     assert (await world.close(decision)).votes_for == 0
+
+
+async def test_a_cast_vote_keeps_its_place_within_a_limit_on_deputies_when_its_cover_is_ended(world, tmp_path):
+    terms = terms_data()
+    terms["alternates"] = {**terms["alternates"], "at_most": 1}
+    world.body = (await world.adopt(key="other", channel="C0OTHER", terms=terms)).body
+    await register(world)
+    decision, nomination = await cover_a_vote(world)
+    await world.vote(decision, COLLEAGUE, Choice.AGAINST)
+    world.now += timedelta(hours=1)
+    await remove(world, nomination)
+    await answer(world, await name(world, OTHER, by="gp", scope="open"), OTHER)
+    await world.vote(decision, OTHER)
+    closed = await world.close(decision)
+    assert (closed.votes_for, closed.votes_against) == (0, 1)
+    world.now += timedelta(days=1)
+    await appoint(world, "dental", COLLEAGUE)
+    await assert_verifies(world, tmp_path)
