@@ -216,12 +216,19 @@ class Parts:
 
     def _change_post(self, command: Any, *, is_leaving: bool) -> None:
         since = self._read_first_day(command.since)
+        if command.place.startswith("seat:") and self._is_meeting_under_way(command.body):
+            since = max(since, _read_last_day(self._now().astimezone(_ZONE).date().isoformat()))
         for post in self._posts:
             is_affected = command.person in {"", post.person} if is_leaving else not post.place.startswith("office:")
             if (post.body, post.place) == (command.body, command.place) and is_affected and post.begins <= since:
                 post.ends = min(post.ends, since)
         if not is_leaving:
             self._posts.append(Post(command.body, command.place, command.person, since, _read_last_day(command.until)))
+
+    def _is_meeting_under_way(self, body: str) -> bool:
+        """While one is, a seat does not change hands until the next day."""
+        started = (meeting for meeting in self.meetings.values() if meeting.body == body and meeting.ends == NEVER)
+        return any(self._now() <= meeting.begins + timedelta(hours=18) for meeting in started)
 
     def _record_meeting(self, name: str, command: Any, reply: Any) -> None:
         if name == "CallMeeting":
