@@ -103,7 +103,7 @@ def describe_news(kind: str, about: Subject, data: Data) -> str:
     if kind not in ASKED_AGAIN | TOLD_AGAIN or (message := render(kind, about, data, (words(),))) is None:
         return ""
     if kind in TOLD_AGAIN:
-        return message.text
+        return "" if data.get("has_ended") else message.text  # It is not news that cover has run its course.
     is_over = kind == "matter-told" and isinstance(about, DecisionBrief) and about.state is not DecisionState.OPEN
     is_over |= kind == "casting-request" and isinstance(about, DecisionBrief) and about.casting_voter is None
     is_asking = not is_over and any(block["type"] == "actions" for block in message.blocks)

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Channel
 from bot.services.alternates.offers import end_nomination, nominations_for, proxies_of
-from bot.services.common.cover import MEETING_LENGTH, lasts, list_cover_at, list_register
+from bot.services.common.cover import MEETING_LENGTH, lasts, list_cover_at, list_cover_moments, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_card
 from bot.services.interests.suggestions import suggest_to_alternate
@@ -167,8 +167,8 @@ def begin_mandates(tx: Transaction, command: BeginMandates) -> bool:
 
 
 def begun_since(tx: Transaction, body: str, since: datetime | None, now: datetime) -> bool:
-    """Return whether a period of cover has begun or ended, or a request has lapsed, between `since` and `now`."""
-    begun = (moment for moment in beginnings(tx, body) if moment <= now)
+    """Return whether a period of cover has begun, or any cover or request has expired, between `since` and `now`."""
+    begun = (moment for moment in list_cover_moments(tx, body) if moment <= now)
     return any(since is None or since < moment for moment in begun)
 
 

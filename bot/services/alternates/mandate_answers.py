@@ -13,7 +13,7 @@ from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.alternates.mandates import cannot_act, cannot_carry, put_into_effect
 from bot.services.alternates.nominations import answer_with_naming
 from bot.services.alternates.offers import end_nomination, end_proxy
-from bot.services.common.cover import ENDED_ON_REQUEST, is_in_force, list_current_cover, list_register
+from bot.services.common.cover import ENDED_ON_REQUEST, has_expired, is_in_force, list_current_cover, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify_about_body, refresh_card, refresh_receipt
 from bot.services.common.permissions import check_role, not_met
@@ -26,8 +26,6 @@ from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from datetime import datetime
-
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from storage.facts import Body, Decision, Nomination
@@ -85,9 +83,9 @@ def answer_mandate(tx: Transaction, command: AnswerMandate) -> MandateAnswered |
     if locked is None:
         return refuse_unknown("no-such-offer")
     mandate, body = locked
-    now, terms = tx.now(), tx.terms(body.terms)
+    terms = tx.terms(body.terms)
     roles = frozenset({Role.NOMINEE} if mandate.person == command.act.person else ())
-    finding = check_role("mandate-answer", roles, terms)
+    finding = check_role("mandate-answer", roles, terms) or _check_not_expired(tx, terms, mandate)
     if finding is None and mandate.presumed and mandate.state is OfferState.ACCEPTED and not command.accept:
         end(tx, body, mandate, ENDED_ON_REQUEST)
         return MandateAnswered(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, accepted=False)
@@ -96,7 +94,7 @@ def answer_mandate(tx: Transaction, command: AnswerMandate) -> MandateAnswered |
         code = "offer-ended" if ended else "already-answered"
         finding = not_met(terms, code, _get_rule_name(mandate), state=mandate.state.value)
     if finding is None and command.accept:
-        finding = _check_still_valid(tx, body, terms, mandate, now)
+        finding = _check_still_valid(tx, body, terms, mandate)
     if finding is not None:
         return refuse_in(tx, "mandate-answer", finding, body=body.id)
     return _record_answer(tx, body, mandate, command)
@@ -134,7 +132,7 @@ def end_mandate(tx: Transaction, command: EndMandate) -> MandateEnded | Refusal:
     gave = person in (mandate.given_by, tx.holders(body.id).get(mandate.seat))
     has_role = {Role.GRANTOR: gave, Role.NOMINEE: person == mandate.person}
     roles = frozenset(role for role, holds in has_role.items() if holds)
-    finding = check_role("mandate-end", roles, terms)
+    finding = check_role("mandate-end", roles, terms) or _check_not_expired(tx, terms, mandate)
     if finding is None and mandate.state not in LIVE_OFFER_STATES:
         finding = not_met(terms, "offer-ended", _get_rule_name(mandate), state=mandate.state.value)
     if finding is not None:
@@ -142,6 +140,15 @@ def end_mandate(tx: Transaction, command: EndMandate) -> MandateEnded | Refusal:
     for cover in list_ending_with(tx, mandate):
         end(tx, body, cover, ENDED_ON_REQUEST)
     return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat)
+
+
+def _check_not_expired(tx: Transaction, terms: Terms, mandate: Mandate) -> Finding | None:
+    """Return a finding if cover, or a request for it, can no longer be changed because its time is over."""
+    if mandate.state not in LIVE_OFFER_STATES or not has_expired(tx, mandate):
+        return None
+    if mandate.state is OfferState.OFFERED:
+        return not_met(terms, "offer-ended", _get_rule_name(mandate), state="over")
+    return not_met(terms, "cover-over", _get_rule_name(mandate))
 
 
 def list_ending_with(tx: Transaction, mandate: Mandate) -> list[Mandate]:
@@ -253,10 +260,8 @@ def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why:
         refresh_card(tx, decision)
 
 
-def _check_still_valid(tx: Transaction, body: Body, terms: Terms, mandate: Mandate, now: datetime) -> Finding | None:
+def _check_still_valid(tx: Transaction, body: Body, terms: Terms, mandate: Mandate) -> Finding | None:
     """Return why a mandate that was valid when offered can no longer be accepted, or None."""
-    if mandate.ends_at is not None and now >= mandate.ends_at:
-        return not_met(terms, "offer-ended", _get_rule_name(mandate), state="over")
     if tx.holders(body.id).get(mandate.seat) != mandate.given_by:
         return not_met(terms, "offer-ended", _get_rule_name(mandate), state="left")
     if mandate.kind is MandateKind.PROXY:

@@ -7,15 +7,21 @@ from typing import TYPE_CHECKING
 
 from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.mandate_spans import is_cut_short, span_of
-from bot.services.common.cover import has_lapsed, lasts, list_cover_requests, list_current_cover
+from bot.services.common.cover import has_lapsed, lasts, list_cover_requests, list_current_cover, list_past_cover
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_notices import day_before, refresh_chair_warning
 from bot.services.people.proxy_notices import update_proxy_notices
 from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
-    from storage.facts import Body, Mandate
+    from storage.facts import Body, Mandate, OutboxMessage
     from storage.transaction import Transaction
+
+_KINDS_WITH_BUTTONS = {
+    OfferState.ACCEPTED: ("mandate-offer", "mandate-answered", "absence-recorded"),
+    OfferState.DECLINED: ("mandate-answered",),
+    OfferState.ENDED: ("mandate-ended",),
+}
 
 
 def on_record(tx: Transaction, mandate: Mandate) -> dict[str, object]:
@@ -108,6 +114,33 @@ def retire_lapsed_requests(tx: Transaction, body_id: str) -> None:
         if body is not None:
             tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=True)
             refresh_mandate_messages(tx, body, mandate)
+
+
+def retire_past_cover(tx: Transaction, body: str, *, meeting: str = "", member: str = "") -> None:
+    """Update, once, each message that still offers to end or replace cover that is over. Nothing new is sent."""
+    retire_lapsed_requests(tx, body)
+    for mandate in list_past_cover(tx, body, meeting=meeting, member=member):
+        for sent in _list_sent(tx, mandate):
+            if not sent.data.get("has_ended"):
+                data = {**sent.data, "has_ended": True}
+                tx.post(sent.kind, body=body, to=sent.to, key=sent.key, data=data, share=True)
+
+
+def restore_cover_messages(tx: Transaction, body: Body, meeting: str) -> None:
+    """Show cover as current again, after a meeting whose date had passed is rescheduled."""
+    for mandate in list_current_cover(tx, body.id):
+        for sent in _list_sent(tx, mandate) if mandate.meeting == meeting else ():
+            if sent.data.get("has_ended"):
+                data = {**sent.data, **told_of(tx, body, mandate), "has_ended": False}
+                tx.post(sent.kind, body=body.id, to=sent.to, key=sent.key, data=data, share=True)
+
+
+def _list_sent(tx: Transaction, mandate: Mandate) -> list[OutboxMessage]:
+    keys = (
+        f"{kind}:{mandate.id}:{mandate.person if kind == 'mandate-offer' else mandate.given_by}"
+        for kind in _KINDS_WITH_BUTTONS.get(mandate.state, ())
+    )
+    return list(filter(None, map(tx.parcel, keys)))
 
 
 def offer_change(tx: Transaction, body: Body, mandate: Mandate) -> None:

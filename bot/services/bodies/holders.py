@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import begins
 from bot.rules.facts.record import Channel
+from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.bodies.handover_requests import refresh_handover_requests
 from bot.services.bodies.leavers import end_earlier_cover, end_leavers_cover
 from bot.services.common.messages import refresh_card, refresh_receipt
@@ -141,6 +142,8 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
     refresh_handover_requests(tx, appointment, has_successor=has_successor)
     reassign_proposals(tx, appointment.body, appointment.person)
     reassign_requests(tx, appointment.body, leaver=appointment.person, has_successor=has_successor)
+    if why != BY_TERMS:
+        retire_past_cover(tx, appointment.body, member=appointment.person)
     if not has_successor:  # A successor is asked on taking the place.
         forward_all_requests(tx, appointment.body)
 

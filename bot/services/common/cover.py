@@ -87,6 +87,28 @@ def list_cover_requests(tx: Transaction, body: str, *, lapsed: bool = False) -> 
     return [mandate for mandate in requests if has_lapsed(tx, mandate) == lapsed]
 
 
+def list_past_cover(tx: Transaction, body: str, *, meeting: str = "", member: str = "") -> list[Mandate]:
+    """Return cover in any state whose time is over or whose member has left, optionally for one meeting or member."""
+    return [
+        mandate
+        for mandate in tx.mandates_ever(body)
+        if meeting in ("", mandate.meeting) and member in ("", mandate.given_by)
+        if not is_current(tx, replace(mandate, state=OfferState.ACCEPTED))
+    ]
+
+
+def list_cover_moments(tx: Transaction, body: str) -> list[datetime]:
+    """Return when each accepted period begins, and when cover in any state expires."""
+    mandates = tx.mandates_ever(body)
+    covered = {mandate.meeting for mandate in mandates if mandate.meeting}
+    meetings = tx.meetings_ever(body) if covered else ()
+    return [
+        *(mandate.begins_at for mandate in mandates if mandate.begins_at and mandate.state is OfferState.ACCEPTED),
+        *(mandate.ends_at for mandate in mandates if mandate.ends_at),
+        *(meeting.held_at + MEETING_LENGTH for meeting in meetings if meeting.id in covered),
+    ]
+
+
 def list_asked_deputies(tx: Transaction, body: str) -> list[tuple[str, str]]:
     """Return (seat, person) for those asked to deputise, even for a time that is over, to suggest them again."""
     return [(mandate.seat, mandate.person) for mandate in tx.mandates(body, MandateKind.ALTERNATE)]
@@ -96,13 +118,18 @@ def is_current(tx: Transaction, mandate: Mandate) -> bool:
     """Return whether cover is accepted and not over, and its member is in post. It may still lie ahead."""
     if mandate.state is not OfferState.ACCEPTED or tx.holders(mandate.body).get(mandate.seat) != mandate.given_by:
         return False
+    return not has_expired(tx, mandate)
+
+
+def has_expired(tx: Transaction, mandate: Mandate) -> bool:
+    """Return whether the period or meeting that cover was for is over, whatever became of the cover."""
     if mandate.meeting is None:
-        return mandate.ends_at is None or tx.now() < mandate.ends_at
+        return mandate.ends_at is not None and mandate.ends_at <= tx.now()
     states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(mandate.body)}
     state = states.get(mandate.meeting, SittingState.CALLED)
     if state is not SittingState.CALLED:
-        return state is SittingState.SITTING
-    return any(meeting.id == mandate.meeting for meeting in tx.meetings(mandate.body, tx.now() - MEETING_LENGTH))
+        return state is not SittingState.SITTING
+    return all(meeting.id != mandate.meeting for meeting in tx.meetings(mandate.body, tx.now() - MEETING_LENGTH))
 
 
 def has_lapsed(tx: Transaction, mandate: Mandate) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, begin_mandates
-from bot.services.alternates.mandate_messages import retire_lapsed_requests
+from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.alternates.offers import end_nomination, end_proxy
 from bot.services.common.messages import notify, refresh_card
 from bot.services.people.on_decision import find_expired_mandate
@@ -30,7 +30,7 @@ def update_cover(tx: Transaction, command: BeginMandates) -> bool:
     begin_mandates(tx, command)
     for decision, nominations in ended:
         _ask_members_again(tx, decision, nominations)
-    retire_lapsed_requests(tx, command.body)
+    retire_past_cover(tx, command.body)
     forward_all_requests(tx, command.body)
     return True
 

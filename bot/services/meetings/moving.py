@@ -11,6 +11,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.invitations import retell_invited
+from bot.services.alternates.mandate_messages import restore_cover_messages
 from bot.services.common.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -242,6 +243,7 @@ def _apply_move(  # noqa: PLR0917 - the fields of one form
     tx.log(meeting.body.id, "slack:meeting:moved", {**data, "reason": tx.text(reason)})
     if had_notice:
         take_back_notice(tx, meeting)
+    restore_cover_messages(tx, meeting.body, meeting.meeting.id)
     announce_at(tx, "meeting-moved", meeting, move_id, moving=move_id)
     guests = [invitation.person for invitation in tx.invitations(meeting.meeting.id)]
     for person in dict.fromkeys((*noticed(tx, meeting), *guests)):

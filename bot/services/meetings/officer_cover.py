@@ -11,7 +11,7 @@ from bot.services.alternates.mandate_spans import PERIOD, UNTIL_BACK, Span, meet
 from bot.services.alternates.mandates import cannot_act, seat_in, start_cover
 from bot.services.alternates.offers import end_nomination
 from bot.services.alternates.overview import list_officer_roles
-from bot.services.common.cover import ENDED_ON_REQUEST, lasts, list_current_cover
+from bot.services.common.cover import ENDED_ON_REQUEST, has_expired, lasts, list_current_cover
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify_about_body, refresh_card, refresh_receipt
@@ -190,7 +190,7 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate) -> Finding | Non
     meeting, terms = lock_running_meeting(tx, body.id), tx.terms(body.terms)
     tx.lock_mandates(body.id)
     mandate = tx.mandate(mandate.id) or mandate
-    if mandate.state not in LIVE_OFFER_STATES:
+    if mandate.state not in LIVE_OFFER_STATES or has_expired(tx, mandate):
         return not_met(terms, "cover-over", "alternates")
     ending = list_ending_with(tx, mandate)
     if meeting is not None and not any(_applies_at(meeting, cover) for cover in ending):

@@ -15,6 +15,7 @@ from bot.services.agenda.items import AFTER_A_VOTE, note_outcome
 from bot.services.agenda.leftovers import next_agenda
 from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
 from bot.services.agenda.unfinished import is_unfinished
+from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.files import Wanted, send_file
 from bot.services.common.permissions import not_met
@@ -263,6 +264,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
 def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> None:
     """Post a summary in the channel, announce the draft minutes, and send the secretariat the minutes as files."""
     announce_at(tx, "meeting-over", meeting)
+    retire_past_cover(tx, meeting.body.id, meeting=meeting.meeting.id)
     redraw_item_requests(tx, meeting)
     secretariat = tx.officers(meeting.body.id, SECRETARIAT)
     for person in dict.fromkeys((closer, *secretariat)):

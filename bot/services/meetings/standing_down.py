@@ -9,6 +9,7 @@ from bot.rules.conduct.meetings import may_stand_down, stands_down
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.agreement import redraw_questions
 from bot.services.agenda.coming import update_agendas
+from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
@@ -92,6 +93,7 @@ def _cancel_meeting(tx: Transaction, meeting: MeetingFacts, required: tuple[str,
     announce_at(tx, "meeting-stood-down", meeting)
     show_as_over(tx, meeting)
     redraw_questions(tx, meeting)
+    retire_past_cover(tx, meeting.body.id, meeting=meeting.meeting.id)
     redraw_item_requests(tx, meeting)
     guests = (invitation.person for invitation in tx.invitations(meeting.meeting.id))
     for person in dict.fromkeys((*noticed(tx, meeting), *guests)):

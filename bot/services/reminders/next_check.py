@@ -13,9 +13,10 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.dates import later
 from bot.services.agenda.coming import has_outdated_agendas
 from bot.services.agenda.guests import SettleGuests, guests_due
-from bot.services.alternates.applied_mandates import beginnings, begun_since
+from bot.services.alternates.applied_mandates import begun_since
 from bot.services.bodies.holders import SettlePlaces, next_change
 from bot.services.bodies.terms_versions import changes_due
+from bot.services.common.cover import list_cover_moments
 from bot.services.deadlines.vetoes import veto_over
 from bot.services.decisions.casting_vote import is_tie_due
 from bot.services.decisions.closing import CloseEarly, may_close_now
@@ -209,7 +210,7 @@ def _list_check_times(
     yield from (compute_notice_time(tx.terms(body.terms), meeting) for meeting in list_coming_meetings(tx, body.id))
     yield from (at for at, _ in mornings_before(tx, body, now))
     yield from (version.holds_from for version in tx.versions(body.id))
-    yield from beginnings(tx, body.id)
+    yield from list_cover_moments(tx, body.id)
     zone = ZoneInfo(tx.terms(body.terms).time_zone)
     yield next_change(tx, body, zone, now)
     yield next_yearly(tx, body, now)

@@ -38,6 +38,8 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Ask someone to be a deputy or proxy, or show how the request stands."""
     kind, state, facts = _get_kind(data), text_of(data, "state"), _read_facts(data)
     subject = _describe_mandate(data, words)
+    if data.get("has_ended"):
+        return _render_expired(data, "held", words)
     if data.get("only_when_away") and state in ("offered", "accepted"):
         return _render_naming(data, words)
     if kind == "proxy":
@@ -59,6 +61,11 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         notes = [words.say("cover-presumed"), *_describe_authority(data, words)]
         return render_outcome(outcome, subject, notes, actions("mandate", decline))
     return render_outcome(outcome, subject, _describe_authority(data, words), _render_end_row(data, "held", words))
+
+
+def _render_expired(data: Data, side: str, words: Words) -> Message:
+    outcome = words.say(f"mandate-{_get_kind(data)}-ended-{side}", **_read_facts(data))
+    return render_outcome(outcome, _describe_mandate(data, words), [words.say("mandate-votes-count")])
 
 
 def _render_naming(data: Data, words: Words) -> Message:
@@ -129,6 +136,8 @@ def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     subject = _describe_mandate(data, words)
     if state == "ended":
         return render_outcome(words.say(f"mandate-{kind}-ended-given", **facts), subject)
+    if state == "accepted" and data.get("has_ended"):
+        return _render_expired(data, "given", words)
     if state != "declined":
         key = "named-given" if data.get("only_when_away") else f"mandate-{kind}-accepted"
         notes = _describe_authority(data, words) or [words.say(f"{key}.note")]
@@ -142,7 +151,7 @@ def _render_ask_another(data: Data, words: Words) -> list[Block]:
     target = f"meeting:{meeting}" if meeting else text_of(data, "body_id")
     action = "acting.name" if _get_kind(data) == "alternate" else "acting.proxy"
     again = button("deputy.name" if data.get("only_when_away") else action, words.say("button-ask-another"), target)
-    return [actions("mandate", again)] if target else []
+    return [actions("mandate", again)] if target and not data.get("has_ended") else []
 
 
 def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
