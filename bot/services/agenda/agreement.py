@@ -24,23 +24,27 @@ def ask_setters(tx: Transaction, house: MeetingFacts, about: str) -> None:
 
     While one late item awaits their answer, all later ones share a single message, which is updated.
     """
-    first = next((item.id for item in proposed(tx, house) if item.late), about)
     for person in setters(house):
-        if first == about:
-            tell_at(tx, "agenda-asked", house, person, f"{house.meeting.id}:{about}", item=about)
-        else:
-            retell_at(tx, "agenda-asked", house, person, f"{house.meeting.id}:{first}{SINCE}", after=first)
+        ask_setter(tx, house, about, person)
+
+
+def ask_setter(tx: Transaction, meeting: MeetingFacts, about: str, person: str) -> None:
+    first = next((item.id for item in proposed(tx, meeting) if item.late), about)
+    if first == about:
+        tell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{about}", item=about)
+    else:
+        retell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{first}{SINCE}", after=first)
 
 
 def setters(house: MeetingFacts) -> tuple[str, ...]:
     """Return the people who set the agenda: those named in the terms, or else the Chair.
 
-    If the Chair may not set this kind of meeting's agenda, return the members who may.
+    A vacant chair passes to the next who may preside. If they may not set this agenda, return the members who may.
     """
     terms, kind = house.terms, house.meeting.kind
     seats = sets_agenda(terms)
     if not seats:
-        chair = terms.may_preside[:1]
+        chair = tuple(seat for seat in terms.may_preside if house.holders.get(seat))[:1]
         allowed = tuple(seat.id for seat in terms.seats if may_set_agenda(terms, by=seat.id, kind=kind).met)
         seats = allowed if allowed and set(chair).isdisjoint(allowed) else chair
     return tuple(dict.fromkeys(person for seat in seats if (person := house.holders.get(seat)) is not None))
@@ -58,8 +62,10 @@ def asked_about(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
 
 def redraw_questions(tx: Transaction, house: MeetingFacts) -> None:
     """Refresh the requests for agreement that were sent to those who set the agenda, once they are answered."""
+    chairs = filter(None, map(house.holders.get, house.terms.may_preside))  # They are asked during a vacancy.
+    people = dict.fromkeys((*setters(house), *chairs))
     for about in asked_about(tx, house):
-        for person in setters(house):
+        for person in people:
             tx.redraw(key=f"agenda-asked:{about}:{person}")
 
 

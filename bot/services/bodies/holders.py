@@ -16,6 +16,7 @@ from bot.services.bodies.leavers import end_earlier_cover, end_leavers_cover
 from bot.services.common.messages import refresh_card, refresh_receipt
 from bot.services.decisions.proposals import reassign_proposals
 from bot.services.decisions.successors import reseat_interests
+from bot.services.meetings.agreement_requests import forward_agreement_requests
 from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_hours import dispersed
@@ -142,6 +143,7 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
     refresh_handover_requests(tx, appointment, has_successor=has_successor)
     reassign_proposals(tx, appointment.body, appointment.person)
     reassign_requests(tx, appointment.body, leaver=appointment.person, has_successor=has_successor)
+    forward_agreement_requests(tx, appointment, has_successor=has_successor)
     if why != BY_TERMS:
         retire_past_cover(tx, appointment.body, member=appointment.person)
     if not has_successor:  # A successor is asked on taking the place.
@@ -269,6 +271,7 @@ def _take_place(tx: Transaction, appointment: Appointment) -> None:
     reassign_requests(tx, appointment.body)
     reassign_proposals(tx, appointment.body, appointment.person)
     refresh_handover_requests(tx, appointment)
+    forward_agreement_requests(tx, appointment)
 
 
 def redraw_for(tx: Transaction, of: str, person: str) -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.text import Words, linked, own, own_lines, person, strong
 from bot.views.components.blocks import (
@@ -133,6 +132,8 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Ask one of the people who set the agenda to agree it, or to agree a late item."""
     if over := {"stood-down": "headline-cancelled", "closed": "headline-closed"}.get(brief.sitting.state):
         return render_message(brief, words, words.say(over))
+    if brief.reader is not None and brief.reader.may_agree is False:
+        return render_message(brief, words, words.say("handover-moved"))
     late = next((item for item in brief.items if item.item.id == text_of(data, "item")), None)
     if late is None and (first := text_of(data, "after")):
         return _ask_about_late_items(brief, first, words)
@@ -141,7 +142,7 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         facts.append(item_now(late.item, brief, words))
         return render_message(brief, words, words.say("headline-late-settled"), facts, title=title)
     is_awaited = brief.reader is None or brief.reader.sets_agenda
-    if not (is_awaited if sets_agenda(brief.terms) else needs_agreement(brief)):
+    if not (is_awaited if brief.agenda_waits else needs_agreement(brief)):
         return render_message(brief, words, words.say("agenda-agreed-by-you"), facts, title=title)
     renamed = [item for item in brief.items if item.item.proposed_title and item.item.state == "accepted"]
     facts += [line for item in renamed for line in (strong(item_title(item, words)), describe_new_title(item, words))]

@@ -26,6 +26,8 @@ def stand_down_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         return stood_down(brief, data, words)
     if brief.sitting.state != "called":
         return render_message(brief, words, words.say("headline-not-cancelled"))
+    if brief.reader is not None and not brief.reader.stands_down:
+        return render_message(brief, words, words.say("stand-down-asked-done"))
     agree = button("meeting.agree-stand-down", words.say("button-agree-stand-down"), brief.meeting.id)
     reason = own(brief.sitting.reason, 500)
     return render_message(brief, words, words.say("headline-agree-cancel"), (), [agree], quoted=reason)

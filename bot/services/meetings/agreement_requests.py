@@ -1,0 +1,65 @@
+"""Pass requests to agree an agenda or a cancellation to those who can answer, when a seat changes hands."""
+
+from __future__ import annotations
+
+from bot.rules.conduct.meetings import sets_agenda, stands_down
+from bot.services.agenda.agenda import agenda_waits_for
+from bot.services.agenda.agreement import (
+    ask_setter,
+    asked_about,
+    get_change_time,
+    has_unagreed_changes,
+    proposed,
+    setters,
+)
+from bot.services.common.cover import MEETING_LENGTH
+from bot.services.meetings.standing_down import agreed_to_stand_down
+from bot.services.people.at_meeting import load_meeting, tell_at
+from bot.services.people.meeting_facts import MeetingFacts
+from storage.facts import Appointment, PlaceKind, SittingState
+from storage.transaction import Transaction
+
+
+def forward_agreement_requests(tx: Transaction, changed: Appointment, *, has_successor: bool = False) -> None:
+    """Update the requests already sent, and ask whoever is now awaited. A successor is asked on taking the seat."""
+    for sitting in tx.sittings_at_hand(changed.body) if changed.kind is PlaceKind.SEAT else ():
+        is_open = sitting.state in (SittingState.CALLED, SittingState.SITTING)
+        if not is_open or (meeting := load_meeting(tx, sitting.meeting, lock=False)) is None:
+            continue
+        asked = _redraw_agenda_requests(tx, meeting, changed)
+        tx.redraw(key=f"stand-down-asked:{sitting.meeting}:{changed.person}")
+        if has_successor or meeting.meeting.held_at + MEETING_LENGTH <= tx.now():
+            continue
+        if has_unagreed_changes(tx, meeting) or (asked and sitting.agenda_agreed_at is None):
+            _ask_about_agenda(tx, meeting, asked)
+        if sitting.state is SittingState.CALLED and (agreed := agreed_to_stand_down(tx, meeting)):
+            for seat in stands_down(meeting.terms):
+                if seat not in agreed and (person := meeting.holders.get(seat)):
+                    tell_at(tx, "stand-down-asked", meeting, person)
+
+
+def _redraw_agenda_requests(tx: Transaction, meeting: MeetingFacts, changed: Appointment) -> set[str]:
+    """Update the requests to those who set the agenda or have held the seat, and return who has one."""
+    people = {post.person for post in tx.appointments(changed.body) if post.place == changed.place}
+    asked = set()
+    for about in asked_about(tx, meeting):
+        for person in sorted({*people, *setters(meeting)}):
+            if tx.posted_at(key := f"agenda-asked:{about}:{person}") is not None:
+                tx.redraw(key=key)
+                asked.add(person)
+    return asked
+
+
+def _ask_about_agenda(tx: Transaction, meeting: MeetingFacts, already_asked: set[str]) -> None:
+    """If a vacancy leaves no one awaited, those who have agreed are asked to confirm, which sends the agenda."""
+    missing, late = agenda_waits_for(tx, meeting), [item for item in proposed(tx, meeting) if item.late]
+    must_confirm = not missing and bool(sets_agenda(meeting.terms))
+    changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
+    for person in setters(meeting):
+        if missing and set(missing).isdisjoint(meeting.seats_of(person)):
+            continue
+        if late and not must_confirm:
+            for item in late:
+                ask_setter(tx, meeting, item.id, person)
+        elif must_confirm or person not in already_asked:
+            tell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{changed_at.isoformat()}")
