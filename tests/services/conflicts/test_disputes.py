@@ -121,16 +121,14 @@ async def test_nobody_is_asked_any_more_to_sign_or_ratify_it(world):
     assert (await world.ask(home_of, HomeQuery, SIGNATORY)).waits == ()
 
 
-async def test_what_was_sent_to_ask_for_it_is_drawn_anew(world, monkeypatch):
+async def test_what_was_sent_to_ask_for_it_is_drawn_anew(world):
     decision = await closed(world, SEATS[:9])
     assert await prompted(world, MEETING) == 1
-    drawn = []
-    monkeypatch.setattr("storage.transaction.Transaction.redraw", lambda _tx, **what: drawn.append(what.get("key")))
+    keys = [message["key"] for message in await world.parcels() if message["to"]]
+    before = await world.look(lambda tx: [tx.parcel(key) for key in keys])
     await objects(world, decision, SEATS[0])
-    kinds = {key.partition(":")[0] for key in drawn}
-    assert kinds == {"signature-request", "ratification-prompt", "result-notice"}
-    sent = {parcel["key"] for parcel in await world.parcels()}
-    assert set(drawn) <= sent
+    kinds = await world.look(lambda tx: {old.kind for old in before if tx.parcel(old.key).version > old.version})
+    assert kinds == {"signature-request", "ratification-prompt", "result-notice", "card", "result", "recorded-receipt"}
 
 
 async def test_a_decision_lost_by_votes_that_members_disown_is_disputed_too(world):
