@@ -180,6 +180,10 @@ async def _sign_and_ratify(workspace):
     await workspace.fill_in("U0LEAD", present=there, **{outcome: "votes"})
     assert "Who voted against?" in str(workspace.slack.view("U0LEAD"))
     await workspace.fill_in("U0LEAD", present=there, **{outcome: "votes"})
+    assert "Was this agreed by consensus?" in str(workspace.slack.view("U0LEAD"))  # Six votes are not 75%.
+    await workspace.fill_in(
+        "U0LEAD", present=there, **{outcome: "votes", outcome.replace("outcome", "was_consensus"): "by-consensus"}
+    )
     await workspace.said("Carried and final")
 
 
