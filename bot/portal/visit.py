@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from aiohttp import web
 
+from bot.handlers.core.pickers import find_deputy_committee
 from bot.portal import fields
 from bot.portal.blocks import Renderer
 from bot.portal.layout import LANGUAGE, render_page
@@ -22,6 +23,7 @@ from bot.services.bodies.known_people import LanguageQuery, language_of
 from bot.services.bodies.languages import ChooseLanguage, Language, choose_language
 from bot.services.common.files import FILE, forms_of, languages_of
 from bot.services.people.addresses import NamesQuery, read_names
+from bot.services.people.outside_people import OutsideQuery, list_barred_deputies
 from bot.services.web.own_messages import OwnMessageQuery, find_own_message
 from bot.services.web.parts import OwnQuery, list_offered_people
 from bot.text import words as get_words
@@ -164,6 +166,9 @@ class Visit:
                 read_names, NamesQuery(act=self.act, people=frozenset({*mentioned, *chosen}))
             )
         offered = dict(await self.desk.store.read(list_offered_people, OwnQuery(act=self.act))) if pickers else {}
+        if pickers and (body := find_deputy_committee(page.view)):
+            barred = await self.desk.store.read(list_barred_deputies, OutsideQuery(act=self.act, deputy_in=body))
+            offered = {person: name for person, name in offered.items() if person not in barred}
         page.people = list((offered | {person: names[person] for person in chosen}).items())
         renderer = Renderer(page=page, words=self.words, names=names, errors=errors or {})
         return render_page(renderer, self.visitor, self.home, notices, self.banner)

@@ -218,12 +218,15 @@ async def test_a_picker_gets_a_second_list_and_takes_exactly_one_person(workspac
     assert not (await name_deputy(workspace, "Ann Lee", "ann@example.org")).errors
     people = await list_outside(workspace)
     ann, nia = people["Ann Lee"], people[NIA]
-    await open_form(workspace, "U0GP", "alternate")
-    assert find_option(workspace, "U0GP", REQUIRED_LIST, "Ann Lee") == ann
+    for verb in ("away on leave", "alternate"):
+        await open_form(workspace, "U0GP", verb)
+        assert find_option(workspace, "U0GP", REQUIRED_LIST, "Ann Lee") == ann
+        assert nia not in str(workspace.slack.view("U0GP")), "Nia is a member"
     assert "Choose someone" in (await submit(workspace, "U0GP")).errors["person"]
-    both = await submit(workspace, "U0GP", **{"person": "U0ALTERNATE1", REQUIRED_LIST: nia})
+    both = await submit(workspace, "U0GP", **{"person": "U0ALTERNATE1", REQUIRED_LIST: ann})
     assert "Choose one person" in both.errors[REQUIRED_LIST]
-    assert set((await submit(workspace, "U0GP", person=None)).errors) == {REQUIRED_LIST}, "Nia is a member"
+    assert not (await appoint(workspace, "Ann Lee", "ann@example.org", "seat:nursing")).errors
+    assert set((await submit(workspace, "U0GP", person=None)).errors) == {REQUIRED_LIST}, "Ann is now a member"
 
     await open_form(workspace, SECRETARY, "appoint")
     assert not (

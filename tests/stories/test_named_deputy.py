@@ -73,12 +73,25 @@ async def test_an_absence_is_recorded_and_ended_by_command(away):
     await away.send(SECRETARY, reason="Unwell")
     await workspace.told(MEMBER, "24 Nov to 8 Dec")
     assert "You’re voting on behalf of" in await read_home(away, DEPUTY)
+    assert str((await slack.command(SECRETARY, CHANNEL, "/quorate members")).as_json()["blocks"]).count(DEPUTY) == 1
     for typed in ("back", "I’m back", "Rwy’n ôl"):
         await away.enter(MEMBER, f"/{typed}")
         listed = [message for message in slack.messages(CHANNEL, MEMBER) if message["ephemeral"]][-1]
         assert "away.back" in slack.actions(listed), typed
     await slack.press(MEMBER, CHANNEL, listed["ts"], "away.back")
     assert not slack.actions(await workspace.told(MEMBER, "The cover has since ended"))
+
+
+async def test_a_member_with_no_deputy_ends_a_recorded_absence_and_keeps_their_own_apologies(away):
+    await away.enter(MEMBER, "/apologies")
+    await away.send(MEMBER)
+    await away.enter(SECRETARY, "/away @Siân until 20 Feb")
+    await away.send(SECRETARY, reason="Unwell")
+    assert (await read_home(away, MEMBER)).count("You’ve sent apologies") == 2
+    await away.workspace.answer(MEMBER, "No one will deputise", "away.back")
+    assert not away.slack.actions(await away.workspace.told(MEMBER, "said that you’re back"))
+    december, february = (await read_home(away, MEMBER)).split("11 Feb", 1)
+    assert ("You’ve sent apologies" in december, "You’ve sent apologies" in february) == (True, False)
 
 
 async def test_either_person_can_end_cover_for_one_vote(away):
@@ -102,7 +115,8 @@ async def test_a_member_by_email_does_the_same_on_the_page(tmp_path):
         await phone.sign_in()
         await phone.press(next(b for b in phone.page.buttons if "settings" in b.label.lower()))
         await phone.press(next(b for b in phone.page.buttons if "Deputies and proxies" in f"{b.label} {b.attributes}"))
-        await phone.press("Name your deputy")
+        offered = (await phone.press("Name your deputy")).text
+        assert ("Lowri Ellis" in offered, "Anita Desai" in offered) == (True, False)
         await phone.press("Add someone by email")
         await phone.press("Ask deputy", {"Deputy (full name)": "Ann Lee", "Email address": "ann@example.org"})
         deputy = Phone(demo)

@@ -9,6 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from bot.views.components.blocks import BLOCKS_IN_MODAL, LABEL, OPTIONS, plain
+from bot.views.people.away import FORM, NAMING
 
 Block = Mapping[str, Any]
 View = Mapping[str, Any]
@@ -23,6 +24,13 @@ def list_pickers(view: View) -> list[Block]:
     if any(SECOND in block.get("block_id", "") for block in blocks):
         return []
     return [block for block in blocks if block.get("element", {}).get("type") in _LIST_TYPES]
+
+
+def find_deputy_committee(view: View) -> str:
+    """Return the committee's ID if the form's only user picker is for the reader's own deputy, or else ""."""
+    fields = [picker["block_id"] for picker in list_pickers(view)]
+    is_for_deputy = view.get("callback_id") in (FORM, NAMING) and fields == ["person"]
+    return str(view["private_metadata"]).split()[0] if is_for_deputy else ""
 
 
 def list_preset(picker: Block) -> list[str]:

@@ -6,7 +6,7 @@ from contextvars import ContextVar
 from typing import TYPE_CHECKING
 
 from bot.handlers.core.outside_names import Payload, name_outside_people
-from bot.handlers.core.pickers import add_second_lists, list_pickers, list_preset
+from bot.handlers.core.pickers import add_second_lists, find_deputy_committee, list_pickers, list_preset
 from bot.services.people.outside_people import OutsideQuery, list_outside_people
 from bot.text import one_line, words
 
@@ -23,7 +23,8 @@ async def prepare_for_slack(store: Store, team: str, payload: Payload) -> Payloa
     act, view = ACTING.get(), payload.get("view")
     if act is not None and isinstance(view, dict) and (pickers := list_pickers(view)):
         preset = frozenset(person for picker in pickers for person in list_preset(picker))
-        offer = await store.read(list_outside_people, OutsideQuery(act=act, preset=preset))
+        query = OutsideQuery(act=act, preset=preset, deputy_in=find_deputy_committee(view))
+        offer = await store.read(list_outside_people, query)
         if offer.names:
             names = {person: one_line(name) for person, name in offer.names.items()}
             payload = {**payload, "view": add_second_lists(view, names, words(offer.language).say("picker-outside"))}

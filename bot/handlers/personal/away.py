@@ -28,7 +28,7 @@ from bot.services.meetings.absences import (
     ReportAbsence,
     report_absence,
 )
-from bot.services.meetings.coming_back import ComeBack, come_back
+from bot.services.meetings.coming_back import ComeBack, EndUncoveredAbsence, come_back, end_uncovered_absence
 from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
 from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.services.read_models.typed_cover import TypedCover, TypedCoverQuery, read_typed_cover
@@ -187,6 +187,12 @@ async def cancel_request(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def on_back(desk: HandlerContext, tap: Interaction) -> Answer:
+    """End an absence. The value is its cover's ID or, if it has none, the IDs of its committee, report and meetings."""
+    if "," in tap.value:
+        body, report, *meetings = tap.value.split(",")
+        command = EndUncoveredAbsence(act=tap.act, body=body, report=report, meetings=tuple(meetings))
+        await desk.run(end_uncovered_absence, command)
+        return None
     await desk.run(come_back, ComeBack(act=tap.act, mandate=tap.value))
     await refresh_list(desk, tap)
     return None

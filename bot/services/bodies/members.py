@@ -147,7 +147,7 @@ def _list_places(tx: Transaction, body: Body, terms: Terms) -> tuple[Held, ...]:
             matching = [entry for entry in appointed if (entry.kind, entry.place) == (kind, place)]
             held = _build_held(tx, kind, place, titles.get(place, place), matching)
             if kind is PlaceKind.SEAT and terms.alternates is not None:
-                named = alternates.get(place, ())
+                named = tuple(dict.fromkeys(alternates.get(place, ())))
                 wanted = bool(held.people) and not named and place in owe_alternates(terms)
                 held = replace(held, alternates=named, alternate_wanted=wanted)
             places.append(held)

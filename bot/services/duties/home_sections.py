@@ -99,6 +99,8 @@ class HomeMeeting:
     """The reader has sent apologies."""
     cover: tuple[Mandate, ...] = ()
     """The reader's deputies and proxies for it."""
+    absent_deputies: frozenset[str] = frozenset()
+    """The IDs of the cover whose deputy has sent apologies."""
     apologies: int = 0
     to_ratify: int = 0
 
@@ -164,6 +166,7 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
         cover = (
             mandate for mandate in mandates if is_cover_shown(mandate, meeting.id, meeting.held_at, is_away=is_away)
         )
+        deputies = (mandate for mandate in mandates if mandate.kind is MandateKind.ALTERNATE)
         result.append(
             HomeMeeting(
                 meeting=meeting,
@@ -174,6 +177,7 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
                 is_present=tx.act.person in attendance.present.values(),
                 is_away=is_away,
                 cover=tuple(cover),
+                absent_deputies=frozenset(m.id for m in deputies if m.person in attendance.apologies.values()),
                 apologies=len(attendance.apologies),
                 to_ratify=sum(
                     item.kind is ItemKind.RATIFICATION and item.state is ItemState.ACCEPTED for item in items

@@ -8,7 +8,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.alternates.mandate_answers import MandateEnded, end, found_mandate
 from bot.services.alternates.returns import AskToReturn, ReturnAsked, ask_to_return
 from bot.services.common.cover import ENDED_ON_REQUEST, is_current, is_in_force, list_cover_at, list_meeting_cover
-from bot.services.common.messages import notify
+from bot.services.common.messages import notify, notify_about_body
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.meetings.apologies import sent_apologies
@@ -28,6 +28,33 @@ class ComeBack:
 
     act: Act
     mandate: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EndUncoveredAbsence:
+    """`report` identifies the message about the absence, and `meetings` are those for which it sent apologies."""
+
+    act: Act
+    body: str
+    report: str
+    meetings: tuple[str, ...]
+
+
+def end_uncovered_absence(tx: Transaction, command: EndUncoveredAbsence) -> Refusal | None:
+    """End an absence that an officer recorded with no deputy, by withdrawing the apologies that it sent.
+
+    Apologies stay for any meeting for which the member has arranged cover.
+    """
+    body, member = tx.body(command.body), command.act.person
+    if body is None:
+        return refuse_unknown("no-such-body")
+    for meeting in lock_meetings_ahead(tx, body.id):
+        if meeting.meeting.id in command.meetings and _is_away_uncovered(tx, meeting):
+            note_self(tx, NoteSelf(act=command.act, meeting=meeting.meeting.id, state=PresenceState.EXPECTED))
+    if (report := tx.parcel(f"absence-recorded:{command.report}:{member}")) is not None and report.data:
+        facts = {**report.data, "has_ended": True}
+        notify_about_body(tx, "absence-recorded", body, member, command.report, data=facts, anew=True)
+    return None
 
 
 def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked | Refusal:
@@ -81,11 +108,15 @@ def _has_ended_since(offer: Nomination, mandate: Mandate) -> bool:
 
 def _were_apologies_for(tx: Transaction, meeting: MeetingFacts, ended: list[Mandate]) -> bool:
     """Return whether the member has sent apologies for a meeting in these periods, and has no other cover for it."""
+    is_in_period = any(cover.ends_at and is_in_force(cover, meeting.meeting.held_at) for cover in ended)
+    return is_in_period and _is_away_uncovered(tx, meeting)
+
+
+def _is_away_uncovered(tx: Transaction, meeting: MeetingFacts) -> bool:
     member, others = tx.act.person, list_meeting_cover(tx, meeting.meeting, with_requests=True)
     if any(cover.given_by == member and cover.is_for_absence for cover in others):
         return False
-    is_in_period = any(cover.ends_at and is_in_force(cover, meeting.meeting.held_at) for cover in ended)
-    return is_in_period and sent_apologies(tx, meeting, member)
+    return sent_apologies(tx, meeting, member)
 
 
 def lock_running_meeting(tx: Transaction, body: str) -> MeetingFacts | None:

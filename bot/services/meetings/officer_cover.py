@@ -96,13 +96,14 @@ def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded |
         return FieldErrors(errors={"member": deputy})
 
     cover = start_cover(tx, body, _build_cover(tx, deputy, span)).mandate if deputy else ""
+    excused = [meeting.meeting.id for meeting in meetings if not sent_apologies(tx, meeting, command.member)]
     for meeting in meetings:
         _send_apologies(tx, meeting, seat, command.member)
     has_warned = warn_of_absence(tx, body, command.member, span)
     period = {name: at.isoformat() for name, at in (("begins_at", span.begins_at), ("ends_at", span.ends_at)) if at}
     facts = {"given_by": command.member, "person": deputy.person if deputy else "", "mandate": cover, **period}
     tx.log(body.id, "slack:absence:recorded", {**facts, "of_seat": seat, "reason": tx.text(reason)})
-    _tell(tx, "absence-recorded", body, {**facts, "reason": reason})
+    _tell(tx, "absence-recorded", body, {**facts, "reason": reason, "meetings": ",".join(excused)})
     apologies = tuple(meeting.meeting.held_at for meeting in meetings)
     return AbsenceRecorded(
         zone=terms.time_zone,
@@ -268,4 +269,4 @@ def _tell(tx: Transaction, kind: str, body: Body, facts: dict[str, str]) -> None
     data = {**facts, **names, "by": tx.act.person, "body": body.name, "body_id": body.id, "zone": terms.time_zone}
     about = facts.get("mandate") or tx.new_id()
     for person in filter(None, (facts["given_by"], second)):
-        notify_about_body(tx, kind, body, person, about, data={**data, "to": person})
+        notify_about_body(tx, kind, body, person, about, data={**data, "to": person, "report": about})

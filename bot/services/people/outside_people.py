@@ -6,6 +6,7 @@ from collections import Counter
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.votes import may_deputise_from
 from bot.services.common.visibility import Shown, can_see
 from bot.services.people.in_body import bodies_of, roles_in
 from bot.services.people.names import plain_name
@@ -24,6 +25,8 @@ class OutsideQuery:
 
     act: Act
     preset: frozenset[str] = frozenset()
+    deputy_in: str = ""
+    """The committee in which the reader is choosing their deputy, if they are."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,7 +42,8 @@ def list_outside_people(tx: Transaction, query: OutsideQuery) -> OutsidePeople:
     places = dict.fromkeys(query.preset, "")
     for body in bodies_of(tx, query.act.person) if tx.addresses() else ():
         places |= find_people_of(tx, body, query.act.person)
-    people = [person for person in tx.people(places).values() if person.kind is PersonKind.OUTSIDE]
+    barred = list_barred_deputies(tx, query) - query.preset
+    people = [person for person in tx.people(places.keys() - barred).values() if person.kind is PersonKind.OUTSIDE]
     people = [person for person in people if person.id in query.preset or tx.address_of(person.id)]
     people.sort(key=lambda person: (plain_name(person.name), person.id))
     counts, reader = Counter(person.name for person in people), tx.person(query.act.person)
@@ -50,6 +54,18 @@ def list_outside_people(tx: Transaction, query: OutsideQuery) -> OutsidePeople:
         for person in people
     }
     return OutsidePeople(names=names, language=reader.language if reader else "en")
+
+
+def list_barred_deputies(tx: Transaction, query: OutsideQuery) -> frozenset[str]:
+    """Return the members of `query.deputy_in` whose own seat stops them deputising for the reader."""
+    body = tx.body(query.deputy_in) if query.deputy_in else None
+    if body is None:
+        return frozenset()
+    terms, holders = tx.terms(body.terms), tx.holders(body.id).items()
+    own = [seat for seat, holder in holders if holder == query.act.person]
+    return frozenset(
+        holder for held, holder in holders if holder and not any(may_deputise_from(terms, held, seat) for seat in own)
+    )
 
 
 def find_people_of(tx: Transaction, body: Body, reader: str) -> dict[str, str]:

@@ -104,6 +104,8 @@ class AwayBrief:
     last_deputy: str = ""
     deputy_count: int = 0
     holders: tuple[Carrier, ...] = ()
+    unavailable: Mapping[str, Finding | str] = field(default_factory=dict)
+    """Why each other voting member is not among the `holders`: a finding, "recused", "away" or "full"."""
     stand_ins: People = ()
     """The members whom the Chair could ask to take the chair."""
     items: tuple[ItemBrief, ...] = ()
@@ -256,16 +258,8 @@ def add_vote_cover(away: AwayBrief, vote: DecisionBrief) -> AwayBrief:
     """Add the members who could hold the reader's proxy on a vote, and the reader's own obstacles."""
     terms, seats = vote.terms, tuple(vote.reader.seats if vote.reader else ())
     live = [proxy for proxy in vote.proxies if proxy.state in LIVE_OFFER_STATES]
-    limit = terms.proxies.per_holder if terms.proxies else 0
     live_deputies = [offer for offer in vote.nominations if offer.state in LIVE_OFFER_STATES and not offer.standing]
-    away_seats = {offer.seat for offer in live_deputies} | {proxy.grantor for proxy in live}
-    holders = tuple(
-        Carrier(person=seat.person, name=vote.names.get(seat.person, ""), seat=seat.title)
-        for seat in vote.seats
-        if seat.person and seat.seat in terms.voters and seat.seat not in seats and not seat.recused
-        if seat.seat not in away_seats
-        if sum(proxy.holder == seat.seat and proxy.grantor not in seats for proxy in live) < limit
-    )
+    away = _add_vote_holders(away, vote, seats, {offer.seat for offer in live_deputies})
     obstacles = _check_rules(terms, seats)
     if seats and away.chosen.is_settled:
         obstacles |= dict.fromkeys((DEPUTY, PROXY), not_met(terms, "already-voted", "membership", seat=seats[0]))
@@ -280,7 +274,25 @@ def add_vote_cover(away: AwayBrief, vote: DecisionBrief) -> AwayBrief:
         VoteCover(kind=MandateKind.PROXY, person=p.holder_person, state=p.state) for p in live if p.grantor in seats
     ]
     away = replace(away, vote_cover=tuple(cover), names=vote.names)
-    return replace(away, terms=terms, seats=seats[:1], holders=holders, obstacles=obstacles, can_share_views=True)
+    return replace(away, terms=terms, seats=seats[:1], obstacles=obstacles, can_share_views=True)
+
+
+def _add_vote_holders(away: AwayBrief, vote: DecisionBrief, own: tuple[str, ...], deputised: set[str]) -> AwayBrief:
+    live = [proxy for proxy in vote.proxies if proxy.state in LIVE_OFFER_STATES]
+    limit = vote.terms.proxies.per_holder if vote.terms.proxies else 0
+    holders, unavailable = [], dict(away.unavailable)
+    for seat in vote.seats:
+        if not seat.person or seat.seat not in vote.terms.voters or seat.seat in own:
+            continue
+        if seat.recused:
+            unavailable[seat.person] = "recused"
+        elif seat.seat in deputised or any(proxy.grantor == seat.seat for proxy in live):
+            unavailable[seat.person] = "away"
+        elif sum(proxy.holder == seat.seat and proxy.grantor not in own for proxy in live) >= limit:
+            unavailable[seat.person] = "full"
+        else:
+            holders.append(Carrier(person=seat.person, name=vote.names.get(seat.person, ""), seat=seat.title))
+    return replace(away, holders=tuple(holders), unavailable=unavailable)
 
 
 def add_standing_options(away: AwayBrief, acting: ActingBrief) -> AwayBrief:
@@ -313,12 +325,16 @@ def _add_meeting_options(
     away = add_standing_options(away, acting)
     seat, seat_of = away.seats[0], {holder: seat for seat, holder in reversed(acting.sitting)}
     span = Span(meeting=meeting_id)
-    holders = (h for h in away.holders if cannot_carry(tx, away.body, seat, seat_of[h.person], span) is None)
     absent = _find_absent(tx, facts)
+    reasons: dict[str, Finding | str | None] = {
+        h.person: "away" if h.person in absent else cannot_carry(tx, away.body, seat, seat_of[h.person], span)
+        for h in away.holders
+    }
     names_chair = away.terms.stand_in is not None and away.terms.chair in away.seats
     away = replace(
         away,
-        holders=tuple(holder for holder in holders if holder.person not in absent),
+        holders=tuple(holder for holder in away.holders if reasons[holder.person] is None),
+        unavailable={holder: reason for holder, reason in reasons.items() if reason is not None},
         stand_ins=tuple(member for member in acting.members if names_chair and member[0] not in absent),
         items=list_items_ahead(meeting),
         arrangements=arranged(tx, facts, seat),

@@ -174,7 +174,12 @@ def _render_meeting(entry: HomeMeeting, names: Mapping[str, str], words: Words) 
         to_ratify = words.say("home-to-ratify", count=entry.to_ratify) if entry.to_ratify else ""
         detail, key = join_facts(committee, apologies, to_ratify), "button-home-edit-agenda"
     away = words.say("absent-sent") if entry.is_away else ""
-    cover = [describe_cover(mandate, entry.role.terms, names, words) for mandate in entry.cover]
+    cover = [
+        words.say("deputy-away", who=own(names.get(mandate.person, ""), MAX_NAME_LENGTH) or person(mandate.person))
+        if mandate.id in entry.absent_deputies
+        else describe_cover(mandate, entry.role.terms, names, words)
+        for mandate in entry.cover
+    ]
     action = "agenda.edit" if entry.role.is_secretary else "agenda.show"
     return render_row([when, detail, away, *cover], row_button(action, key, entry.meeting.id, when, words))
 

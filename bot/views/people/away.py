@@ -203,7 +203,10 @@ def _ask_proxy(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> lis
     wanted = entered.get("holder", "")
     blocks = [form.one_of(Field(name="holder", label=words.say("away-proxy"), hint=hint), holders, entered=wanted)]
     if wanted and wanted not in dict(holders):
-        blocks.append(context(words.say("away-holder-unavailable", who=person(wanted))))
+        reason = away.unavailable.get(wanted, "no-vote")
+        why = words.say(f"away-holder-{reason}") if isinstance(reason, str) else words.finding(reason, away.terms)
+        lead = words.say("away-holder-unavailable", who=person(wanted))
+        blocks.append(context(f"{lead} {why}"))
     if away.chosen.kind == VOTE or (rule is not None and rule.must_be_instructed):
         is_secret = away.terms.ballots.shown == "never" if away.chosen.kind == VOTE else has_secret_ballots(away.terms)
         blocks.append(fields.instruction(rule, words, entered.get("instruction", ""), is_secret=is_secret))

@@ -80,8 +80,11 @@ def absence_recorded(_brief: DecisionBrief | None, data: Data, words: Words) -> 
         _describe_deputy(_read_names(data)["who"] if mandate else "", words),
     ]
     if data.get("has_ended"):
-        return _render_report("absence-recorded", data, words, [notes[0], words.say("absence-cover-ended")], None)
-    return _render_report("absence-recorded", data, words, notes, back_button(mandate, words) if mandate else None)
+        ended = words.say("absence-cover-ended" if mandate else "absence-ended")
+        return _render_report("absence-recorded", data, words, [notes[0], ended], None)
+    uncovered = [text_of(data, key) for key in ("body_id", "report", "meetings")]
+    absence = mandate or (",".join(uncovered) if all(uncovered) else "")
+    return _render_report("absence-recorded", data, words, notes, back_button(absence, words) if absence else None)
 
 
 def cover_ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:

@@ -6,15 +6,19 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.services.votes.proxies import AnswerProxy, answer_proxy
+from bot.text import words
+from bot.views.people.away import render_form
 from storage.facts import PresenceState
 from tests.services.alternates.naming import answer, lodge
+from tests.services.alternates.test_what_deputies_get import read_home
 from tests.services.meeting_world import called, here
 from tests.services.meetings.test_proxy_holder_apologies import GIVER, HOLDER, read_message
 from tests.services.participation.inbox import Inbox
 from tests.services.participation.test_deputies import go_away, record, register, told
 from tests.services.votes.test_proxy_votes import choose
-from tests.services.world import COLLEAGUE
+from tests.services.world import COLLEAGUE, PEOPLE
 
 
 async def give_proxy(world, instruction=None):
@@ -76,7 +80,9 @@ async def test_a_deputy_who_sends_apologies_is_no_cover_and_the_member_is_told(w
     await here(world, meeting, COLLEAGUE, PresenceState.APOLOGIES)
     assert "Your vote will not be cast" in await read_message(world, meeting, "deputy-away", GIVER)
     assert "No one is covering for you" in await read_message(world, meeting, "absent-asked", GIVER)
+    assert "so can’t deputise for you" in await read_home(world, GIVER)
     await here(world, meeting, COLLEAGUE, PresenceState.EXPECTED)
+    assert "can’t deputise" not in await read_home(world, GIVER)
     assert "can deputise for you after all" in await read_message(world, meeting, "deputy-away", GIVER)
     assert "No one is covering" not in await read_message(world, meeting, "absent-asked", GIVER)
 
@@ -90,3 +96,17 @@ async def test_the_warning_about_a_deputy_ends_when_other_cover_is_accepted(worl
     assert "will not be cast" in await read_message(world, meeting, "deputy-away", GIVER)
     await answer(world, proxy, "gp")
     assert "will not be cast" not in await read_message(world, meeting, "deputy-away", GIVER)
+
+
+async def test_the_form_says_why_someone_cannot_hold_a_proxy(world):
+    decision, _ = await give_proxy(world)
+    meeting = await called(world)
+    await here(world, meeting, HOLDER, PresenceState.APOLOGIES)
+    for target, holder, reason in (
+        (f"vote:{decision}", GIVER, "away too"),
+        (f"vote:{decision}", HOLDER, "as many as your rules allow"),
+        (f"vote:{decision}", COLLEAGUE, "Only another member with a vote"),
+        (f"meeting:{meeting}", HOLDER, "away too"),
+    ):
+        options = await world.ask(read_away_options, AwayQuery, PEOPLE["nursing"], target=target)
+        assert reason in str(render_form(options, words(), "proxy", {"holder": holder}))
