@@ -50,7 +50,7 @@ async def test_cover_that_has_run_out_says_so_and_no_one_can_end_it(world):
 async def test_a_named_deputy_cannot_decline_an_absence_that_is_over(world):
     await register(world)
     cover = await go_away(world, until_back=False, last=LAST_DAY)
-    world.now = MIDNIGHT
+    world.now = MIDNIGHT - timedelta.resolution  # `do` adds this back.
     refused(await world.do(answer_mandate, AnswerMandate, COLLEAGUE, mandate=cover, accept=False), "cover-over")
 
 
