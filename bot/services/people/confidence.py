@@ -11,7 +11,7 @@ from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown, can_see
 from bot.services.matters.interests import MatterInterest, list_interests
 from bot.services.people.addresses import find_unconfirmed, is_unconfirmed_on
-from bot.services.people.covered_business import list_covered_at_meeting, list_covered_on_decision
+from bot.services.people.covered_business import get_end_time, list_covered_at_meeting, list_covered_on_decision
 from bot.services.people.on_decision import SECRETARIAT, seats_of
 from bot.services.people.seats import signs_for
 from storage.facts import PlaceKind
@@ -120,10 +120,11 @@ def _list_covered_on_item(tx: Transaction, item: AgendaItem, person: str) -> set
 
 def _left_before_close(tx: Transaction, decision: Decision, person: str) -> bool:
     """Return whether a person left a seat while a decision that is now over was open."""
-    return decision.closed_at is not None and any(
+    over_at = get_end_time(decision)
+    return over_at is not None and any(
         (post.person, post.kind) == (person, PlaceKind.SEAT)
         and post.ended_at is not None
-        and decision.opened_at <= post.ended_at < decision.closed_at
+        and decision.opened_at <= post.ended_at < over_at
         for post in tx.appointments(decision.body)
     )
 

@@ -9,13 +9,18 @@ from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import check_period, get_seat_holders
 from bot.services.people.stays import load_attendance
-from storage.facts import Decision, Mandate, MandateKind, MinutesState, OfferState, SittingState
+from storage.facts import Decision, DecisionState, Mandate, MandateKind, MinutesState, OfferState, SittingState
 from storage.transaction import Transaction
 
 
 def list_current_deputies(tx: Transaction, body: str) -> set[str]:
     """Return the deputies whose cover is not over, including any that lies ahead."""
     return {mandate.person for mandate in list_current_cover(tx, body, MandateKind.ALTERNATE)}
+
+
+def get_end_time(decision: Decision) -> datetime | None:
+    """Return when a decision closed or was withdrawn, or None if it is open."""
+    return decision.processed_at if decision.state is DecisionState.WITHDRAWN else decision.closed_at
 
 
 def list_covered_on_decision(tx: Transaction, decision: Decision, deputy: str) -> set[str]:
@@ -26,10 +31,9 @@ def list_covered_on_decision(tx: Transaction, decision: Decision, deputy: str) -
     if tabled is not None:
         meetings.add(tabled.meeting)
     elif deputy in list_current_deputies(tx, decision.body):
-        cover = list_cover_at(tx, decision.body, decision.closed_at or tx.now(), MandateKind.ALTERNATE)
-        members |= {
-            entry.given_by for entry in cover if entry.person == deputy and _was_accepted_by(entry, decision.closed_at)
-        }
+        ended_at = get_end_time(decision)
+        cover = list_cover_at(tx, decision.body, ended_at or tx.now(), MandateKind.ALTERNATE)
+        members |= {entry.given_by for entry in cover if entry.person == deputy and _was_accepted_by(entry, ended_at)}
     return members.union(*(list_covered_at_meeting(tx, decision.body, meeting, deputy) for meeting in meetings))
 
 
