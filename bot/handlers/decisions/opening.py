@@ -293,6 +293,6 @@ VERBS = {
     "open": start,
     "urgent": on_urgent_command,
     "withdraw": make_decision_command(ask_withdrawal, to="withdrawal"),
-    "again": make_decision_command(again, ended=True, withdrawn=True),
+    "again": make_decision_command(again, ended=True, withdrawn=True, offered_for="opening"),
     "extend": no_extension,
 }

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Channel
 from bot.services.common.permissions import PERMISSIONS, check_role, not_met
 from bot.services.common.roles import Role
 from bot.services.decisions.presence_counted import counted_as
 from bot.services.people.on_decision import right_to_vote
 from bot.services.people.presiding import presider
+from bot.services.read_models.register import may_open_in
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.my_votes import MeantQuery, check_officer, meant_here
@@ -23,6 +25,9 @@ def list_choices(tx: Transaction, query: MeantQuery) -> list[tuple[Decision, Fin
 def _check_choice(tx: Transaction, query: MeantQuery, decision: Decision) -> Finding | None:
     if not query.offered_for:
         return check_officer(tx, query, decision) if query.to else None
+    if query.offered_for == "opening" and (body := tx.body(decision.body)):  # The terms decide this, not a role.
+        finding = may_open_in(tx, body, query.act.person, Channel.REMOTE)
+        return None if finding.met else finding
     person, terms, needed = query.act.person, tx.terms_on(decision), PERMISSIONS[query.offered_for].roles
     if query.offered_for in {"consensus", "vote-opening"} and not at_consensus(tx, terms, decision):
         return not_met(terms, "no-consensus-sought", "consensus", ref=decision.ref)

@@ -9,8 +9,8 @@ from tests.views.reading import buttons
 async def test_no_decision_is_offered_on_which_the_command_would_be_refused(demo):
     slack = demo.slack
 
-    async def count_choices(person, verb):
-        reply = await slack.command(person, CHANNEL, f"/quorate {verb}")
+    async def count_choices(person, verb, channel=CHANNEL):
+        reply = await slack.command(person, channel, f"/quorate {verb}")
         assert reply.body
         return len(list(buttons(reply.as_json().get("blocks") or ())))
 
@@ -27,3 +27,6 @@ async def test_no_decision_is_offered_on_which_the_command_would_be_refused(demo
     vote = {"seat": "dental", "choice": "for", "received": "e-mail", "evidence": "His email of Monday."}
     assert not (await slack.submit("U0SECRETARY", vote)).errors
     assert await count_choices("U0DENTAL", "object") == 1
+    await slack.command("U0LEAD", CHANNEL, f"/quorate withdraw {demo.demo.opened}")
+    assert not (await slack.submit("U0LEAD", {"reason": "Not needed"})).errors
+    assert [await count_choices(f"U0{name}", "again", f"D0{name}") for name in ("LEAD", "DENTAL")] == [1, 0]
