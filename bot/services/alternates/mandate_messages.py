@@ -6,8 +6,15 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.terms.by_class import has_secret_ballots
-from bot.services.alternates.mandate_spans import is_cut_short, span_of
-from bot.services.common.cover import has_lapsed, lasts, list_cover_requests, list_current_cover, list_past_cover
+from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
+from bot.services.common.cover import (
+    has_lapsed,
+    lasts,
+    list_cover_requests,
+    list_current_cover,
+    list_failed_cover,
+    list_past_cover,
+)
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_notices import day_before, refresh_chair_warning
 from bot.services.people.proxy_notices import update_proxy_notices
@@ -120,10 +127,23 @@ def retire_past_cover(tx: Transaction, body: str, *, meeting: str = "", member: 
     """Update, once, each message that still offers to end or replace cover that is over. Nothing new is sent."""
     retire_lapsed_requests(tx, body)
     for mandate in list_past_cover(tx, body, meeting=meeting, member=member):
-        for sent in _list_sent(tx, mandate):
-            if not sent.data.get("has_ended"):
-                data = {**sent.data, "has_ended": True}
-                tx.post(sent.kind, body=body, to=sent.to, key=sent.key, data=data, share=True)
+        _retire_messages(tx, mandate)
+
+
+def retire_replaced_requests(tx: Transaction, new: Mandate) -> None:
+    """Remove Ask someone else from a member's messages, once they have asked someone for all of that time."""
+    span = span_of(new)
+    for old in list_failed_cover(tx, new.body, new.seat):
+        is_covered = meet(tx, span_of(old), span) and not is_cut_short(tx, span_of(old), span)
+        if is_covered or (old.only_when_away and new.only_when_away):
+            _retire_messages(tx, old)
+
+
+def _retire_messages(tx: Transaction, mandate: Mandate) -> None:
+    for sent in _list_sent(tx, mandate):
+        if not sent.data.get("has_ended"):
+            data = {**sent.data, "has_ended": True}
+            tx.post(sent.kind, body=mandate.body, to=sent.to, key=sent.key, data=data, share=True)
 
 
 def restore_cover_messages(tx: Transaction, body: Body, meeting: str) -> None:

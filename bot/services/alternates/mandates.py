@@ -16,6 +16,7 @@ from bot.services.alternates.mandate_messages import (
     list_cut_short,
     on_record,
     refresh_mandate_messages,
+    retire_replaced_requests,
     tell_mandate,
 )
 from bot.services.alternates.mandate_spans import Span, meet, read_span, span_of
@@ -204,6 +205,7 @@ def _offer_mandate(tx: Transaction, body: Body, mandate: Mandate, event: str) ->
     choice = describe_instruction(tx, body, mandate)
     tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=False, **choice)
     refresh_mandate_messages(tx, body, mandate)
+    retire_replaced_requests(tx, mandate)
     if list_cut_short(tx, mandate):  # Whichever form they used, the member is warned and can cancel.
         tell_mandate(tx, "cover-requested", body, mandate, mandate.given_by)
     request_address_checks(tx, body.id)

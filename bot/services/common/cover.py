@@ -97,6 +97,12 @@ def list_past_cover(tx: Transaction, body: str, *, meeting: str = "", member: st
     ]
 
 
+def list_failed_cover(tx: Transaction, body: str, seat: str) -> list[Mandate]:
+    """Return a seat's cover that was declined or ended."""
+    states = (OfferState.DECLINED, OfferState.ENDED)
+    return [mandate for mandate in tx.mandates_ever(body) if mandate.seat == seat and mandate.state in states]
+
+
 def list_cover_moments(tx: Transaction, body: str) -> list[datetime]:
     """Return when each accepted period begins, and when cover in any state expires."""
     mandates = tx.mandates_ever(body)

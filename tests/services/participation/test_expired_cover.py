@@ -18,7 +18,7 @@ from tests.services.meeting_world import HELD, LEAD, SEVEN, called
 from tests.services.participation.inbox import Inbox
 from tests.services.participation.test_deputies import MEMBER, go_away, register, remove, start
 from tests.services.participation.test_leaving import resign
-from tests.services.world import COLLEAGUE, refused
+from tests.services.world import COLLEAGUE, OTHER, refused
 
 LAST_DAY, MIDNIGHT, SECOND = "2026-11-26", datetime(2026, 11, 27, tzinfo=UTC), timedelta(seconds=1)
 KINDS = ("mandate-offer", "mandate-answered", "mandate-ended")
@@ -65,7 +65,7 @@ async def test_cover_is_shown_again_if_a_meeting_that_was_not_held_is_reschedule
 
 
 @pytest.mark.parametrize("backs_out", [False, True])
-@pytest.mark.parametrize("ending", ["passes", "closed", "cancelled", "member leaves"])
+@pytest.mark.parametrize("ending", ["passes", "closed", "cancelled", "member leaves", "replaced"])
 async def test_ask_someone_else_is_removed_when_no_cover_is_needed(world, ending, backs_out):
     meeting = await called(world)
     cover = await name(world, scope="meeting", meeting=meeting)
@@ -81,6 +81,10 @@ async def test_ask_someone_else_is_removed_when_no_cover_is_needed(world, ending
         await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     elif ending == "cancelled":
         await world.do(stand_down, StandDown, LEAD, meeting=meeting, reason="Snow")
+    elif ending == "replaced":
+        await name(world, OTHER, scope="period", last=LAST_DAY)  # This ends before the meeting.
+        assert await inbox.count("Ask someone else") == 1
+        await name(world, OTHER, scope="meeting", meeting=meeting)
     else:
         await resign(world, "dental")
     assert await inbox.count("Ask someone else") == 0
