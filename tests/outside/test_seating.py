@@ -33,7 +33,17 @@ __all__ = ["workspace"]
 
 SECRETARY, MEMBER = "U0SECRETARY", "U0OPTOMETRY"
 NIA, NIA_EMAIL, X = "Nia Puw", "nia@dental.example", "X0123456789"
-REQUIRED_LIST = "person+outside+required"
+REQUIRED_LIST = "person+outside+only"
+
+
+async def change_list(workspace, user):
+    (row,) = (block for block in workspace.slack.view(user)["blocks"] if block["block_id"] == "person.swap")
+    await workspace.slack.press_view(user, row["elements"][1]["action_id"])
+
+
+def list_person_fields(workspace, user):
+    inputs = (block for block in workspace.slack.view(user)["blocks"] if block["type"] == "input")
+    return [(block["block_id"], bool(block.get("optional"))) for block in inputs if "person" in block["block_id"]]
 
 
 async def open_form(workspace, user, verb, *, by_email=False):
@@ -213,25 +223,35 @@ async def test_a_new_address_is_refused_under_a_name_that_the_person_entering_it
     assert [await is_refused(name) for name in (member, NIA, stranger)] == [True, True, False]
 
 
-async def test_a_picker_gets_a_second_list_and_takes_exactly_one_person(workspace):
+@pytest.mark.parametrize(
+    ("user", "outside", "error"), [(None, None, "picker-neither"), ("U0GP", {"value": X}, "picker-both")]
+)
+def test_a_picker_with_a_second_list_takes_exactly_one_person(user, outside, error):
+    sent = add_second_lists(make_form(form.somebody(form.Field(name="who", label="Who"))), {X: NIA}, "Or")
+    values = {"who": {"who": {"selected_user": user}}, "who+outside+required": {"who": {"selected_option": outside}}}
+    assert fold_second_lists({**sent, "state": {"values": values}})[2] == {"who": error}
+
+
+async def test_the_deputy_is_one_needed_field_whether_or_not_they_are_in_slack(workspace):
     assert not (await appoint(workspace)).errors
     assert not (await name_deputy(workspace, "Ann Lee", "ann@example.org")).errors
     people = await list_outside(workspace)
     ann, nia = people["Ann Lee"], people[NIA]
     for verb in ("away on leave", "alternate"):
         await open_form(workspace, "U0GP", verb)
+        for field in ("person", REQUIRED_LIST, "person"):
+            assert list_person_fields(workspace, "U0GP") == [(field, False)]
+            await change_list(workspace, "U0GP")
         assert find_option(workspace, "U0GP", REQUIRED_LIST, "Ann Lee") == ann
         assert nia not in str(workspace.slack.view("U0GP")), "Nia is a member"
-    assert "Choose someone" in (await submit(workspace, "U0GP")).errors["person"]
-    both = await submit(workspace, "U0GP", **{"person": "U0ALTERNATE1", REQUIRED_LIST: ann})
-    assert "Choose one person" in both.errors[REQUIRED_LIST]
     assert not (await appoint(workspace, "Ann Lee", "ann@example.org", "seat:nursing")).errors
-    assert set((await submit(workspace, "U0GP", person=None)).errors) == {REQUIRED_LIST}, "Ann is now a member"
+    assert set((await submit(workspace, "U0GP", **{REQUIRED_LIST: ann})).errors) == {REQUIRED_LIST}, (
+        "Ann is now a member"
+    )
 
     await open_form(workspace, SECRETARY, "appoint")
-    assert not (
-        await submit(workspace, SECRETARY, place="seat:ahp", agreed="Minute 4", **{"person+outside": nia})
-    ).errors
+    await change_list(workspace, SECRETARY)
+    assert not (await submit(workspace, SECRETARY, place="seat:ahp", agreed="Minute 4", **{REQUIRED_LIST: nia})).errors
     assert len(await read_store(workspace, lambda tx: tx.seats_of(nia))) == 2
 
 
@@ -259,6 +279,7 @@ async def test_the_secretary_adds_deputies_by_address_at_a_meeting(workspace):
     there, people = await read_store(workspace, lambda tx: tx.present_seats(meeting)), await list_outside(workspace)
     assert (there["dental"], there["ahp"]) == (people["Ann Lee"], people["Bet Rees"])
     await open_form(workspace, MEMBER, "alternate")
+    await change_list(workspace, MEMBER)
     assert find_option(workspace, MEMBER, REQUIRED_LIST, "Bet Rees") == people["Bet Rees"]
 
 

@@ -142,7 +142,7 @@ class FormFiller:
 
 def _rate_change(block: Any, attempt: int, *, is_filled: bool) -> float:
     """Return the chance of changing a field that shows no error. An error that persists may be another field's."""
-    if "+outside" in block["block_id"]:  # The second list of people, who take part by email.
+    if "+outside" in block["block_id"] and block.get("optional"):  # The second list of people, who take part by email.
         return 0.03
     if attempt:
         return 0.0 if attempt < 2 or block.get("dispatch_action") else 0.2

@@ -1,5 +1,6 @@
 """Slack's user picker cannot offer people outside Slack, so each picker gets a second list on its way out.
 
+A field from `ask_for_person` shows one list at a time, so that Slack does not label a needed field as optional.
 The two are folded back into one field when the form comes in. Handlers and views see only that field.
 """
 
@@ -8,13 +9,17 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from bot.text import Words
 from bot.views.components.blocks import BLOCKS_IN_MODAL, LABEL, OPTIONS, plain
+from bot.views.components.person_field import find_person_field, is_outside_list, render_list_buttons
 from bot.views.people.away import FORM, NAMING
 
 Block = Mapping[str, Any]
 View = Mapping[str, Any]
 SECOND, REQUIRED = "+outside", "+required"
 """The suffixes of a second list's block ID. Both lists are optional in Slack, so the ID says if one is needed."""
+ONLY = "+only"
+"""The suffix of a second list that is shown in place of its picker."""
 _LIST_TYPES = {"users_select": "static_select", "multi_users_select": "multi_static_select"}
 
 
@@ -38,17 +43,41 @@ def list_preset(picker: Block) -> list[str]:
     return [element["initial_user"]] if "initial_user" in element else list(element.get("initial_users", ()))
 
 
-def add_second_lists(view: View, people: Mapping[str, str], label: str) -> View:
+def add_second_lists(view: View, people: Mapping[str, str], label: str, words: Words | None = None) -> View:
     """Put a list of `people`, which are names by ID, below each user picker.
 
     If the form has no room for them all, those that hold one of these people come first, so that no one is dropped.
+    With `words`, the field from `ask_for_person` gets a button that changes lists instead.
     """
-    pickers = sorted(list_pickers(view), key=lambda picker: people.keys().isdisjoint(list_preset(picker)))
+    pickers = list_pickers(view)
+    if words is not None and (place := find_person_field(view["blocks"])) and view["blocks"][place[0]] in pickers:
+        pickers.remove(view["blocks"][place[0]])
+        view = _show_one_list(view, place, people, words)
+    pickers.sort(key=lambda picker: people.keys().isdisjoint(list_preset(picker)))
     fitting = {picker["block_id"] for picker in pickers[: BLOCKS_IN_MODAL - len(view["blocks"])]}
     blocks: list[Block] = []
     for block in view["blocks"]:
         blocks += _split_picker(block, people, label) if block.get("block_id") in fitting else [block]
     return {**view, "blocks": blocks}
+
+
+def _show_one_list(view: View, place: tuple[int, int], people: Mapping[str, str], words: Words) -> View:
+    blocks, (field, row) = list(view["blocks"]), place
+    picker = blocks[field]
+    is_outside = is_outside_list(blocks[row]) or not people.keys().isdisjoint(list_preset(picker))
+    if is_outside:
+        element = _split_picker(picker, people, picker["label"]["text"])[1]["element"]
+        blocks[field] = {**picker, "block_id": picker["block_id"] + SECOND + ONLY, "element": element}
+    blocks[row] = render_list_buttons(words, is_outside=is_outside)
+    return {**view, "blocks": blocks}
+
+
+def _restore_picker(block: Block) -> Block:
+    """Return the picker that a second list replaced. Any other block is returned as it is."""
+    if not block["block_id"].endswith(ONLY):
+        return block
+    element = {"type": "users_select", "action_id": block["element"]["action_id"]}
+    return {**block, "block_id": block["block_id"].partition(SECOND)[0], "element": element}
 
 
 def _split_picker(picker: Block, people: Mapping[str, str], label: str) -> list[Block]:
@@ -88,11 +117,14 @@ def fold_second_lists(view: View) -> tuple[View, dict[str, str], dict[str, str]]
     seconds = {block_id: block for block_id, block in seconds.items() if SECOND in block_id}
     if not seconds:
         return view, {}, {}
-    blocks = {block["block_id"]: block for block in view["blocks"] if block["block_id"] not in seconds}
+    blocks = {
+        block["block_id"]: block for block in map(_restore_picker, view["blocks"]) if block["block_id"] not in seconds
+    }
     values, used, errors = dict(view["state"]["values"]), {}, {}
     for block_id, second in seconds.items():
-        name, is_required = block_id.partition(SECOND)[0], block_id.endswith(REQUIRED)
+        name = block_id.partition(SECOND)[0]
         picker = blocks[name]
+        is_required = block_id.endswith(REQUIRED) or not picker.get("optional")
         preset = [*list_preset(picker), *_list_values(second["element"], "initial_option")]
         blocks[name] = {**picker, "optional": not is_required, "element": _preset(picker["element"], preset)}
         kind, action = picker["element"]["type"], picker["element"]["action_id"]
@@ -101,7 +133,7 @@ def fold_second_lists(view: View) -> tuple[View, dict[str, str], dict[str, str]]
         people = [*filter(None, [state.get("selected_user")]), *(state.get("selected_users") or ()), *outside]
         selected = {"selected_user": next(iter(people), None)} if kind == "users_select" else {"selected_users": people}
         values[name] = {action: {"type": kind, **selected}}
-        if outside:
+        if outside or block_id.endswith(ONLY):
             used[name] = block_id
         if kind == "users_select" and len(people) > 1:
             errors[name] = "picker-both"

@@ -27,5 +27,6 @@ async def prepare_for_slack(store: Store, team: str, payload: Payload) -> Payloa
         offer = await store.read(list_outside_people, query)
         if offer.names:
             names = {person: one_line(name) for person, name in offer.names.items()}
-            payload = {**payload, "view": add_second_lists(view, names, words(offer.language).say("picker-outside"))}
+            language = words(offer.language)
+            payload = {**payload, "view": add_second_lists(view, names, language.say("picker-outside"), language)}
     return await name_outside_people(store, team, payload)

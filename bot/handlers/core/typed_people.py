@@ -49,7 +49,7 @@ async def run_for_person(
 
 
 async def on_swap(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.update_modal(tap, swap_fields(tap.view, await desk.words(tap)))
+    await desk.update_modal(tap, swap_fields(tap.view, await desk.words(tap), tap.value))
     return None
 
 

@@ -10,13 +10,16 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from bot.text import Words
 
 SWAP = "person.swap"
 """The button's action ID and block ID. A form has at most one such field."""
 EMAIL, _TYPED = ".email", "typed."
+_CHANGE_LIST = f"{SWAP}~list"
+"""The same action. Its suffix, which handlers ignore, keeps the IDs in one block apart."""
+TO_OUTSIDE, TO_SLACK = "outside", "slack"
 MAX_NAME, MAX_EMAIL = 80, 254
 
 
@@ -39,12 +42,37 @@ def ask_for_person(
     ]
 
 
-def swap_fields(view: Mapping[str, Any], words: Words) -> Block:
-    """Return an open form as it was filled in, with the other way of giving the person."""
+def render_list_buttons(words: Words, *, is_outside: bool) -> Block:
+    """Render the buttons for a field that also has a list of the people who are known outside Slack."""
+    label, value = ("button-in-slack", TO_SLACK) if is_outside else ("button-not-in-slack", TO_OUTSIDE)
+    change = button(_CHANGE_LIST, words.say(label), value)
+    return actions(SWAP, button(SWAP, words.say("button-by-email"), "-"), change)
+
+
+def is_outside_list(buttons: Mapping[str, Any]) -> bool:
+    return any(element.get("value") == TO_SLACK for element in buttons["elements"])
+
+
+def find_person_field(blocks: Sequence[Mapping[str, Any]]) -> tuple[int, int] | None:
+    """Return the positions of the field and of its buttons, if the form has them."""
+    end = next((index for index, block in enumerate(blocks) if block.get("block_id") == SWAP), 0)
+    fields = [
+        index for index, block in enumerate(blocks[:end]) if "element" in block and EMAIL not in block["block_id"]
+    ]
+    return (fields[-1], end) if fields else None
+
+
+def swap_fields(view: Mapping[str, Any], words: Words, to: str = "") -> Block:
+    """Return an open form as it was filled in, with the list that `to` names, or the other way of giving the person."""
     blocks = form.list_filled_blocks(view)
-    end = next(index for index, block in enumerate(blocks) if block.get("block_id") == SWAP)
-    start = max(i for i, block in enumerate(blocks[:end]) if "element" in block and EMAIL not in block["block_id"])
+    if (place := find_person_field(blocks)) is None:
+        return form.replace_blocks(view, blocks)
+    start, end = place
     shown, name = blocks[start], blocks[start]["block_id"]
+    if to in (TO_OUTSIDE, TO_SLACK):
+        blocks[start] = {**shown, "element": {"type": "users_select", "action_id": shown["element"]["action_id"]}}
+        blocks[end] = render_list_buttons(words, is_outside=to == TO_OUTSIDE)
+        return form.replace_blocks(view, blocks)
     if shown["element"]["type"] == "users_select":
         label, hint, entered = (
             shown["label"]["text"],
