@@ -37,6 +37,14 @@ _SELECT_ITEM_CONFLICTS = Prepared(
     .where(_items.c.matter == _matter, _item_conflicts.c.meeting == _items.c.meeting)
     .order_by(_item_conflicts.c.number)
 )
+_SELECT_DECLARED = tuple(
+    Prepared(
+        select(occasions.c.matter)
+        .join_from(entries, occasions, (occasions.c.team == entries.c.team) & (occasions.c.id == entries.c[key]))
+        .where(entries.c.team == bindparam("team"), entries.c.declared_by == bindparam("declarer"))
+    )
+    for entries, occasions, key in ((_conflicts, _decisions, "decision"), (_item_conflicts, _items, "item"))
+)
 _SELECT_RULINGS = Prepared(RULINGS.select().where(_rulings.c.matter == _matter).order_by(_rulings.c.number))
 _MERGES = tuple(
     Prepared(
@@ -69,6 +77,10 @@ class MatterQueries(MeetingQueries):
         """Return every occasion's record of every interest in a matter."""
         on_items = self._all(ITEM_CONFLICTS, _SELECT_ITEM_CONFLICTS, matter=matter)
         return (*on_items, *self._all(CONFLICTS, _SELECT_CONFLICTS, matter=matter))
+
+    def matters_declared_by(self, person: str) -> set[str]:
+        """Return the matters in which a person has an entry for an interest, whatever the ruling."""
+        return {row[0] for query in _SELECT_DECLARED for row in self._link.rows(query, team=self.team, declarer=person)}
 
     def mark_in_error(self, entry: Conflict | ItemConflict, state: InError | None) -> None:
         """Record how the request to withdraw an interest stands, in one occasion's entry."""

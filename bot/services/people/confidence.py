@@ -151,5 +151,7 @@ def _is_excluded(tx: Transaction, matter: str, entries: Iterable[Conflict | Item
 
     An occasion that is over has no entry for an interest that was declared later, or in a matter linked to it since.
     """
-    interests: list[Conflict | ItemConflict | MatterInterest] = [*entries, *list_interests(tx, matter)]
+    interests: list[Conflict | ItemConflict | MatterInterest] = list(entries)
+    if matter in tx.matters_declared_by(person):  # A register asks this once, however many decisions it lists.
+        interests += list_interests(tx, matter)
     return any(interest.declared_by == person and interest.ruling in AWAY for interest in interests)
