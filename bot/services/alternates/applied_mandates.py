@@ -276,7 +276,7 @@ def _apply_alternates(
             standing=mandate.is_standing or _has_member_come(tx, decision, mandate),
         )
         tx.add_nomination(nomination)
-        if is_asked_to_vote(decision, nomination):
+        if is_asked_to_vote(decision, nomination) and mandate.seat in tx.terms_on(decision).voters:
             data = {"nomination": nomination.id, "accepted": True}
             notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         carried.append(mandate)

@@ -75,6 +75,11 @@ def _can_run(brief: MeetingBrief) -> bool:
     return brief.sitting.state in ("called", "sitting") and brief.begins_at is None
 
 
+def _may_agree(brief: MeetingBrief) -> bool:
+    reader = brief.reader
+    return reader is not None and (reader.may_run if reader.may_agree is None else reader.may_agree)
+
+
 def _has_business(brief: MeetingBrief) -> bool:
     """Return whether the agenda has any items besides the declarations and standing items."""
     return any(
@@ -118,8 +123,7 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     row += [*offer_uploads(brief, words), *invite(brief, words), *mark(brief, words)]
     row += papers_buttons(brief, words)
     unset = not brief.agenda_waits and needs_agreement(brief)
-    may_agree = reader is not None and (reader.may_run if reader.may_agree is None else reader.may_agree)
-    if reader is not None and _has_business(brief) and (reader.sets_agenda or (unset and may_agree)):
+    if reader is not None and _has_business(brief) and (reader.sets_agenda or (unset and _may_agree(brief))):
         row.insert(0, button("agenda.agree", words.say("button-agree-agenda"), brief.meeting.id))
     if brief.around.mine:
         row.append(nothing_to_declare(brief, words))
@@ -203,7 +207,7 @@ def waiting(brief: MeetingBrief, words: Words) -> list[Block]:
     text = words.say("late-waiting", people=words.listing(seats), **facts) if seats else words.say("late-now", **facts)
     blocks = [rich(paragraph(text))]
     reader = brief.reader
-    if reader is None or not (reader.sets_agenda or (not seats and reader.may_run)):
+    if reader is None or not (reader.sets_agenda or (not seats and _may_agree(brief))):
         return blocks
     agree = button("agenda.agree", words.say("button-next-agenda"), brief.meeting.id)
     leave_out = [button("agenda.leave-out", words.say("button-leave-out"), entry.item.id) for entry in late[:1]]

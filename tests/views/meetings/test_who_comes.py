@@ -94,3 +94,9 @@ def test_which_meeting_is_meant_is_asked_with_a_button_for_each():
     assert [(one["action_id"], one["accessibility_label"]) for one in buttons(asked.blocks)] == [
         ("meeting.run", "Choose: Rhydfelin Cluster meeting, Thu 3 Dec 2026, 2pm")
     ] * 2
+
+
+@pytest.mark.parametrize("may_agree", [True, False])
+def test_running_a_meeting_is_not_enough_to_leave_a_late_item_out(may_agree):
+    runner = reader(sets_agenda=False, may_run=True, may_agree=may_agree)
+    assert ("agenda.leave-out" in str(screen(brief(reader=runner, agenda_waits=()), Stage.END))) is may_agree
