@@ -145,3 +145,21 @@ def test_a_ruling_that_lets_a_deputy_vote_is_cover_for_that_matter(steps):
     start = ["start_vote", "d1", VAN, "financial", 6000, False]
     life = replay("cluster", [start, *steps, ["vote", "for", [*OTHERS, "dental-deputy"]], ["close_vote"]])
     assert life.model.get_result(life.decisions["d1"]) == "carried"
+
+
+def test_an_instructed_proxy_returns_when_its_giver_is_cleared_although_its_holder_is_ruled_out():
+    steps = [
+        ["add_item", VAN],
+        ["declare", VAN, "dental"],
+        ["rule", VAN, "dental", "no-part"],
+        ["give_proxy", "meeting", "dental", "development-manager", "for"],
+        ["open_meeting", ["dental"], [], []],
+        ["declare", VAN, "development-manager"],
+        ["rule", VAN, "development-manager", "no-part"],
+        ["put_motion", "d1", VAN, 6000, False],
+        ["rule", VAN, "dental", "may-vote"],
+        ["vote", "for", OTHERS],
+        ["close_vote"],
+    ]
+    life = replay("cluster", steps)
+    assert life.model.get_result(life.decisions["d1"]) == "carried"  # The proxy is the ninth vote of eleven.

@@ -194,7 +194,7 @@ def _is_needed(tx: Transaction, decision: Decision, mandate: Mandate) -> bool:
         is_ruler = person in list_asked_about(tx, decision.id, seat)
         return not is_ruler and seat not in ruled.barred({seat: person}, acting=True)
     holder = mandate.holder or ""
-    if {seat, holder} & ruled.barred({seat: mandate.given_by, holder: person}) or proxies_of(tx, decision, holder):
+    if _is_barred(mandate, ruled) or proxies_of(tx, decision, holder):
         return False
     if any(
         nomination.mandate is None and nomination.state is OfferState.ACCEPTED
