@@ -214,3 +214,9 @@ def test_only_the_listed_modules_read_interests_and_rulings_directly():
     assert readers == {f"bot/services/{name}.py" for name in INTEREST_READERS}, (
         "Ask bot/services/people/recusals.py, because storage also returns interests that were withdrawn."
     )
+
+
+def test_no_pattern_repeats_a_group_possessively():
+    """Debian 12's Python 3.11.2 can include a failed repeat in the match. An atomic group works there."""
+    possessive = re.compile(r"(?<!\\)\)[*+?]\+")
+    assert [_name(path) for path in SOURCES if possessive.search(path.read_text(encoding="utf-8"))] == []

@@ -12,7 +12,8 @@ from xml.parsers import expat
 
 from bot.imports.limits import MAX_ELEMENTS, MAX_FILLED_CELLS, MAX_UNPACKED_BYTES, UnreadableError
 
-_EMPTY_CELLS = re.compile(rb'(?:<c r="\w++"(?: [st]="\w++")*+ ?(?:/>|></c>))++')
+# The repeat is bounded, because the matcher keeps state for each cell until the group ends.
+_EMPTY_CELLS = re.compile(rb'(?>(?:<c r="\w++"(?>(?: [st]="\w++")*) ?(?:/>|></c>)){1,1000})')
 _EMPTY_ROW = re.compile(rb'<row r="[^<>]*+(?:(?<=/)>|></row>)')
 _WITHOUT_ADDRESS = re.compile(rb'<(?:c|row)(?! r=")[ />]')
 _CLOSED_AT_ONCE = re.compile(rb"/>\s*+<(?:c |/row)")

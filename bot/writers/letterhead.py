@@ -22,7 +22,7 @@ SMALL = ("body", "title", "meeting", "status")
 SECTIONS = ("head", "short", "present", "items", "actions", "money", "next", "approval", "proof")
 """The placeholders for a paper's sections, for a committee that wants them in its own order."""
 WHOLE = "paper"
-PLACE = re.compile(r"\{\{\s*+((?:\s*+[^{}\s]++)*+)\s*+\}\}")
+PLACE = re.compile(r"\{\{\s*+((?>(?:\s*+[^{}\s]++)*))\s*+\}\}")
 MAX_BYTES, MAX_UNPACKED_BYTES = 5_000_000, 50_000_000
 MAX_XML_BYTES, MAX_PARTS = 2_000_000, 500
 """Text and formatting take far more time and memory than pictures. Word's own styles are under 1 MB."""

@@ -35,7 +35,8 @@ NUMBER = "|".join((f"(?:{'|'.join(_TENS)})(?:[ -](?:{'|'.join(_SMALL[:9])}))?", 
 _COUNT = rf"({NUMBER})(?: \(\d{{1,3}}\))?"
 _DAYS = re.compile(rf"\b{_COUNT} (?:(?:clear|working|business|calendar) )*(?:day|week)s?\b", re.IGNORECASE)
 _WELSH_DAYS = re.compile(
-    rf"(?<!deg )\b({'|'.join(_WELSH)}|\d{{1,3}}) (?:dd?|n)iwrnod(?: (?:gwaith|clir|calendr))*+\b(?! ar )", re.IGNORECASE
+    rf"(?<!deg )\b({'|'.join(_WELSH)}|\d{{1,3}}) (?:dd?|n)iwrnod(?>(?: (?:gwaith|clir|calendr))*)\b(?! ar )",
+    re.IGNORECASE,
 )
 """Compound Welsh numerals, such as "un deg pedwar" and "pedwar diwrnod ar ddeg", are left unread."""
 _WORKING = re.compile(r"\b(?:working|business|gwaith)\b", re.IGNORECASE)

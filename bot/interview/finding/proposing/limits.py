@@ -42,7 +42,7 @@ _OCCASIONS = """
 QUALIFYING = LIMITING | words(f"{_AMOUNTS} {_TIMES} {_OCCASIONS}")
 """These can limit a rule from within its own clause."""
 
-ANY_ENDING = rf"(?: (?!(?:{'|'.join(sorted(LIMITING - words('if when whenever')))})(?!\S))[a-zA-Z]+)*+$"
+ANY_ENDING = rf"(?>(?: (?!(?:{'|'.join(sorted(LIMITING - words('if when whenever')))})(?!\S))[a-zA-Z]+)*)$"
 """The rest of a clause about extra occasions, whose conditions don't limit the usual ones."""
 
 STOCK_PHRASES = Pattern(
