@@ -221,10 +221,13 @@ async def test_a_request_to_withdraw_an_interest_is_answered_on_the_screen_or_fr
     await chair.submit(ruling="Withdraw interest")
     await workspace.told("U0DENTAL", "Your interest is withdrawn.")
     await workspace.slack.close(LEAD)
+    await workspace.slack.settled()
     row = next(block for block in (await workspace.slack.home(LEAD))["blocks"] if "Rule on an interest" in str(block))
     await workspace.slack.press_view(LEAD, "task.open", block_id=row["block_id"], home=True)
+    await workspace.until(lambda: "conflict.in-error.refuse" in str(workspace.slack.view(LEAD)), "the next button")
     await workspace.slack.press_view(LEAD, "conflict.in-error.refuse")
     await workspace.told(GP, "Your interest is not withdrawn.")
+    await workspace.until(lambda: "item.rule.speak" in str(workspace.slack.view(LEAD)), "the next button")
     await workspace.slack.press_view(LEAD, "item.rule.speak")
     await workspace.told(GP, "you can speak on this item but not vote")
 
