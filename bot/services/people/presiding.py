@@ -152,7 +152,7 @@ def list_rulers(tx: Transaction, occasion: Occasion, interest: Conflict | ItemCo
 
 def find_away(cover: Iterable[Mandate]) -> set[str]:
     """Return the members who gave this cover for a period or a meeting. A standing deputy implies no absence."""
-    return {mandate.given_by for mandate in cover if mandate.meeting or mandate.begins_at or mandate.ends_at}
+    return {mandate.given_by for mandate in cover if mandate.is_for_absence}
 
 
 def presiding_over(tx: Transaction, decision: Decision, terms: Terms, conflict: Conflict) -> Presiding:
