@@ -80,6 +80,7 @@ class Decision:
     objectors: set[str] | None = None
     """The seats that object, if the meeting was asked for consensus and not for a vote."""
     without_authority: set[str] = field(default_factory=set)
+    proposer: str = ""
     is_called: bool = False
     """A proposal that was agreed in the plan has been turned into a full vote."""
     closed: int | None = None
@@ -250,7 +251,7 @@ class Model:
             elif self.get_result(decision) == "tied":
                 decision.rulings_since_tie[person] = ruling
             elif not decision.closed:
-                decision.is_called |= decision.kind == PLANNED and self.is_ruled_out(matter, self.get_holder("lead"))
+                decision.is_called |= decision.kind == PLANNED and self.is_ruled_out(matter, decision.proposer)
                 for ballot in decision.ballots:
                     ballot.is_void |= self._is_barred(rulings, ballot.person, ballot.seat)
                 for proxy in self.list_proxies(decision):
@@ -402,8 +403,9 @@ class Model:
         if replaces and replaces.kind != ORDINARY:
             kind, amount = (FINANCIAL if kind == ORDINARY else kind), amount or replaces.amount
         decision = Decision(len(self.decisions), matter, channel, kind, amount, replaces, meeting)
+        decision.proposer = self.get_item_chair(meeting, matter) if meeting else self.get_holder("lead")
         decision.is_called = kind == PLANNED and (
-            self.is_ruled_out(matter, self.get_holder("lead"))
+            self.is_ruled_out(matter, decision.proposer)
             or any(other.is_called or other.ratified is False for other in self.list_decisions(matter))
         )
         if meeting and self._count(replace(decision, objectors=set()), self.get_rulings(matter)).result == "inquorate":

@@ -163,3 +163,18 @@ def test_an_instructed_proxy_returns_when_its_giver_is_cleared_although_its_hold
     ]
     life = replay("cluster", steps)
     assert life.model.get_result(life.decisions["d1"]) == "carried"  # The proxy is the ninth vote of eleven.
+
+
+@pytest.mark.parametrize(("person", "is_called"), [("lead", True), ("lead-2", False)], ids=["proposer", "successor"])
+def test_planned_spending_goes_to_a_vote_only_if_its_own_proposer_is_ruled_out(person, is_called):
+    ruled_out, replace = (
+        [["declare", VAN, person], ["rule", VAN, person, "no-part"]],
+        ["replace_member", "lead", "lead-2"],
+    )
+    steps = [
+        ["start_vote", "d1", VAN, "planned", 4000, False],
+        *([*ruled_out, replace] if person == "lead" else [replace, *ruled_out]),
+        ["close_vote"],
+    ]
+    life = replay("cluster", steps)
+    assert life.model.get_result(life.decisions["d1"]) == ("inquorate" if is_called else "carried")
