@@ -50,9 +50,11 @@ OPEN_TO_ANYONE = (
 """Events that need no part: settings, downloads, answering what one was asked, and objecting to one's own record."""
 OPTIONAL = {
     *("ruling.change", "conflict.in-error", "task.remind"),
-    *("alternate.send", "mandate.end", "away.cancel", "away.back", "proxy.revoke"),
+    *("alternate.send", "away.open", "mandate.end", "away.cancel", "away.back", "proxy.revoke"),
 }
 """Buttons that undo something, chase someone else or offer a deputy. No one is waiting for them to be pressed."""
+CONSEQUENCES = ("clock:", "system:record:name-erased")
+"""Events that are not the person's own act. A name that one committee erases is also logged as erased in the others."""
 BY_THE_PARENT = ("report:answered", "handover:", "appointment:")
 """The planning group answers the cluster's reports, and appoints its signatory."""
 ROUTINE_REFUSALS = {"hash_conflict", "already_in_channel"}
@@ -248,7 +250,12 @@ class CheckedSteps:
             self._last_event = event["rowid"]
             kind, body = event["type"].removeprefix("slack:"), event["origin"].rpartition("/")[2]
             actor = (json.loads(event["bytes"]).get("actor") or {}).get("user")
-            if not person or actor != person or kind.startswith("clock:") or kind.endswith((":refused", ":remembered")):
+            if (
+                not person
+                or actor != person
+                or kind.startswith(CONSEQUENCES)
+                or kind.endswith((":refused", ":remembered"))
+            ):
                 continue
             self.effects.events.append(kind)
             # Later events are consequences of the first, such as a vote that closes.
