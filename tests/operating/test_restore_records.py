@@ -28,6 +28,7 @@ from bot.services.restore.erasures import recover_words
 from storage.database.failures import FrozenError, NotStoredError
 from storage.facts import Person, PersonKind
 from storage.facts.installed import Installed
+from storage.snapshot import open_snapshot
 from storage.tables import METADATA
 from tests.cluster import open_cluster
 from tests.databases import new_database, postgres_url
@@ -46,7 +47,8 @@ async def database(request, tmp_path):
 
 
 def dump(database, team):
-    return {name: database.rows(name, team=team) for name, table in METADATA.tables.items() if "team" in table.c}
+    with open_snapshot(database.url) as snapshot:
+        return {name: snapshot.rows(name, team=team) for name, table in METADATA.tables.items() if "team" in table.c}
 
 
 def list_notices(database, kind, team="T1"):
