@@ -5,9 +5,9 @@ BIN := $(VENV)/bin
 # Cache bytecode even if the environment turns that off. Packages are compiled on first import, not when installed.
 export PYTHONDONTWRITEBYTECODE :=
 PYTEST = $(BIN)/python -m pytest --dist worksteal
-# Each worker collects every test, so more workers pay off only in the slower tiers, where tests mostly wait.
+# Each worker collects every test and builds its own databases, so more pay off only in the slower tiers, where tests wait.
 QUICK_WORKERS = 2
-WORKERS = 6
+WORKERS = 4
 # `make test-sample` runs one in SAMPLE of the long tests, chosen by SEED. Change it after each release.
 SAMPLE = 30
 SEED = 1
@@ -18,7 +18,7 @@ INSTALL_QUORATE = echo "Installing Quorate ..." && $(INSTALL) --no-build-isolati
 LOCK = $(BIN)/uv pip compile pyproject.toml --quiet --universal --python-version 3.11 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --extra build
 
-.PHONY: gallery screenshots demo test test-e2e test-long test-sample test-all coverage check bench lock clean
+.PHONY: gallery screenshots demo test test-e2e test-long test-sample test-ci test-all coverage check bench lock clean
 .NOTPARALLEL:
 
 demo: $(VENV)/.run $(VENV)/.bytecode
@@ -37,6 +37,10 @@ test-long: $(VENV)/.dev $(VENV)/.bytecode
 test-sample: $(VENV)/.dev $(VENV)/.bytecode
 	@echo "To repeat this sample: make test-sample SAMPLE=$(SAMPLE) SEED=$(SEED)"
 	$(PYTEST) -n 3 --tier long --sample $(SAMPLE) --seed="$(SEED)" $(TEST)
+
+# One run for both saves starting a second set of workers.
+test-ci: $(VENV)/.dev $(VENV)/.bytecode
+	$(PYTEST) -n $(WORKERS) --tier e2e --tier long --sample $(SAMPLE) --seed="$(SEED)" $(TEST)
 
 test-all: $(VENV)/.dev $(VENV)/.bytecode
 	QUORATE_LIVES=$${QUORATE_LIVES:-200} $(PYTEST) -n $(WORKERS) $(TEST)

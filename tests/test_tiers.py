@@ -84,6 +84,8 @@ def test_every_test_is_in_exactly_one_tier():
         ("--tier quick", "plain twin[sqlite] main_story first[a]"),
         ("--tier e2e", "marked page twin[postgresql] fault other_story first[postgres] first[b] second " + KILLS),
         ("--tier long", "proof slow kill[postgres-2]"),
+        ("--tier e2e --tier long tests/services", "slow first[postgres] first[b] second"),
+        ("--tier e2e --tier long --sample 1000000 tests/services", "first[postgres] first[b] second"),
         ("--tier quick tests/stories", "main_story other_story"),
         ("--tier quick tests/unit", "plain marked page twin[sqlite] twin[postgresql]"),
         ("--tier quick tests/unit/test_unit.py::test_proof", "proof"),

@@ -96,13 +96,13 @@ def vary(values: Iterable[object], *, in_ci: int) -> list[object]:
 
 def pytest_addoption(parser):
     group = parser.getgroup("tiers")
-    group.addoption("--tier", choices=TIERS, help="run only this tier (default: every test)")
-    group.addoption("--sample", type=int, default=1, metavar="N", help="run one in N of the selected tests")
+    group.addoption("--tier", choices=TIERS, action="append", help="run this tier; repeatable (default: every test)")
+    group.addoption("--sample", type=int, default=1, metavar="N", help="run one in N of the selected long tests")
     group.addoption("--seed", default="", help="any text; decides which tests --sample takes")
 
 
 def pytest_ignore_collect(collection_path, config):
-    if config.option.tier != QUICK or _get_named_paths(config):
+    if config.option.tier != [QUICK] or _get_named_paths(config):
         return None
     root = config.rootpath
     holds_quick_path = any((root / name).is_relative_to(collection_path) for name, tier in PATHS.items() if tier != E2E)
@@ -141,7 +141,8 @@ def _names_postgres(value: object) -> bool:
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config, items):
     selected = _select_tier(config, items) if config.option.tier else list(items)
-    selected = take_sample(selected, config.option.sample, config.option.seed)
+    sampled = set(take_sample(selected, config.option.sample, config.option.seed))
+    selected = [item for item in selected if item in sampled or get_tier(item) != LONG]
     kept = set(selected)
     config.hook.pytest_deselected(items=[item for item in items if item not in kept])
     items[:] = selected
@@ -153,7 +154,7 @@ def _select_tier(config: pytest.Config, items: list[pytest.Item]) -> list[pytest
     `--tier quick PATH` also runs the path's e2e tests, and a path with no test in the tier runs in full.
     """
     named_paths = _get_named_paths(config)
-    tiers = {QUICK, E2E} if named_paths and config.option.tier == QUICK else {config.option.tier}
+    tiers = {QUICK, E2E} if named_paths and config.option.tier == [QUICK] else set(config.option.tier)
     selected = {item for item in items if get_tier(item) in tiers}
     for path in named_paths:
         in_path = {item for item in items if item.path.is_relative_to(path)}
