@@ -124,7 +124,7 @@ def _list_statements(brief: DecisionBrief, reader: ReaderBrief) -> list[tuple[st
     options = [("money.say", keyed(brief, "option-spending"))] if may_say(brief, reader) else []
     options += [("money.back", "button-money-back")] if may_take_back(brief) else []
     options.append(("view.share", "button-views"))
-    if STOP in brief.terms.supports and brief.channel == "remote":
+    if STOP in brief.terms.supports and brief.channel == "remote" and reader.seats:
         options.append(("petition.stop", "button-petition-stop"))
     if brief.terms.absence is not None and any(brief.terms.seat(seat).organisations for seat in seats):
         options.append(("position.state", "button-position"))

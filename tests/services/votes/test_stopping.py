@@ -9,10 +9,13 @@ from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict,
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.petitions.joining import Join, join
 from bot.services.petitions.stopping import AskToStop, StopAsked, ask_to_stop
+from bot.text import words
+from bot.views.votes.further_buttons import acts
 from storage.facts import DecisionState
+from tests.services.participation.routes import name_deputy
 from tests.services.residents import CHANNEL, RESIDENTS, residents
 from tests.services.votes.test_seconding import opened, proposes, seconds
-from tests.services.world import PEOPLE, refused
+from tests.services.world import COLLEAGUE, PEOPLE, refused, terms_data
 
 CHAIR, NORTH, SOUTH, EAST, WEST, ADVISER = (
     RESIDENTS[seat] for seat in ("chair", "north", "south", "east", "west", "adviser")
@@ -77,3 +80,16 @@ async def test_a_member_who_must_withdraw_is_not_sent_a_request_to_stop_a_confid
 async def test_only_where_the_terms_say_so(world):
     decision = await world.opened()
     refused(await world.do(ask_to_stop, AskToStop, PEOPLE["gp"], decision=decision), "no-stop")
+
+
+async def test_a_deputy_is_not_offered_the_request_that_only_members_can_make(world):
+    terms = terms_data()
+    terms["channels"]["remote"]["stopped"] = {"clause": "9", "rule": {"count": "for", "at_least": 2}}
+    world.body = (await world.adopt(key="other", channel="C0OTHER", terms=terms)).body
+    await name_deputy(world, COLLEAGUE, PEOPLE["dental"], last="2026-12-31")
+    decision = await world.opened()
+    assert "petition.stop" in str(acts(await world.brief(decision, PEOPLE["gp"]), words()))
+    offered = str(acts(await world.brief(decision, COLLEAGUE), words()))
+    assert "view.share" in offered
+    assert "petition.stop" not in offered
+    refused(await world.do(ask_to_stop, AskToStop, COLLEAGUE, decision=decision), "not-a-member-here")
