@@ -66,8 +66,8 @@ def bring_to_meeting(tx: Transaction, command: BringToMeeting) -> Brought | Refu
 
 
 def _find_existing_item(tx: Transaction, decision: Decision) -> tuple[Meeting, AgendaItem] | None:
-    """Return the meeting and item if the decision is already on an agenda and has not been taken off it."""
-    for meeting in tx.meetings(decision.body, after=decision.closed_at):
+    """Return the latest meeting whose agenda has the decision, with its item, unless it was taken off."""
+    for meeting in reversed(tx.meetings(decision.body, after=decision.closed_at)):
         for item in tx.items(meeting.id):
             if item.decision == decision.id and item.kind is ItemKind.MATTER and item.state is not ItemState.NOT_TAKEN:
                 return meeting, item
