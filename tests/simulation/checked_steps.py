@@ -104,6 +104,8 @@ class CheckedSteps:
         self._in_use: list[Any] = []
         self.requests: dict[tuple[str, str], list[Button]] = {}
         """The primary or only button of each direct message, by action and value."""
+        self.answered: set[tuple[str, str, str]] = set()
+        """The message, action and value of each button that has recorded something."""
         self.effects = Effects()
         self.history: list[Effects] = []
         self._logs = logs
@@ -182,6 +184,8 @@ class CheckedSteps:
             where = "a message"
             action = self.slack.press(person, screen.place, screen.id, *choice, block_id=button.block, state={})
         await self.take(person, f"presses {button.name} ({button.value}) on {screen.title[:70]!r}", action)
+        if self.effects.events:
+            self.answered.add((screen.id, button.name, button.value))
         if is_fresh:
             for code in sorted(self.effects.refusals & NO_PERMISSION):
                 self.report(f"offered but refused: {button.name} on {where}, {code}")

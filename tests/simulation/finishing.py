@@ -127,7 +127,7 @@ async def _finish_sent(users: CuriousUsers, name: str, value: str) -> bool:
     steps = users.steps
     for attempt in range(max(ATTEMPTS, len(steps.requests[name, value]))):
         buttons = [button for button in _list_direct_buttons(users) if (button.name, button.value) == (name, value)]
-        if not buttons:
+        if all((button.screen.id, name, value) in steps.answered for button in buttons):
             return True
         button, start = buttons[attempt % len(buttons)], len(steps.history)
         person = button.screen.readers[0]
