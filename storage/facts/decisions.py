@@ -214,3 +214,5 @@ class Nomination:
     """Whether the member is not away: the deputy is a standing one, or the member came to the meeting after all."""
     had_voted: bool | None = None
     """True if it ended after the deputy voted. They keep their place within any limit on the number of deputies."""
+    left_out: bool | None = None
+    """True if a confidential motion closed without counting the deputy, because their address was not confirmed."""

@@ -125,6 +125,9 @@ class OfferQueries(BallotQueries):
     def mark_nomination_voted(self, nomination: str) -> None:
         NOMINATIONS.update(self._link, self.team, nomination, {"had_voted": True})
 
+    def mark_nomination_left_out(self, nomination: str) -> None:
+        NOMINATIONS.update(self._link, self.team, nomination, {"left_out": True})
+
     def attach_nomination(self, nomination: str, mandate: str) -> None:
         """Make a nomination for one vote part of a mandate, so that it is over when the mandate is."""
         NOMINATIONS.update(self._link, self.team, nomination, {"mandate": mandate})

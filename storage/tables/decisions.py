@@ -188,6 +188,7 @@ class Nominations(Row, table=True):
     authority: bool | None
     standing: bool | None
     had_voted: bool | None
+    left_out: bool | None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("bodies", "body"),

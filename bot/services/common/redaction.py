@@ -62,7 +62,7 @@ _PUBLIC_FIELDS = {
     "ItemBrief": """
         item put about minutes_of minutes_approved open_corrections minutes_sent ratification answered dispute
         disputed_at invited declared recused quorum asks out_of_reach in_dispute unnamed chair possible_chairs
-        needs_hand_over minutes_amended is_delegated
+        needs_hand_over minutes_amended is_delegated unconfirmed
     """,
     "PutBrief": "decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few",
     "Answered": "answer meeting vote finding people",

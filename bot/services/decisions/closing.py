@@ -168,6 +168,9 @@ def close_and_announce(
     if decision.channel is Channel.REMOTE:  # A predecessor's proxy may have ended since the successor declared.
         reseat_interests(tx, decision)
     facts = load_facts(tx, replace(decision, closed_at=closed_at))
+    for nomination in facts.nominations if facts.room is not None else ():
+        if nomination.person in facts.unconfirmed:
+            tx.mark_nomination_left_out(nomination.id)
     record = build_record(facts, at_close=True)
     outcome = decide(terms, record, at=closed_at)
     tx.update_decision(decision.id, state=DecisionState.CLOSED, closed_at=closed_at, processed_at=now, outcome=outcome)

@@ -38,13 +38,14 @@ def quorum_at(terms: Terms, house: MeetingFacts, *, decision_class: str = "", re
 def inquorate(tx: Transaction, house: MeetingFacts, item: AgendaItem, decision_class: str) -> Finding | None:
     """Return a finding if those present and not recused on the item are not a quorum, or None.
 
-    The finding says so if the recusals are the cause.
+    The finding says so if recusals or unconfirmed addresses are the cause.
     """
     quorum = quorum_on_item(tx, house, item, decision_class)
     shortfall = _find_quorum_failure(quorum)
     if shortfall is None:
         return None
-    recused = take_roll(tx, house, item).ruled_out.intersection(house.there)
+    roll = take_roll(tx, house, item)
+    recused = roll.ruled_out.intersection(house.there) | roll.unconfirmed_seats
     if not recused or quorum_at(house.terms, house, decision_class=decision_class).met is False:
         return shortfall
     facts: dict[str, Fact] = {"present": quorum.present, "needed": quorum.needed or 0, "seats": tuple(sorted(recused))}

@@ -365,7 +365,7 @@ def find_as_reported(tx: Transaction, facts: DecisionFacts, meeting: Meeting, sa
     seats = said.present or tuple(tx.present_seats(meeting.id))
     if EVERYBODY not in seats and asked.deputies.keys() - set(seats):
         asked = asked_at(tx, facts, meeting, (deputy for deputy in asked.deputies.items() if deputy[0] in seats))
-    present = {*said_present(tx, asked, seats), *asked.vote.acting}
+    present = {*said_present(tx, asked, seats), *asked.vote.acting} - asked.unconfirmed
     return replace(asked, vote=replace(asked.vote, present=tuple(seat for seat in asked.holders if seat in present)))
 
 

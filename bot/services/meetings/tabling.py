@@ -332,7 +332,8 @@ def _check_supporters(
     rule = seconders(terms, decision_class, Channel.MEETING)
     if rule is None and not any(people):
         return {}
-    taking_part = (meeting.there.keys() & terms.seat_ids) - take_roll(tx, meeting, item).ruled_out
+    roll = take_roll(tx, meeting, item)
+    taking_part = (meeting.there.keys() & terms.seat_ids) - roll.ruled_out - roll.unconfirmed_seats
     seat_of = {
         meeting.there[seat]: seat
         for seat in sorted(taking_part, key=lambda seat_id: (seat_id in terms.voters, seat_id))

@@ -20,7 +20,7 @@ from bot.services.record.disputes import dispute_of, dispute_on
 from bot.services.record.outcomes import ended, opened_again, outcome_now, put_before, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
 from bot.services.record.ratification_meetings import answer_at
-from bot.services.record.roll import take_roll
+from bot.services.record.roll import find_unconfirmed_at, take_roll
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import find_spending_status, with_cost
 from storage.facts import DecisionState, ItemKind, MinutesState, SittingState
@@ -119,7 +119,9 @@ class ItemBrief:
     recused: tuple[str, ...] = ()
     """Seats that a ruling keeps from voting on it."""
     quorum: Quorum | None = None
-    """The quorum without the recused seats, during the meeting. None if no one is recused."""
+    """The quorum without the recused seats or `unconfirmed`, during the meeting. None if there are none."""
+    unconfirmed: tuple[str, ...] = ()
+    """The deputies present who do not count for a confidential item, because their address is not confirmed."""
     asks: str = ""
     """What a sub-committee asks this committee to do with the item, or "" if no sub-committee sent it."""
     report: SentUp | None = None
@@ -273,6 +275,8 @@ def _describe_recusals(tx: Transaction, meeting: MeetingFacts, item: AgendaItem)
     # A ruling on a later occasion must not change the minutes of a closed meeting.
     closed = meeting.sitting.state is SittingState.CLOSED
     interests = tx.item_conflicts(meeting.meeting.id, item.id) if closed else list_interests(tx, item.matter)
+    if meeting.sitting.state is SittingState.SITTING and (unconfirmed := find_unconfirmed_at(tx, meeting, item)):
+        fields |= {"unconfirmed": tuple(sorted(unconfirmed)), "quorum": quorum_on_item(tx, meeting, item)}
     if not interests:
         return fields
     roll = take_roll(tx, meeting, item, interests)

@@ -73,7 +73,7 @@ def answered(tx: Transaction, facts: DecisionFacts) -> Answered | None:
     meeting = tx.meeting(answers[-1].meeting) if answers and answers[-1].waits else None
     if meeting is None or answers[-1].vote is None:
         return None
-    asked = asked_at(tx, facts, meeting)
+    asked = asked_at(tx, facts, meeting, recorded=answers[-1].vote)
     vote = apply_later_rulings(answers[-1].vote, asked.vote)
     finding = judged_there(tx, facts.decision, vote, ratified=answers[-1].ratified)
     return Answered(answer=answers[-1], meeting=meeting, vote=vote, finding=finding, people=asked.people)

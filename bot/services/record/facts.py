@@ -92,7 +92,7 @@ class DecisionFacts:
     needs_no_vote: bool = False
     """True while an open proposal is going to ratification as agreed in the plan, and no vote has been called."""
     unconfirmed: frozenset[str] = frozenset()
-    """The deputies who cannot vote until their email address is confirmed. This affects who is asked, not the count."""
+    """The deputies who cannot vote until their email address is confirmed. At a motion they are not in `room`."""
 
     @property
     def consenting(self) -> bool:

@@ -30,12 +30,17 @@ if TYPE_CHECKING:
 
 
 def asked_at(
-    tx: Transaction, facts: DecisionFacts, meeting: Meeting, deputies: Iterable[tuple[str, str]] | None = None
+    tx: Transaction,
+    facts: DecisionFacts,
+    meeting: Meeting,
+    deputies: Iterable[tuple[str, str]] | None = None,
+    *,
+    recorded: MeetingVote | None = None,
 ) -> MeetingAsked:
     """Return the meeting that is asked to ratify, as it is now or was when it closed, before anyone has answered.
 
     For a meeting that was not run in Quorate, `deputies` has each (seat, deputy) that is said to have attended.
-    By default they are those on its attendance list.
+    By default they are those on its attendance list. A deputy who counted in the `recorded` answer still counts.
     """
     decision, held = facts.decision, _load_as_held(tx, meeting)
     noted = held.sitting.began_at is not None
@@ -45,8 +50,9 @@ def asked_at(
         seats = {person: seat for seat, person in claimed if (seat, person) in named}  # One seat for each person.
         held = replace(held, there={seat: person for person, seat in seats.items()})
     item = find_ratification_item(tx, decision, meeting)
-    roll = take_roll(tx, held, item, list_interests(tx, decision.matter))
-    vote = _convert_roll(tx, roll, decision)
+    unconfirmed = _find_unconfirmed(tx, held, decision, recorded.acting if recorded else ())
+    roll = take_roll(tx, held, item, list_interests(tx, decision.matter), unconfirmed=unconfirmed)
+    vote = _convert_roll(tx, roll)
     vote = replace(vote, terms="" if held.body.terms == decision.terms else held.body.terms)
     excluded = {*vote.vacant, *vote.barred}
     people = {seat.id: held.there.get(seat.id) or held.holders.get(seat.id) for seat in held.terms.seats}
@@ -62,7 +68,18 @@ def asked_at(
         terms=held.terms,
         holders=holders,
         named=named,
+        unconfirmed=roll.unconfirmed_seats,
         deputies={} if noted else held.there,
+    )
+
+
+def _find_unconfirmed(
+    tx: Transaction, meeting: MeetingFacts, decision: Decision, counted: Collection[str]
+) -> frozenset[str]:
+    """Return the deputies present whose address keeps them out of a decision, except in the `counted` seats."""
+    deputies = ((seat, person) for seat, person in meeting.there.items() if person != meeting.holders.get(seat, person))
+    return frozenset(
+        person for seat, person in deputies if seat not in counted and is_unconfirmed_on(tx, decision, person)
     )
 
 
@@ -91,15 +108,13 @@ def _load_as_held(tx: Transaction, meeting: Meeting) -> MeetingFacts:
     )
 
 
-def _convert_roll(tx: Transaction, roll: MeetingRoll, decision: Decision) -> MeetingVote:
+def _convert_roll(tx: Transaction, roll: MeetingRoll) -> MeetingVote:
     """Convert a roll to the form in which a ratification stores it."""
     meeting, record = roll.meeting, roll.to_record()
     voteless = {
         nomination.seat
         for nomination in roll.facts.nominations
-        if nomination.authority is False
-        or only_attends(tx, meeting.meeting.id, nomination.seat, nomination.person)
-        or is_unconfirmed_on(tx, decision, nomination.person)
+        if nomination.authority is False or only_attends(tx, meeting.meeting.id, nomination.seat, nomination.person)
     }
     alternates = [replace(alternate, attends=alternate.seat in voteless) for alternate in record.alternates]
 

@@ -51,6 +51,8 @@ class MeetingAsked:
     """Each (seat, deputy) that could have attended a meeting that was not run in Quorate."""
     deputies: Mapping[str, str] = field(default_factory=dict)
     """Those of them who did, by seat."""
+    unconfirmed: frozenset[str] = frozenset()
+    """The seats whose deputy attended but does not count on a confidential decision, for an unconfirmed address."""
 
 
 def list_free_proxies(asked: MeetingAsked, present: Collection[str] | None) -> list[Proxy]:

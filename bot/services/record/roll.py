@@ -14,6 +14,7 @@ from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.record import EDITION, Channel
 from bot.services.common.cover import lasts, list_accepted_cover
 from bot.services.matters.interests import list_interests
+from bot.services.people.addresses import find_unconfirmed
 from bot.services.people.at_meeting import put_there
 from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.on_decision import doubled_seats
@@ -66,10 +67,16 @@ class MeetingRoll:
         return frozenset(self.meeting.there[seat] for seat in self.ruled_out if seat in self.meeting.there)
 
     @property
+    def unconfirmed_seats(self) -> frozenset[str]:
+        """The seats whose deputy is there but does not count, because their address is not confirmed."""
+        return frozenset(seat for seat, person in self.meeting.there.items() if person in self.facts.unconfirmed)
+
+    @property
     def possible_chairs(self) -> tuple[str, ...]:
         """The seats that can take over the chair: those with an office if any, then members, then alternates."""
         meeting, terms, ruled_out = self.meeting, self.meeting.terms, self.ruled_out
-        present = [seat.id for seat in terms.seats if seat.id in meeting.there and seat.id not in ruled_out]
+        taking_part = meeting.there.keys() - ruled_out - self.unconfirmed_seats
+        present = [seat.id for seat in terms.seats if seat.id in taking_part]
         able = tuple(seat for seat in present if may_take_chair(terms, seat))
         members = tuple(seat for seat in able if meeting.there[seat] == meeting.holders.get(seat))
         return tuple(seat for seat in terms.may_preside if seat in members) or members or able
@@ -85,16 +92,30 @@ def take_roll(
     meeting: MeetingFacts,
     item: AgendaItem | None = None,
     interests: Iterable[MatterInterest | ItemConflict] | None = None,
+    *,
+    unconfirmed: frozenset[str] | None = None,
 ) -> MeetingRoll:
     """Take the roll for an agenda item or, without one, for the meeting as a whole.
 
     The interests are those of the item's matter, with their current rulings, unless `interests` gives others.
+    Likewise, `unconfirmed` replaces the deputies whose address keeps them out of a confidential item.
     """
     item_id, closed_at = item.id if item else "", meeting.sitting.closed_at
     if interests is None:
         interests = list_interests(tx, item.matter) if item else ()
     stand_ins = put_there(tx, meeting.terms, meeting.meeting.id, meeting.holders, closed_at, item=item_id)
-    return assemble_roll(replace(meeting.at_item(item_id), put_there=stand_ins), interests, list_mandates(tx, meeting))
+    if unconfirmed is None:
+        unconfirmed = find_unconfirmed_at(tx, meeting, item)
+    at_item = replace(meeting.at_item(item_id), put_there=stand_ins)
+    return assemble_roll(at_item, interests, list_mandates(tx, meeting), unconfirmed=unconfirmed)
+
+
+def find_unconfirmed_at(tx: Transaction, meeting: MeetingFacts, item: AgendaItem | None) -> frozenset[str]:
+    """Return the deputies present whose email address keeps them out of an item, because it is confidential."""
+    if item is None or item.confidential is None:
+        return frozenset()
+    deputies = (person for seat, person in meeting.there.items() if person != meeting.holders.get(seat, person))
+    return frozenset(person for person in deputies if find_unconfirmed(tx, meeting.body.id, person))
 
 
 def list_mandates(tx: Transaction, meeting: MeetingFacts) -> list[Mandate]:
@@ -105,13 +126,17 @@ def list_mandates(tx: Transaction, meeting: MeetingFacts) -> list[Mandate]:
 
 
 def assemble_roll(
-    meeting: MeetingFacts, interests: Iterable[MatterInterest | ItemConflict] = (), mandates: Iterable[Mandate] = ()
+    meeting: MeetingFacts,
+    interests: Iterable[MatterInterest | ItemConflict] = (),
+    mandates: Iterable[Mandate] = (),
+    *,
+    unconfirmed: frozenset[str] = frozenset(),
 ) -> MeetingRoll:
     """Build the roll from facts that are already loaded. `mandates` must be in force."""
     mandates = sorted(mandates, key=lambda mandate: (not mandate.only_when_away, mandate.given_at, mandate.id))
     holders = meeting.holders
     electorate = tuple(Elector(seat=seat, person=person) for seat, person in holders.items())
-    there = {seat: person for seat, person in meeting.there.items() if seat in holders}
+    there = {seat: person for seat, person in meeting.there.items() if seat in holders and person not in unconfirmed}
     acting = {seat: person for seat, person in there.items() if person != holders[seat]}
     room = Room(
         meeting=meeting.meeting.id, there=there, agreed=False, presiding=meeting.chair_seat, sent=frozenset(acting)
@@ -127,6 +152,7 @@ def assemble_roll(
         conflicts=tuple(as_conflict(meeting, interest) for interest in interests),
         nominations=_list_nominations(meeting, acting, mandates),
         proxies=_list_proxies(meeting, mandates),
+        unconfirmed=unconfirmed,
         ballots=(),
         signature=None,
         ratification=None,

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import Terms
     from bot.services.people.room import Room
-    from storage.facts import Conflict, Decision, Statement, Step
+    from storage.facts import Conflict, Decision, Nomination, Statement, Step
     from storage.transaction import Transaction
 
 
@@ -46,7 +46,9 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
     conflicts, proxies = tx.conflicts(decision.id), tx.proxies(decision.id)
     statements, steps = tx.statements(decision.id), tx.steps(decision.id)
     barred = recusals(drop_later_rulings(conflicts, decision.closed_at)).people
-    room = room_of(tx, decision, without=frozenset() if terms.conflicts.counts_as_present else barred)
+    nominations = tx.nominations(decision=decision.id)
+    unconfirmed = _find_unconfirmed(tx, decision, nominations)
+    room = room_of(tx, decision, without=unconfirmed if terms.conflicts.counts_as_present else unconfirmed | barred)
     ratification = tx.ratification(decision.id)
     has_free_proxy = any(proxy.state is OfferState.ACCEPTED and proxy.instruction is None for proxy in proxies)
     seated = {elector.seat: elector.person for elector in electorate}
@@ -62,7 +64,8 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         if room is None
         else put_there(tx, terms, room.meeting, seated, decision.closed_at, item=room.item),
         sendings=() if room is None else tx.sendings(room.meeting),
-        nominations=tx.nominations(decision=decision.id),
+        nominations=nominations,
+        unconfirmed=unconfirmed,
         conflicts=conflicts,
         proxies=proxies,
         proxy_votes=tx.proxy_votes(decision.id) if has_free_proxy else (),
@@ -78,14 +81,16 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         needs_no_vote=can_call_vote(terms, decision, steps),
         wants_reasons="against" in (terms.ballots.reasons or ()),
     )
-    facts = _mark_unconfirmed(tx, _infer_weighing(_mark_second_hand_presence(facts, terms), terms))
+    facts = _infer_weighing(_mark_second_hand_presence(facts, terms), terms)
     return replace(facts, denials=tx.denials(decision.id)) if facts.presence_unsure else facts
 
 
-def _mark_unconfirmed(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
-    deputies = {nomination.person for nomination in facts.nominations if facts.decision.closed_at is None}
-    unconfirmed = frozenset(person for person in deputies if is_unconfirmed_on(tx, facts.decision, person))
-    return replace(facts, unconfirmed=unconfirmed) if unconfirmed else facts
+def _find_unconfirmed(tx: Transaction, decision: Decision, nominations: tuple[Nomination, ...]) -> frozenset[str]:
+    """Return the deputies whose address keeps them out. An address that is confirmed later changes no result."""
+    if decision.outcome is not None:
+        return frozenset(nomination.person for nomination in nominations if nomination.left_out)
+    deputies = {nomination.person for nomination in nominations}
+    return frozenset(person for person in deputies if is_unconfirmed_on(tx, decision, person))
 
 
 def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:

@@ -78,6 +78,7 @@ console-ratify-vote = Take a vote
 console-ratify-refused = Not ratified
 console-ratify-proxy = Choose Take a vote, because a proxy is against.
 console-not-quorate = Not quorate for this item.
+console-address-unconfirmed = { $who } does not count until an officer confirms their email address.
 console-add-to-decide = To decide something, add it as an item.
 console-moves-on = This item will move to the next meeting.
 

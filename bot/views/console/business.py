@@ -8,7 +8,7 @@ from bot.rules.facts.record import Ruling
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.dispute_stage import END, NOTICE
 from bot.services.record.outcomes import settled_by
-from bot.text import body_words, holder_of, own, plainly, strong, title_of
+from bot.text import body_words, holder_of, own, person, plainly, strong, title_of
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, bullets, button, paragraph, rich, section
 from bot.views.components.fields import asked_how, carrier
@@ -203,7 +203,8 @@ def render_not_quorate(console: Console, _entered: Entered, words: Words) -> Mid
     is_short = quorum.needed is not None and quorum.present < quorum.needed
     lead = describe_shortfall(quorum, words) if is_short else words.say("console-not-quorate")
     clause = next((finding.clause for finding in lacking if finding.code == "inquorate"), "")
-    blocks = [section(strong(lead), words.say("meeting-inquorate", cited=words.cited(clause)))]
+    unconfirmed = [words.say("console-address-unconfirmed", who=person(deputy)) for deputy in item.unconfirmed]
+    blocks = [section(strong(lead), *unconfirmed, words.say("meeting-inquorate", cited=words.cited(clause)))]
     if item.item.kind == "matter":
         field = Field(name="unfinished", label=words.say("settle-outcome"))
         blocks.append(form.picked(field, list_choices("settle", ("deferred", "done"), words), entered="deferred"))

@@ -167,7 +167,8 @@ async def test_a_deputy_needs_a_confirmed_address_to_ratify_or_rule_on_confident
     asked = await world.look(
         lambda tx: asked_at(tx, load_facts(tx, tx.decision(item.decision)), tx.meeting(item.meeting))
     )
-    assert asked.vote.acting == ("lead",)
-    assert any(alternate.attends for alternate in asked.vote.alternates) is not is_confirmed
+    assert asked.vote.acting == (("lead",) if is_confirmed else ())
+    assert ("lead" in asked.vote.present) is is_confirmed
+    assert not asked.vote.alternates
     business = Business(world, item.id, is_vote=False)
     assert set(await business.requests(await business.declare(DENTIST))) == {deputy if is_confirmed else SECRETARY}
