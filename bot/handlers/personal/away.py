@@ -192,8 +192,8 @@ async def on_back(desk: HandlerContext, tap: Interaction) -> Answer:
         body, report, *meetings = tap.value.split(",")
         command = EndUncoveredAbsence(act=tap.act, body=body, report=report, meetings=tuple(meetings))
         await desk.run(end_uncovered_absence, command)
-        return None
-    await desk.run(come_back, ComeBack(act=tap.act, mandate=tap.value))
+    else:
+        await desk.run(come_back, ComeBack(act=tap.act, mandate=tap.value))
     await refresh_list(desk, tap)
     return None
 

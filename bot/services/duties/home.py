@@ -16,6 +16,7 @@ from bot.services.duties.lists import build_lines, list_task_bodies, load_names,
 from bot.services.duties.owners import is_chair_or_secretary
 from bot.services.duties.task_cache import load_tasks
 from bot.services.people.in_body import acting_in, bodies_for, bodies_of, members
+from bot.services.people.uncovered_absences import UncoveredAbsence, list_uncovered_absences
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.register import LIMIT, may_open_in, register_lines
@@ -56,6 +57,8 @@ class HomeBrief:
     open_votes: tuple[DecisionBrief, ...] = ()
     meetings: tuple[HomeMeeting, ...] = ()
     names: Mapping[str, str] = field(default_factory=dict)
+    absences: tuple[UncoveredAbsence, ...] = ()
+    """The reader's present absences that an officer recorded, and that no deputy covers."""
 
     @property
     def waits(self) -> tuple[Duty, ...]:
@@ -224,6 +227,7 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     people += covering
     meetings = list_meetings(tx, roles, tasks)
     people += [mandate.person for meeting in meetings for mandate in meeting.cover]
+    is_excused = any(meeting.is_excused_by_another for meeting in meetings)  # Most visits save a statement.
     return HomeBrief(
         person=tx.person(person),
         open=(),
@@ -237,4 +241,5 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
         open_votes=briefs,
         meetings=meetings,
         names=load_names(tx, people),
+        absences=tuple(list_uncovered_absences(tx, person)) if is_excused else (),
     )

@@ -97,6 +97,8 @@ class HomeMeeting:
     is_present: bool = False
     is_away: bool = False
     """The reader has sent apologies."""
+    is_excused_by_another: bool = False
+    """Someone else entered those apologies."""
     cover: tuple[Mandate, ...] = ()
     """The reader's deputies and proxies for it."""
     absent_deputies: frozenset[str] = frozenset()
@@ -176,6 +178,7 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
                 can_run=can_run,
                 is_present=tx.act.person in attendance.present.values(),
                 is_away=is_away,
+                is_excused_by_another=is_away and tx.act.person not in attendance.self_recorded,
                 cover=tuple(cover),
                 absent_deputies=frozenset(m.id for m in deputies if m.person in attendance.apologies.values()),
                 apologies=len(attendance.apologies),

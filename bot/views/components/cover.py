@@ -46,6 +46,11 @@ def back_button(mandate: str, words: Words) -> Block:
     return button("away.back", words.say("button-back-again"), mandate)
 
 
+def identify_absence(body: str, report: str, *meetings: str) -> str:
+    """Return the value of I'm back for an absence that has no cover."""
+    return ",".join((body, report, *meetings))
+
+
 def remove_button(mandate: str, words: Words) -> Block:
     """Return the button that takes a named deputy off the register, after asking."""
     label, title, warning = map(words.say, ("button-named-end", "named-end-sure", "named-end-sure.text"))

@@ -20,7 +20,7 @@ from bot.views.components.blocks import (
     section,
     select_menu,
 )
-from bot.views.components.cover import describe_cover, render_cover_rows
+from bot.views.components.cover import describe_cover, identify_absence, render_cover_rows
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import count_turnout
 from bot.views.decisions.titles import by_names, sitting
@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from bot.services.duties.home import HomeBrief
     from bot.services.duties.home_sections import Deputising, HomeMeeting, HomeRole
     from bot.services.duties.lists import DutyLine
+    from bot.services.people.uncovered_absences import UncoveredAbsence
     from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Mandate
 
@@ -60,13 +61,20 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
         for line in brief.overdue[:MAX_OVERDUE]
     ]
     overdue += [_render_show_all("overdue", len(brief.overdue), words)] if len(brief.overdue) > MAX_OVERDUE else []
+    cover = [
+        _render_absence(absence, role, words, several=several)
+        for role in brief.roles
+        for absence in brief.absences
+        if absence.body == role.body.id
+    ]
+    cover += [
+        _render_cover(mandate, role, brief.names, words, several=several)
+        for role in brief.roles
+        for mandate in role.given
+        if mandate.is_for_absence
+    ]
     sections = {
-        "home-cover": [
-            _render_cover(mandate, role, brief.names, words, several=several)
-            for role in brief.roles
-            for mandate in role.given
-            if mandate.is_for_absence
-        ][:MAX_ROWS],
+        "home-cover": cover[:MAX_ROWS],
         "home-overdue": overdue,
         "home-open": [_render_open_vote(read_in(vote, words), words) for vote in brief.open_votes],
         "home-coming": [_render_meeting(entry, brief.names, words) for entry in brief.meetings if not entry.is_now],
@@ -125,6 +133,14 @@ def _render_cover(mandate: Mandate, role: HomeRole, names: Mapping[str, str], wo
     return render_row(
         [lead, committee], row_button("away.back", "button-back-again", mandate.id, committee or who, words)
     )
+
+
+def _render_absence(absence: UncoveredAbsence, role: HomeRole, words: Words, *, several: bool) -> Block:
+    day = words.past(absence.ends_at - absence.ends_at.resolution, role.terms.time_zone)
+    committee = own(role.body.name, MAX_COMMITTEE_LENGTH)
+    value = identify_absence(absence.body, absence.report, *absence.meetings)
+    back = row_button("away.back", "button-back-again", value, committee, words)
+    return render_row([words.say("home-away-until", day=day), committee if several else ""], back)
 
 
 def _render_task(line: DutyLine, words: Words, *, several: bool) -> Block:

@@ -12,7 +12,7 @@ from bot.services.read_models.typed_cover import TypedCover
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, message, note, quote, rich, section
-from bot.views.components.cover import back_button, describe_scope, span
+from bot.views.components.cover import back_button, describe_scope, identify_absence, span
 from bot.views.components.form import question
 from bot.views.components.message_data import Data, text_of
 from bot.views.people.names import name_both_ways
@@ -83,7 +83,7 @@ def absence_recorded(_brief: DecisionBrief | None, data: Data, words: Words) -> 
         ended = words.say("absence-cover-ended" if mandate else "absence-ended")
         return _render_report("absence-recorded", data, words, [notes[0], ended], None)
     uncovered = [text_of(data, key) for key in ("body_id", "report", "meetings")]
-    absence = mandate or (",".join(uncovered) if all(uncovered) else "")
+    absence = mandate or (identify_absence(*uncovered) if all(uncovered) else "")
     return _render_report("absence-recorded", data, words, notes, back_button(absence, words) if absence else None)
 
 

@@ -17,7 +17,14 @@ from bot.views.components.blocks import (
     section,
     select_menu,
 )
-from bot.views.components.cover import back_button, describe_scope, end_button, end_label, remove_button
+from bot.views.components.cover import (
+    back_button,
+    describe_scope,
+    end_button,
+    end_label,
+    identify_absence,
+    remove_button,
+)
 from bot.views.people.names import name_both_ways
 
 if TYPE_CHECKING:
@@ -64,7 +71,9 @@ def _render_buttons(brief: ActingBrief, words: Words) -> list[Block]:
     )
     own_words = body_words(brief.terms)
     row = [button(action, words.say(key, **own_words), brief.body.id) for action, key, applies in offered if applies]
-    row = [*[back_button(line.mandate.id, words) for line in brief.given if line.own and line.is_away_now][:1], *row]
+    absences = [line.mandate.id for line in brief.given if line.own and line.is_away_now]
+    absences += [identify_absence(away.body, away.report, *away.meetings) for away in brief.absences]
+    row = [*(back_button(absence, words) for absence in absences[:1]), *row]
     if others := [button("acting.show", words.called(own(name, 60)), ident) for ident, name in brief.committees]:
         row.append(select_menu(words.say("acting-other-committee"), *others[:MAX_COMMITTEES]))
     return [actions(f"{BUTTONS}{brief.body.id}", *row)] if row else []
