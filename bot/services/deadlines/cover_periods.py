@@ -8,6 +8,7 @@ from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, begin
 from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.alternates.offers import end_nomination, end_proxy
 from bot.services.common.messages import notify, refresh_card
+from bot.services.decisions.proposals import warn_proposers
 from bot.services.people.on_decision import find_expired_mandate
 from bot.services.record.awaited_rulings import forward_all_requests
 from bot.services.record.owing_votes import owing
@@ -32,6 +33,7 @@ def update_cover(tx: Transaction, command: BeginMandates) -> bool:
         _ask_members_again(tx, decision, nominations)
     retire_past_cover(tx, command.body)
     forward_all_requests(tx, command.body)
+    warn_proposers(tx, command.body)
     return True
 
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
+from bot.services.common.cover import list_cover_at
 from bot.services.common.fields import (
     REASON_LIMIT,
     TEXT_LIMIT,
@@ -22,11 +23,16 @@ from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import roles_in
+from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
+from bot.services.people.presiding import find_away
+from bot.services.people.uncovered_absences import list_uncovered_absences
 from storage.facts import Act
 from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE, Proposal
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from bot.rules.terms.parts import Terms
     from storage.facts import Body, Decision
     from storage.transaction import Transaction
@@ -74,10 +80,16 @@ class ProposalDeclined:
 
 
 def openers(tx: Transaction, body: Body) -> tuple[str, ...]:
-    """Return the members whom the terms allow to start a vote between meetings."""
+    """Return the members and secretaries whom the terms allow to start a vote between meetings."""
     terms = tx.terms(body.terms)
     people = (person for seat, person in tx.holders(body.id).items() if person and may_open_some(terms, seat).met)
-    return tuple(dict.fromkeys(people))
+    secretaries = tx.officers(body.id, SECRETARIAT) if may_open_some(terms, ROLE_SECRETARIAT).met else ()
+    return tuple(dict.fromkeys((*people, *secretaries)))
+
+
+def _is_away(tx: Transaction, body: Body, person: str) -> bool:
+    is_covered = person in find_away(list_cover_at(tx, body.id, tx.now()))
+    return is_covered or any(absence.body == body.id for absence in list_uncovered_absences(tx, person))
 
 
 def may_open_some(terms: Terms, by: str | None, way: Channel = Channel.REMOTE) -> Finding:
@@ -123,9 +135,29 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
     tx.add_proposal(proposal)
     tx.log(body.id, "slack:decision:proposed", {"proposal": proposal.id, "text": tx.text(f"{title}\n{text}")})
     _notify_openers(tx, body, proposal)
-    receipt = {**describe_proposal(body, proposal), "asked": " ".join(recipients)}
-    notify_about_body(tx, "proposal-sent", body, proposal.proposed_by, proposal.id, data=receipt)
+    _send_receipt(tx, body, proposal, recipients, are_away=all(_is_away(tx, body, person) for person in recipients))
     return Proposed(proposal=proposal.id, asked=recipients)
+
+
+def _send_receipt(tx: Transaction, body: Body, proposal: Proposal, asked: Sequence[str], *, are_away: bool) -> None:
+    """A receipt that warns of an absence has its own key, so that it is sent once and notifies the proposer."""
+    receipt = {**describe_proposal(body, proposal), "asked": " ".join(asked), "away": are_away}
+    about = f"{proposal.id}:away" if are_away else proposal.id
+    notify_about_body(tx, "proposal-sent", body, proposal.proposed_by, about, data=receipt)
+
+
+def warn_proposers(tx: Transaction, body_id: str, *, absent: str = "") -> None:
+    """Tell those with an unanswered proposal if everyone who could start its vote is now away.
+
+    The power to start a vote does not pass to a deputy. `absent` is someone whose absence is not stored yet.
+    """
+    proposals = [proposal for proposal in tx.proposals_open(body_id) if proposal.route != BY_MEETING]
+    if not proposals or (body := tx.body(body_id)) is None:
+        return
+    asked = openers(tx, body)
+    if asked and all(person == absent or _is_away(tx, body, person) for person in asked):
+        for proposal in proposals:
+            _send_receipt(tx, body, proposal, asked, are_away=True)
 
 
 def decline(tx: Transaction, command: DeclineProposal) -> ProposalDeclined | FieldErrors | Refusal:

@@ -17,6 +17,7 @@ from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify_about_body, refresh_card, refresh_receipt
 from bot.services.common.permissions import check_role, check_timing, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.decisions.proposals import warn_proposers
 from bot.services.meetings.absences import AbsenceRecorded
 from bot.services.meetings.apologies import ask_absent, sent_apologies
 from bot.services.meetings.attendance import note, noted
@@ -104,6 +105,7 @@ def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded |
     facts = {"given_by": command.member, "person": deputy.person if deputy else "", "mandate": cover, **period}
     tx.log(body.id, "slack:absence:recorded", {**facts, "of_seat": seat, "reason": tx.text(reason)})
     _tell(tx, "absence-recorded", body, {**facts, "reason": reason, "meetings": ",".join(excused)})
+    warn_proposers(tx, body.id, absent=command.member if (span.begins_at or tx.now()) <= tx.now() else "")
     apologies = tuple(meeting.meeting.held_at for meeting in meetings)
     return AbsenceRecorded(
         zone=terms.time_zone,

@@ -65,8 +65,9 @@ def made(_brief: object, data: Data, words: Words) -> Message:
 def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     """Give the proposer a copy of their proposal, and say who has it. The answer follows as a message of its own."""
     facts, text = _read_facts(data, words), own_lines(text_of(data, "text"), TEXT)
-    openers = words.listing([person(opener, words.say("somebody")) for opener in text_of(data, "asked").split()])
-    outcome = words.say("proposal-sent", who=openers)
+    openers = [person(opener, words.say("somebody")) for opener in text_of(data, "asked").split()]
+    key = ("proposal-waits" if len(openers) == 1 else "proposal-waits-for-all") if data.get("away") else "proposal-sent"
+    outcome = words.say(key, who=words.listing(openers))
     blocks = [section(strong(facts["title"]), outcome), rich(quote(text))]
     return message([outcome, facts["title"]], blocks, footer=facts["body"])
 
