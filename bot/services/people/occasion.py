@@ -9,6 +9,7 @@ from bot.rules.terms.parts import Terms
 from bot.services.common.cover import list_cover_at, list_meeting_cover
 from bot.services.people.addresses import find_unconfirmed, is_unconfirmed_on
 from bot.services.people.at_meeting import named_for
+from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.recusals import Recusals, find_interested, recusals_on, recusals_on_item
@@ -32,16 +33,21 @@ class Occasion:
     chair: tuple[str, str] | None
     deputies: tuple[tuple[str, str], ...]
     powerless: frozenset[tuple[str, str]]
-    """Those who are unconfirmed, cover today but not on this occasion, or attended in a role that has since ended."""
+    """Those who are unconfirmed, cover today but not this business, or attended in a role that has since ended."""
     recusals: Recusals
     interested: Mapping[str, bool]
     """The people with an interest in the matter, and whether a ruling has let each of them vote."""
+    other_deputies: tuple[tuple[str, str], ...] = ()
+    """Those who cover an absence now but do not have their member's vote, such as one that was already cast."""
 
     @classmethod
     def for_vote(cls, tx: Transaction, decision: Decision, terms: Terms, chair: tuple[str, str] | None) -> Occasion:
         room, nominations = room_of(tx, decision), tx.nominations(decision=decision.id)
         deputies = tuple((named.seat, named.person) for named in nominations if named.state is OfferState.ACCEPTED)
+        covering = list_cover_at(tx, decision.body, tx.now(), MandateKind.ALTERNATE) if room is None else []
+        others = [(m.seat, m.person) for m in covering if m.is_for_absence and (m.seat, m.person) not in deputies]
         powerless = frozenset((seat, person) for seat, person in deputies if is_unconfirmed_on(tx, decision, person))
+        powerless |= {(seat, person) for seat, person in others if decision_told(tx, decision, person) is not decision}
         if room is not None:
             powerless |= _find_powerless(tx, decision.body, room.meeting, room.there)
         return cls(
@@ -52,6 +58,7 @@ class Occasion:
             present=None if room is None else frozenset(room.there.values()),
             chair=chair,
             deputies=deputies,
+            other_deputies=tuple(others),
             powerless=powerless,
             recusals=recusals_on(tx, decision.id),
             interested=find_interested(tx, decision),

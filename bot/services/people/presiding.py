@@ -120,9 +120,10 @@ def _list_eligible(occasion: Occasion, interest: Conflict | ItemConflict | None 
         never |= {interest.declared_by, *uncleared}
         never |= {person for seat, person in occasion.deputies if seat == interest.seat}
     never |= {person for seat in barred if (person := holders.get(seat))}
+    officers = rank_officers(terms, holders, (*occasion.deputies, *occasion.other_deputies))
     rulers = [
         Presiding(person=person, as_what=_get_capacity(occasion, seat, person))
-        for seat, person in (*filter(None, [occasion.chair]), *rank_officers(terms, holders, occasion.deputies))
+        for seat, person in (*filter(None, [occasion.chair]), *officers)
         if seat not in barred and (seat, person) not in occasion.powerless
     ]
     rulers += [Presiding(person=person, as_what=SECRETARIAT) for person in occasion.secretaries]

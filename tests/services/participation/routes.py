@@ -84,9 +84,9 @@ async def end_role(world, person):
     await world.do(lambda tx, _: leave(tx, role, "term-over"), Query, SECRETARY)
 
 
-async def close_awaiting_ruling(world):
+async def close_awaiting_ruling(world, **proposal):
     """Close a vote with the 9 of 12 that spending needs, one of whom awaits a ruling. Return it and the interest."""
-    business = Business(world, await world.opened(), is_vote=True)
+    business = Business(world, await world.opened(**proposal), is_vote=True)
     await world.votes(business.id, ["gp", *[seat for seat in SEATS if seat != "gp"][:8]])
     declared = await business.declare(PEOPLE["gp"])
     assert (await world.close(business.id)).waiting_for == ("ruling",)

@@ -1,0 +1,116 @@
+"""Requests to a Chair who is away reach the next in order, or their sender is told that they must wait."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.services.alternates.applied_mandates import BeginMandates, begun_since
+from bot.services.deadlines.cover_periods import update_cover
+from bot.services.decisions.proposals import DeclineProposal, decline
+from bot.services.people.presiding import list_vote_chairs
+from bot.text import words
+from bot.views.messages import render
+from tests.services.alternates.naming import answer, name
+from tests.services.meeting_world import LEAD
+from tests.services.participation.inbox import Inbox, find_task_owners
+from tests.services.participation.routes import Business, close_awaiting_ruling, name_deputy
+from tests.services.participation.test_deputies import record
+from tests.services.votes.test_proposals import owed, proposes
+from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, terms_data
+
+GP = PEOPLE["gp"]
+NOW, LATER = {"last": "2026-12-31"}, {"first": "2026-11-26", "last": "2026-12-31"}
+
+
+async def go_away(world, **span):
+    """Have the Chair ask for cover, and the deputy accept it after a sweep. Then sweep again."""
+    given = await name(world, by="lead", scope="period", **span)
+    since = world.now
+    await answer(world, given)
+    await sweep(world, since)
+
+
+async def sweep(world, since):
+    if await world.look(lambda tx: begun_since(tx, world.body, since, tx.now())):
+        await world.do(update_cover, BeginMandates, "", request="", body=world.body)
+
+
+async def list_warnings(world):
+    """Return whether each of the proposer's messages says that the Chair is away."""
+    messages = [message for message in await world.parcels("proposal-sent") if message["to"] == GP]
+    return [f"<@{LEAD}> is away" in render("proposal-sent", None, m["data"], (words(),)).text for m in messages]
+
+
+@pytest.mark.parametrize("is_urgent", [True, False])
+async def test_the_proposer_is_told_if_only_the_chair_can_start_the_vote_and_is_away(world, is_urgent):
+    await name_deputy(world, COLLEAGUE, **NOW)
+    assert (await proposes(world, is_urgent=is_urgent)).asked == (LEAD,)
+    await world.do(update_cover, BeginMandates, "", request="", body=world.body)
+    assert await list_warnings(world) == [True]
+
+
+@pytest.mark.parametrize("when", ["at-once", "later", "ill"])
+async def test_the_proposer_is_told_once_if_the_chair_goes_away_before_answering(world, when):
+    await proposes(world, is_urgent=True)
+    if when == "ill":
+        await record(world, member=LEAD, **NOW)
+    else:
+        await go_away(world, **(LATER if when == "later" else NOW))
+    assert await list_warnings(world) == ([False] if when == "later" else [False, True])
+    world.now = world.now.replace(day=26)
+    await world.do(update_cover, BeginMandates, "", request="", body=world.body)
+    assert await list_warnings(world) == [False, True]
+
+
+async def test_the_proposer_is_told_of_an_absence_that_no_deputy_covers(world):
+    await record(world, member=LEAD, **NOW)
+    await proposes(world, is_urgent=True)
+    assert await list_warnings(world) == [True]
+
+
+async def test_a_secretary_who_may_start_a_vote_gets_the_proposal(world):
+    terms = terms_data()
+    remote = {**terms["channels"]["remote"], "opened_by": ["chair", "secretariat"]}
+    terms["channels"] = {**terms["channels"], "remote": remote}
+    world.body = (await world.adopt(key="other", channel="C0OTHER", terms=terms)).body
+    await name_deputy(world, COLLEAGUE, **NOW)
+    made = await proposes(world, is_urgent=True)
+    assert {message["to"] for message in await world.parcels("proposal-made")} == {LEAD, SECRETARY}
+    assert await owed(world) == [(LEAD, SECRETARY)]
+    assert await list_warnings(world) == [False]
+    declined = await world.do(decline, DeclineProposal, SECRETARY, proposal=made.proposal, reason="Next week")
+    assert declined.proposal == made.proposal
+
+
+@pytest.mark.parametrize("proposal", [{}, {"confidential": "A tender"}], ids=["public", "confidential"])
+async def test_the_deputy_of_a_chair_who_voted_before_going_away_is_next_in_order(world, proposal):
+    business = Business(world, await world.opened(**proposal), is_vote=True)
+    await world.vote(business.id, "lead")
+    await name_deputy(world, COLLEAGUE, **NOW)
+    declared = await business.declare(GP)
+    assert set(await business.requests(declared)) == await find_task_owners(world) == {LEAD, COLLEAGUE}
+    assert await world.look(lambda tx: list_vote_chairs(tx, tx.decision(business.id))) == (LEAD, COLLEAGUE)
+    assert await Inbox(world, COLLEAGUE).count() == 1
+    assert not await business.rule(declared, SECRETARY)
+    assert await business.rule(declared, COLLEAGUE)
+
+
+async def test_the_deputy_gets_a_ruling_that_a_closed_vote_awaits_when_the_chair_goes_away(world):
+    business, declared = await close_awaiting_ruling(world)
+    await go_away(world, **NOW)
+    assert set(await business.requests(declared)) == await find_task_owners(world) == {LEAD, COLLEAGUE}
+    assert await business.rule(declared, COLLEAGUE)
+
+
+async def test_a_deputy_who_may_not_read_a_closed_vote_is_passed_over(world):
+    business, declared = await close_awaiting_ruling(world, confidential="A tender")
+    await go_away(world, **NOW)
+    assert set(await business.requests(declared)) == {LEAD, SECRETARY}
+    assert not await business.rule(declared, COLLEAGUE)
+
+
+async def test_a_secretary_who_was_asked_about_the_chair_still_rules_after_becoming_their_deputy(world):
+    business = Business(world, await world.opened(), is_vote=True)
+    declared = await business.declare(LEAD)
+    await name_deputy(world, SECRETARY, **NOW)
+    assert await business.rule(declared, SECRETARY)
