@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from storage.facts import OutboxMessage
 from storage.proof.comparing import ComparisonQueries
@@ -23,6 +24,12 @@ from storage.queries.petitions import PetitionQueries
 from storage.queries.restoring import RestoreQueries
 from storage.queries.stating import StatementQueries
 from storage.queries.uploads import UploadQueries
+
+
+class _Redraws(NamedTuple):
+    decision: str
+    people: list[str]
+    keys: list[str]
 
 
 class Transaction(
@@ -55,6 +62,7 @@ class Transaction(
         super().__init__(*given, **named)
         self._messages: list[tuple[dict[str, Any], bool]] = []
         self._replacements: dict[str, tuple[str, str]] = {}
+        self._redraws: _Redraws | None = None
 
     def post(
         self,
@@ -120,7 +128,26 @@ class Transaction(
 
         `to` limits the requests to one recipient. This never creates a new outbox message.
         """
-        outbox.redraw(self._link, self.team, self.now(), decision=decision, to=to, key=key)
+        batch = self._redraws
+        if batch is not None and key:
+            batch.keys.append(key)
+        elif batch is not None and to and decision == batch.decision:
+            batch.people.append(to)
+        else:
+            outbox.redraw(self._link, self.team, self.now(), decision=decision, to=to, key=key)
+
+    @contextmanager
+    def batch_redraws(self, decision: str) -> Iterator[None]:
+        """Make one statement of the block's calls to `redraw` for a key, or for one person and this decision."""
+        outer, batch = self._redraws, _Redraws(decision, [], [])
+        self._redraws = batch
+        try:
+            yield
+        finally:
+            self._redraws = outer
+        outbox.redraw_several(
+            self._link, self.team, self.now(), decision=decision, people=batch.people, keys=batch.keys
+        )
 
     def redraw_status(self, decision: str) -> None:
         """Queue a re-render of every sent message that says how a decision stands (see `SHOWS_STATUS`)."""
@@ -133,9 +160,17 @@ class Transaction(
     def finish(self, answer: Any) -> None:
         """Write the result to the inbox, then the outbox messages and audit events. Only the store calls this."""
         inbox.store_result(self._link, self.act, answer)
+        unshared: list[tuple[Mapping[str, Any], tuple[str, str] | None]] = []
         for message, share in sorted(self._messages, key=lambda entry: str(entry[0]["key"])):
             place = self._replacements.get(str(message["key"]))
             not_before = message["ready_at"] if place is None else None  # an edit notifies no one, so need not wait
-            row = {**message, "ready_at": not_before or self._asked or self.now()}
-            outbox.enqueue(self._link, {**row, "team": self.team, "id": self.new_id()}, share=share, place=place)
+            ready_at = not_before or self._asked or self.now()
+            row = {**message, "ready_at": ready_at, "team": self.team, "id": self.new_id()}
+            if share:
+                outbox.enqueue_in_pairs(self._link, unshared)  # Messages are sent in the order of their rows.
+                unshared.clear()
+                outbox.enqueue(self._link, row, share=True, place=place)
+            else:
+                unshared.append((row, place))
+        outbox.enqueue_in_pairs(self._link, unshared)
         self._write_log()

@@ -6,13 +6,14 @@ senders. The functions here that need a lease return False if another sender has
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from sqlalchemy import Table, and_, bindparam, case, literal_column, or_, select, text, update
+from sqlalchemy import Table, and_, bindparam, case, literal_column, or_, select, text, union_all, update
 
 from storage import tables as t
+from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
 from storage.facts import OutboxMessage
 from storage.tables.ledger import ASKING, SHOWS_STATUS
@@ -27,15 +28,14 @@ TIMED_KINDS = frozenset({"publication-notice"})
 """The kinds of message whose time of delivery is recorded, because a period of notice starts then."""
 _ZERO: Any = literal_column("0")
 _EMPTY: Any = literal_column("''")
-_INITIAL_VALUES = {
-    "state": PENDING,
-    "attempts": _ZERO,
-    "taken": _ZERO,
-    "version": _ZERO,
-    "sent_channel": _EMPTY,
-    "sent_ts": _EMPTY,
-    "why": _EMPTY,
-}
+_INITIAL_STATE = {"state": PENDING, "attempts": _ZERO, "taken": _ZERO, "version": _ZERO, "why": _EMPTY}
+_INITIAL_VALUES = {**_INITIAL_STATE, "sent_channel": _EMPTY, "sent_ts": _EMPTY}
+_NOWHERE = ("", "")
+_PLACED_COLUMNS = (*_INSERT_COLUMNS, "sent_channel", "sent_ts")
+
+
+def _bind(name: str, row: int) -> Any:
+    return bindparam(f"{name}_{row}", type_=TABLE.c[name].type)
 
 
 def _insert(insert: Any) -> Any:
@@ -67,6 +67,13 @@ _POST_AT = Prepared(
     lambda insert: (
         _insert(insert)
         .values(sent_channel=bindparam("sent_channel"), sent_ts=bindparam("sent_ts"))
+        .on_conflict_do_nothing(index_elements=["team", "key"])
+    )
+)
+_POST_TWO = Prepared(
+    lambda insert: (
+        insert(TABLE)
+        .values([{name: _bind(name, row) for name in _PLACED_COLUMNS} | _INITIAL_STATE for row in range(2)])
         .on_conflict_do_nothing(index_elements=["team", "key"])
     )
 )
@@ -151,6 +158,15 @@ _REDRAW = Prepared(update(TABLE).where(*_requests_about_decision).values(REDRAW_
 _REDRAW_TO = Prepared(
     update(TABLE).where(*_requests_about_decision, TABLE.c.to == bindparam("by_to")).values(REDRAW_VALUES)
 )
+_numbers_by_key = select(TABLE.c.number).where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"))
+_numbers_by_recipient = select(TABLE.c.number).where(*_requests_about_decision, among(TABLE.c.to, "by_people"))
+_REDRAW_SEVERAL = Prepared(
+    update(TABLE)
+    # A union, because each half has its own index.
+    .where(TABLE.c.number.in_(union_all(_numbers_by_key.correlate(None), _numbers_by_recipient.correlate(None))))
+    .where(or_(_was_sent, _waiting))
+    .values(REDRAW_VALUES)
+)
 _is_at_rest = TABLE.c.state == literal_column("'sent'")
 """No sender is working on the message. One that was would attach it again, and later overwrite what replaced it."""
 _DETACH_REQUEST = Prepared(
@@ -203,6 +219,18 @@ def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", 
     link.posted = True
 
 
+def redraw_several(
+    link: DbConnection, team: str, now: datetime, *, decision: str, people: Collection[str], keys: Collection[str]
+) -> None:
+    """Do what `redraw` does for each of these keys, and each person's requests about a decision, in one statement."""
+    if len(people) + len(keys) > 1:
+        wanted = {"by_decision": decision, "by_people": listed(people), "by_keys": listed(keys)}
+        link.change(_REDRAW_SEVERAL, by_team=team, now=now, **wanted)
+        link.posted = True
+    elif people or keys:
+        redraw(link, team, now, decision=decision, to=next(iter(people), ""), key=next(iter(keys), ""))
+
+
 def detach_request(link: DbConnection, team: str, decision: str, to: str, ts: str) -> bool:
     """Detach the Slack message at `ts` from its outbox row, so that another row can overwrite it.
 
@@ -233,6 +261,18 @@ def enqueue(
     else:
         link.change(_POST, **posted)
     link.posted = True
+
+
+def enqueue_in_pairs(link: DbConnection, messages: Sequence[tuple[Mapping[str, Any], tuple[str, str] | None]]) -> None:
+    """Queue unshared messages in order, each with its `place`. A deputy's receipt and their member's are one write."""
+    for pair in zip(messages[::2], messages[1::2], strict=False):
+        rows = (
+            {**row, "sent_channel": (place or _NOWHERE)[0], "sent_ts": (place or _NOWHERE)[1]} for row, place in pair
+        )
+        link.change(_POST_TWO, **{f"{name}_{i}": value for i, row in enumerate(rows) for name, value in row.items()})
+        link.posted = True
+    if len(messages) % 2:
+        enqueue(link, messages[-1][0], share=False, place=messages[-1][1])
 
 
 def mark_sent(

@@ -6,11 +6,23 @@ The limits are what 0.2.0 ran. Lower one when a change saves a statement.
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.alternates.nominations import (
+    AnswerNomination,
+    NominateAlternate,
+    answer_nomination,
+    nominate_alternate,
+)
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.votes.ballots import BallotCast
+from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
+from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage.database.connection import DbConnection
 from tests.services.alternates.naming import answer, name
-from tests.services.world import PEOPLE, SECRETARY
+from tests.services.participation.routes import close_awaiting_ruling
+from tests.services.participation.test_deputies import record as record_absence
+from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
+
+DENTIST = PEOPLE["dental"]
 
 
 @pytest.fixture
@@ -63,4 +75,55 @@ async def test_home_runs_no_more_statements_to_show_who_covers(*, world, stateme
     for limit in (49, 31):
         statements.clear()
         await world.ask(home_of, HomeQuery, PEOPLE["dental"], tab_only=True)
+        assert 0 < len(statements) <= limit, "\n".join(statements)
+
+
+@pytest.mark.parametrize(("scope", "first_limit"), [("period", 17), ("vote", 15)])
+async def test_a_deputys_ballot_runs_no_more_statements(world, statements, scope, first_limit):
+    if scope == "period":
+        await answer(world, await name(world, scope="period", last="2026-12-05"))
+    opened = await world.opened()
+    await world.votes(opened, ("gp", "pharmacy"))
+    if scope == "vote":
+        asked = await world.do(nominate_alternate, NominateAlternate, DENTIST, decision=opened, person=COLLEAGUE)
+        await world.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=asked.nomination, accept=True)
+    for choice, limit in ((Choice.FOR, first_limit), (Choice.ABSTAIN, 13)):
+        statements.clear()
+        assert (await world.vote(opened, COLLEAGUE, choice)).stands
+        assert 0 < len(statements) <= limit, "\n".join(statements)
+    assert [message["to"] for message in await world.parcels("deputy-voted")] == [DENTIST, DENTIST]
+
+
+async def test_a_free_proxys_ballot_runs_no_more_statements(world, statements):
+    opened, holder = await world.opened(), PEOPLE["gp"]
+    await world.votes(opened, ("gp", "pharmacy"))
+    given = await world.do(give_proxy, GiveProxy, DENTIST, decision=opened, holder_person=holder, instruction=None)
+    await world.do(answer_proxy, AnswerProxy, holder, proxy=given.proxy, accept=True)
+    for choice, limit in ((Choice.FOR, 17), (Choice.ABSTAIN, 18)):
+        statements.clear()
+        assert (await world.do(cast_for_proxy, CastForProxy, holder, proxy=given.proxy, choice=choice)).stands
+        assert 0 < len(statements) <= limit, "\n".join(statements)
+
+
+@pytest.mark.parametrize(
+    ("person", "first_limit", "cached_limit"),
+    [(DENTIST, 44, 17), (PEOPLE["lead"], 57, 18), (SECRETARY, 54, 19)],
+    ids=["member", "chair", "secretary"],
+)
+async def test_home_runs_no_more_statements_while_a_ruling_is_awaited(
+    *, world, statements, person, first_limit, cached_limit
+):
+    await close_awaiting_ruling(world)
+    for limit in (first_limit, cached_limit):
+        statements.clear()
+        await world.ask(home_of, HomeQuery, person, tab_only=True)
+        assert 0 < len(statements) <= limit, "\n".join(statements)
+
+
+async def test_home_runs_no_more_statements_to_offer_a_way_back(world, statements):
+    await close_awaiting_ruling(world)
+    await record_absence(world, last="2026-12-10")
+    for limit in (45, 17):
+        statements.clear()
+        assert (await world.ask(home_of, HomeQuery, DENTIST, tab_only=True)).absences
         assert 0 < len(statements) <= limit, "\n".join(statements)

@@ -213,6 +213,13 @@ async def test_what_asks_for_something_about_a_decision_is_found_by_its_index(po
     assert "ix_outbox_asking" in plan, plan
 
 
+def test_sqlite_finds_several_messages_to_render_again_by_their_indexes(tmp_path):
+    url = sqlite_url(tmp_path)
+    text = outbox._REDRAW_SEVERAL.ready(open_store(url)._engine.database.dialect).sql.replace("?", "'[]'")
+    plan = str(execute(url, f"EXPLAIN QUERY PLAN {text}"))
+    assert all(step in plan for step in ("ix_outbox_asking", "(team=? AND key=?)", "(rowid=?)")), plan
+
+
 @pytest.mark.parametrize("statement", [claiming._SELECT_BY_ID, claiming._SELECT_ABOUT], ids=["by ID", "by subject"])
 def test_sqlite_finds_a_persons_own_messages_by_their_index(tmp_path, statement):
     url = sqlite_url(tmp_path)

@@ -236,7 +236,7 @@ def actors(tx: Transaction, body: str, terms: Terms, person: str) -> tuple[str, 
     held = [seat for seat, holder in holders.items() if holder == person and seat in terms.seat_ids]
     held.sort(key=lambda seat: (seat != terms.chair, seat))
     capacities = tuple(held) or (actor_without_seat(tx, body, person),)
-    is_secretary = ROLE_SECRETARIAT not in capacities and person in tx.officers(body, SECRETARIAT)
+    is_secretary = ROLE_SECRETARIAT not in capacities and (body, SECRETARIAT) in tx.offices_of(person)
     return (*capacities, ROLE_SECRETARIAT) if is_secretary else capacities
 
 

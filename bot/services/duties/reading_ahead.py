@@ -44,8 +44,8 @@ def read_ahead(tx: Transaction, bodies: Collection[Body], reader: str = "") -> N
     _read_body_tables(tx, [body.id for body in bodies])
     unsettled = [decision for body in bodies for decision in tx.unsettled(body.id)]
     meetings = [entry for body in bodies for entry in _list_relevant_meetings(tx, body)]
-    _read_attendance(tx, [meeting for meeting, _ in meetings])
     active = [meeting for meeting, is_active in meetings if is_active]
+    _read_attendance(tx, [meeting for meeting, _ in meetings], has_finished=len(active) < len(meetings))
     _read_matters(tx, bodies, unsettled, reader)
     read_decisions(tx, unsettled, active)
 
@@ -58,11 +58,11 @@ def read_ahead(tx: Transaction, bodies: Collection[Body], reader: str = "") -> N
     tx.together("people", [tx.act.person, *seated, *declared, *covering])
 
 
-def _read_attendance(tx: Transaction, meetings: Sequence[str]) -> None:
+def _read_attendance(tx: Transaction, meetings: Sequence[str], *, has_finished: bool) -> None:
     """Read the little that is needed of finished meetings too, so that they can be left out of later batches."""
     tx.together("meetings", meetings)
     tx.at_once(meetings, tx.attendance, tx.sendings)
-    for meeting in meetings[:1]:
+    for meeting in meetings[:1] if has_finished else ():
         tx.attendance(meeting)
         tx.sendings(meeting)
 

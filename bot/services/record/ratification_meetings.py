@@ -93,7 +93,7 @@ def recorders(tx: Transaction, decision: Decision, terms: Terms) -> tuple[str, .
 
     During a meeting, the person in the chair is included too.
     """
-    now = in_the_chair(tx, tx.sitting_now(decision.body) or "")
+    now = in_the_chair(tx, meeting) if (meeting := tx.sitting_now(decision.body)) else None
     presiding, holders = [now[1]] if now else [], seated_under(tx, decision.body, terms)
     for seat in (terms.chair, terms.vice_chair):
         person = holders.get(seat) if seat else None

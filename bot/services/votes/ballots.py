@@ -103,9 +103,10 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
         )
     )
     tx.answer_in_place(f"receipt:{decision.id}:{ballot.id}:{person}", decision.id, command.asked_at)
-    if previous is None and not is_crowd(terms.voters):
-        refresh_cover_messages(tx, decision, right.seat)
-    return _log_and_notify(tx, decision, ballot, previous)
+    with tx.batch_redraws(decision.id):
+        if previous is None and not is_crowd(terms.voters):
+            refresh_cover_messages(tx, decision, right.seat)
+        return _log_and_notify(tx, decision, ballot, previous)
 
 
 def check_ballot(

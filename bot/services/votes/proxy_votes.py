@@ -9,7 +9,7 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel, Choice
 from bot.services.alternates.offers import refresh_absence_warning
-from bot.services.common.messages import notify, refresh_card, refresh_notification, refresh_receipt
+from bot.services.common.messages import notify, refresh_card, refresh_receipt
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -77,8 +77,9 @@ def cast_for_proxy(tx: Transaction, command: CastForProxy) -> ProxyVoteCast | Re
             action_ts=command.act.action_ts,
         )
     )
-    refresh_absence_warning(tx, proxy)
-    return _log_proxy_vote(tx, decision, vote, prior.choice if prior is not None and vote.live else None)
+    with tx.batch_redraws(decision.id):
+        refresh_absence_warning(tx, proxy)
+        return _log_proxy_vote(tx, decision, vote, prior.choice if prior is not None and vote.live else None)
 
 
 def _log_proxy_vote(tx: Transaction, decision: Decision, vote: ProxyVote, replaced: Choice | None) -> ProxyVoteCast:
@@ -88,7 +89,7 @@ def _log_proxy_vote(tx: Transaction, decision: Decision, vote: ProxyVote, replac
     receipt = {**facts, "replaced": replaced.value if replaced else None}
     notify(tx, "proxy-receipt", decision, vote.cast_by, f"{decision.id}:{vote.id}", data=receipt)
     tx.redraw(decision=decision.id, to=vote.cast_by)
-    refresh_notification(tx, "proxy-ballot", decision, vote.cast_by, vote.proxy, data={"proxy": vote.proxy})
+    tx.redraw(key=f"proxy-ballot:{vote.proxy}:{vote.cast_by}")
     refresh_holder_receipt(tx, decision, vote.seat, vote.cast_by)
     refresh_card(tx, decision)
     call_vote_if_opposed(tx, decision)
@@ -132,7 +133,7 @@ def check_proxy_vote(
         return not_met(terms, "offer-ended", "proxies", state="left")
     if proxy.instruction is not None:
         return not_met(terms, "proxy-is-instructed", "proxies", seat=proxy.grantor)
-    if tx.live_ballot(decision.id, proxy.grantor) is not None:
+    if tx.live_ballots_for(decision.id, proxy.grantor, person)[0] is not None:  # The receipt repeats this query.
         return not_met(terms, "already-voted", "proxies", seat=proxy.grantor)
     if isinstance(seat_held(tx, decision, terms, person), Finding):
         return not_met(terms, "carrier-left", "proxies", seat=proxy.grantor)
