@@ -105,7 +105,8 @@ class CheckedSteps:
         self.requests: dict[tuple[str, str], list[Button]] = {}
         """The primary or only button of each direct message, by action and value."""
         self.answered: set[tuple[str, str, str]] = set()
-        """The message, action and value of each button that has recorded something."""
+        """The message, action and value of each button that has recorded something, itself or through its form."""
+        self._last_pressed: dict[str, tuple[str, str, str]] = {}
         self.effects = Effects()
         self.history: list[Effects] = []
         self._logs = logs
@@ -146,6 +147,7 @@ class CheckedSteps:
             await self._run_checked("", self.workspace.demo.bot.sweep())
 
     async def type(self, person: str, channel: str, text: str) -> None:
+        self._last_pressed.pop(person, None)
         await self.take(person, f"types {text} in {channel}", self.slack.command(person, channel, text))
 
     async def open_home(self, person: str) -> Screen:
@@ -177,6 +179,8 @@ class CheckedSteps:
         screen, choice = button.screen, (button.action, button.value)
         self._in_use = screen.blocks
         is_fresh = screen.is_private and screen[:2] in self._fresh
+        if screen.place != MODAL:
+            self._last_pressed[person] = (screen.id, button.name, button.value)
         if screen.place in {HOME, MODAL}:
             where = screen.title
             action = self.slack.press_view(person, *choice, block_id=button.block, home=screen.place == HOME)
@@ -184,8 +188,6 @@ class CheckedSteps:
             where = "a message"
             action = self.slack.press(person, screen.place, screen.id, *choice, block_id=button.block, state={})
         await self.take(person, f"presses {button.name} ({button.value}) on {screen.title[:70]!r}", action)
-        if self.effects.events:
-            self.answered.add((screen.id, button.name, button.value))
         if is_fresh:
             for code in sorted(self.effects.refusals & NO_PERMISSION):
                 self.report(f"offered but refused: {button.name} on {where}, {code}")
@@ -195,6 +197,8 @@ class CheckedSteps:
         self.log.append(f"{person} {description}".strip())
         result = await self._run_checked(person, action)
         self.history.append(self.effects)
+        if self.effects.events and person in self._last_pressed:
+            self.answered.add(self._last_pressed.pop(person))
         return result
 
     async def _run_checked(self, person: str, action: Awaitable[Any]) -> Any:
