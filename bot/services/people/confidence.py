@@ -11,10 +11,10 @@ from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown, can_see
 from bot.services.matters.interests import MatterInterest, list_interests
 from bot.services.people.addresses import find_unconfirmed, is_unconfirmed_on
-from bot.services.people.covered_business import get_end_time, list_covered_at_meeting, list_covered_on_decision
+from bot.services.people.covered_business import list_covered_at_meeting, list_covered_on_decision
 from bot.services.people.on_decision import SECRETARIAT, seats_of
 from bot.services.people.seats import signs_for
-from storage.facts import PlaceKind
+from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -93,7 +93,7 @@ def privy(tx: Transaction, body: str, person: str) -> frozenset[Role]:
 def _can_read_decision(tx: Transaction, decision: Decision, person: str) -> bool:
     if _is_excluded(tx, decision.matter, tx.conflicts(decision.id), person):
         return False
-    if seats_of(tx, decision, person) and not _left_before_close(tx, decision, person):
+    if decision.state is DecisionState.OPEN and seats_of(tx, decision, person):
         return True
     if privy(tx, decision.body, person) or signs_for(tx, decision, tx.terms_on(decision), person):
         return True
@@ -116,17 +116,6 @@ def _list_covered_on_item(tx: Transaction, item: AgendaItem, person: str) -> set
     if find_unconfirmed(tx, item.body, person) is not None:
         return set()
     return list_covered_at_meeting(tx, item.body, item.meeting, person)
-
-
-def _left_before_close(tx: Transaction, decision: Decision, person: str) -> bool:
-    """Return whether a person left a seat while a decision that is now over was open."""
-    over_at = get_end_time(decision)
-    return over_at is not None and any(
-        (post.person, post.kind) == (person, PlaceKind.SEAT)
-        and post.ended_at is not None
-        and decision.opened_at <= post.ended_at < over_at
-        for post in tx.appointments(decision.body)
-    )
 
 
 def _has_own_role(tx: Transaction, body: str, person: str) -> bool:

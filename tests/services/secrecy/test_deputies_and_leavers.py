@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.rules.facts.record import Ruling
+from bot.rules.facts.record import Channel, Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.uploads import UploadPaper, upload_paper
 from bot.services.bodies.appointments import EndAppointment, end_appointment
@@ -178,6 +178,22 @@ async def test_a_member_who_leaves_keeps_their_receipt_but_not_the_confidential_
     assert (receipt.ref, receipt.choice) == (brief.ref, "for")
     await world.close(decision)
     assert not await reads_vote(world, decision, DENTIST)
+
+
+@pytest.mark.parametrize("changes", [{}, {"channel": Channel.URGENT, "reason": "No heat"}], ids=["vote", "urgent"])
+async def test_a_member_who_leaves_after_a_decision_does_not_read_what_follows(world, changes):
+    decision = await world.opened(**SECRET, **changes)
+    if not changes:
+        await world.vote(decision, "dental")
+        await world.close(decision)
+    assert await reads_vote(world, decision, DENTIST)
+    facts = {"body": world.body, "place": "seat:dental", "agreed": "the group"}
+    accepted(await world.do(end_appointment, EndAppointment, LEAD, **facts))
+    assert "Okapi" not in repr(await world.brief(decision, DENTIST))
+    assert await reads_vote(world, decision, PEOPLE["gp"])
+    assert [receipt.choice for receipt in await world.ask(my_votes, VotesQuery, DENTIST)] == (
+        [] if changes else ["for"]
+    )
 
 
 async def test_a_chair_who_is_replaced_no_longer_reads_the_vote_that_they_started(world):
