@@ -171,7 +171,7 @@ def agreed_seats(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
         if agreement.about is Consent.AGENDA and (changed_at is None or agreement.at >= changed_at)
         for seat in (agreement.seat, *house.seats_of(agreement.person))
     }
-    vacant = {seat for seat in sets_agenda(house.terms) if house.holders.get(seat) is None}
+    vacant = {seat for seat in sets_agenda(house.terms) if house.in_post.get(seat) is None}
     return frozenset(agreed | vacant)
 
 
@@ -198,7 +198,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
     if meeting.sitting.agenda_agreed_at is not None and not missing_before and not has_unagreed_changes(tx, meeting):
         return refuse_at(tx, "agenda-agreement", not_met(meeting.terms, "agenda-already-set", "meeting"), meeting)
 
-    seat = next(iter(meeting.seats_of(person)), "")
+    seat = next(iter(meeting.rights_of(person)), "")
     fact = Agreement(
         team=meeting.meeting.team,
         id=tx.new_id(),
@@ -216,7 +216,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
 
     if missing:
         for setter in setters(meeting):
-            if setter != person and not set(meeting.seats_of(setter)).isdisjoint(missing):
+            if setter != person and not set(meeting.rights_of(setter)).isdisjoint(missing):
                 tell_at(tx, "agenda-asked", meeting, setter, f"{meeting.meeting.id}:{now.isoformat()}")
     else:
         _finalise_agenda(tx, meeting, now)
@@ -245,7 +245,7 @@ def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> N
 
 def check_may_agree(tx: Transaction, house: MeetingFacts, person: str) -> Finding | None:
     """Return why the person has no part in setting the agenda, or None. Everyone named in the terms has a part."""
-    if not set(sets_agenda(house.terms)).isdisjoint(house.seats_of(person)):
+    if not set(sets_agenda(house.terms)).isdisjoint(house.rights_of(person)):
         return None
     kind = house.meeting.kind
     findings = [may_set_agenda(house.terms, by=actor, kind=kind) for actor in actors_at(tx, house, person)]

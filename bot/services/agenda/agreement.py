@@ -44,10 +44,10 @@ def setters(house: MeetingFacts) -> tuple[str, ...]:
     terms, kind = house.terms, house.meeting.kind
     seats = sets_agenda(terms)
     if not seats:
-        chair = tuple(seat for seat in terms.may_preside if house.holders.get(seat))[:1]
+        chair = tuple(seat for seat in terms.may_preside if house.in_post.get(seat))[:1]
         allowed = tuple(seat.id for seat in terms.seats if may_set_agenda(terms, by=seat.id, kind=kind).met)
         seats = allowed if allowed and set(chair).isdisjoint(allowed) else chair
-    return tuple(dict.fromkeys(person for seat in seats if (person := house.holders.get(seat)) is not None))
+    return tuple(dict.fromkeys(person for seat in seats if (person := house.in_post.get(seat)) is not None))
 
 
 def asked_about(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
@@ -62,7 +62,7 @@ def asked_about(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
 
 def redraw_questions(tx: Transaction, house: MeetingFacts) -> None:
     """Refresh the requests for agreement that were sent to those who set the agenda, once they are answered."""
-    chairs = filter(None, map(house.holders.get, house.terms.may_preside))  # They are asked during a vacancy.
+    chairs = filter(None, map(house.in_post.get, house.terms.may_preside))  # They are asked during a vacancy.
     people = dict.fromkeys((*setters(house), *chairs))
     for about in asked_about(tx, house):
         for person in people:

@@ -63,7 +63,7 @@ def send_agenda(tx: Transaction, command: SendAgenda) -> AgendaSent | Refusal:
 
 
 def _can_agree(tx: Transaction, meeting: MeetingFacts, missing: tuple[str, ...], person: str) -> bool:
-    is_awaited = not missing or not set(missing).isdisjoint(meeting.seats_of(person))
+    is_awaited = not missing or not set(missing).isdisjoint(meeting.rights_of(person))
     return is_awaited and check_may_agree(tx, meeting, person) is None
 
 
@@ -97,6 +97,6 @@ def _ask_for_agreement(tx: Transaction, meeting: MeetingFacts, missing: tuple[st
     """Ask each person whose agreement is needed. They are asked again only if an item has been added or renamed."""
     changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
     for person in setters(meeting):
-        if not missing or not set(missing).isdisjoint(meeting.seats_of(person)):
+        if not missing or not set(missing).isdisjoint(meeting.rights_of(person)):
             tell_at(tx, "agenda-asked", meeting, person, f"{meeting.meeting.id}:{changed_at.isoformat()}")
     tx.log(meeting.body.id, "slack:agenda:agreement-asked", {"meeting": meeting.meeting.id})

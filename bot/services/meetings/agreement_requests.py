@@ -34,7 +34,7 @@ def forward_agreement_requests(tx: Transaction, changed: Appointment, *, has_suc
             _ask_about_agenda(tx, meeting, asked)
         if sitting.state is SittingState.CALLED and (agreed := agreed_to_stand_down(tx, meeting)):
             for seat in stands_down(meeting.terms):
-                if seat not in agreed and (person := meeting.holders.get(seat)):
+                if seat not in agreed and (person := meeting.in_post.get(seat)):
                     tell_at(tx, "stand-down-asked", meeting, person)
 
 
@@ -56,7 +56,7 @@ def _ask_about_agenda(tx: Transaction, meeting: MeetingFacts, already_asked: set
     must_confirm = not missing and bool(sets_agenda(meeting.terms))
     changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
     for person in setters(meeting):
-        if missing and set(missing).isdisjoint(meeting.seats_of(person)):
+        if missing and set(missing).isdisjoint(meeting.rights_of(person)):
             continue
         if late and not must_confirm:
             for item in late:

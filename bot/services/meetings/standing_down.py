@@ -66,7 +66,7 @@ def stand_down(tx: Transaction, command: StandDown) -> StoodDown | Refusal | Fie
     if (error := check_words(reason, name="reason", limit=REASON_LIMIT)) is not None:
         return FieldErrors(errors={"reason": error})
     required = stands_down(meeting.terms)
-    own_seats = [seat for seat in meeting.seats_of(command.act.person) if seat in required]
+    own_seats = [seat for seat in meeting.rights_of(command.act.person) if seat in required]
     agreed = agreed_to_stand_down(tx, meeting) | set(own_seats)
     finding = may_stand_down(meeting.terms, by=own_seats[0] if own_seats else None, agreed_by=agreed)
     if not own_seats:
@@ -76,7 +76,7 @@ def stand_down(tx: Transaction, command: StandDown) -> StoodDown | Refusal | Fie
     if not finding.met:
         missing = tuple(seat for seat in required if seat not in agreed)
         for seat in missing:
-            if (person := meeting.holders.get(seat)) is not None:
+            if (person := meeting.in_post.get(seat)) is not None:
                 tell_at(tx, "stand-down-asked", meeting, person)
         return StoodDown(meeting=meeting.meeting.id, missing=missing)
     _cancel_meeting(tx, meeting, required)
@@ -99,7 +99,7 @@ def _cancel_meeting(tx: Transaction, meeting: MeetingFacts, required: tuple[str,
     for person in dict.fromkeys((*noticed(tx, meeting), *guests)):
         tell_at(tx, "meeting-stood-down", meeting, person)
     for seat in required if len(required) > 1 else ():
-        if (holder := meeting.holders.get(seat)) is not None:
+        if (holder := meeting.in_post.get(seat)) is not None:
             retell_at(tx, "stand-down-asked", meeting, holder)
     update_agendas(tx, meeting.body.id)
     name_next_meeting(tx, meeting.body.id)

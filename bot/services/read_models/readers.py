@@ -193,13 +193,13 @@ def reader_of(
     `waits` has the seats that have yet to agree to the agenda, and `agreed` those that have agreed to cancel.
     """
     roles, ahead = roles_at(tx, house, person), house.sitting.state is SittingState.CALLED
-    seats = house.seats_of(person)
-    mine = [seat for seat in seats if seat in stands_down(house.terms)]
+    seats, in_post = house.seats_of(person), house.rights_of(person)
+    mine = [seat for seat in in_post if seat in stands_down(house.terms)]
     return MeetingReader(
         person=person,
         may_run=not roles.isdisjoint(PERMISSIONS["beginning" if ahead else "item"].roles),
         belongs=not roles.isdisjoint(PERMISSIONS["presence"].roles),
-        sets_agenda=any(seat in waits for seat in seats),
+        sets_agenda=any(seat in waits for seat in in_post),
         stands_down=bool(mine) and not agreed.issuperset(mine),
         seats=seats,
         presides=Role.PRESIDING in roles,

@@ -9,6 +9,7 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
+from bot.services.agenda.agenda import AgreeAgenda, LeaveOut, agree_agenda, leave_out
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment, settle
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.bodies.holders import SettlePlaces
@@ -17,6 +18,7 @@ from bot.services.common.cover import list_cover_at, list_current_cover
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.duties.owed import owed_by
 from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.people.addresses import add_outside_person
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.roll import take_roll
@@ -27,7 +29,7 @@ from bot.views.messages import render
 from bot.views.votes.presence_denied import objection
 from storage.facts import PersonKind, ReceivedBy
 from tests.services.alternates.naming import answer, lodge, name
-from tests.services.meeting_world import HELD, LEAD, attended, called, put
+from tests.services.meeting_world import HELD, LEAD, attended, called, look, matters, put
 from tests.services.minutes.stored_world import change, hold_meeting
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY
@@ -173,3 +175,20 @@ async def test_no_task_stays_with_a_former_chair_or_member(world):
     tasks = await world.look(lambda tx: owed_by(tx, tx.body(world.body), tx.now(), tx.now() + timedelta(days=60)))
     assert [task.owners for task in tasks if task.subject == held.action] == [(OTHER,)]
     assert [task.key for task in tasks if {LEAD, PEOPLE["nursing"]} & set(task.owners)] == []
+
+
+@pytest.mark.parametrize("act", ["agree", "leave out", "cancel"])
+async def test_the_successor_and_not_the_former_chair_acts_on_a_meeting_that_was_never_run(world, act):
+    meeting = await called(world)
+    item = (await matters(world, meeting))[0].id
+    service, command, fields = {
+        "agree": (agree_agenda, AgreeAgenda, {"meeting": meeting}),
+        "leave out": (leave_out, LeaveOut, {"item": item}),
+        "cancel": (stand_down, StandDown, {"meeting": meeting, "reason": "Snow"}),
+    }[act]
+    world.now = HELD + timedelta(days=3)
+    await seat_person(world, "lead")
+    assert isinstance(await world.do(service, command, LEAD, **fields), Refusal)
+    reader = (await look(world, meeting, OTHER)).reader
+    assert (reader.sets_agenda, reader.stands_down) == (True, True)
+    accepted(await world.do(service, command, OTHER, **fields))
