@@ -16,16 +16,12 @@ from bot.handlers.core.meeting_answers import (
     respond_to_meeting_form,
 )
 from bot.handlers.meetings.console_steps import submit_step
-from bot.handlers.votes.declaring import render_declaration
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
-from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.console.commands import (
-    AskToDeclare,
     SetProgress,
     TakeStep,
-    ask_to_declare,
     change_progress,
     take_step,
 )
@@ -35,14 +31,12 @@ from bot.services.console.steps import Stage
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import MeetingBrief
-from bot.text import person
 from bot.views.components import form
 from bot.views.console import forms
 from bot.views.console.business import PRESENT
 from bot.views.console.parts import CHANGED
 from bot.views.console.screen import CALLBACK, NOTES, has_long_menu, read_step
 from bot.views.meetings import left_rules, show_of_hands
-from bot.views.people.declaration_form import MEETING
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -216,16 +210,6 @@ async def go_to_item(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_meeting_form(desk, tap, result, "item-taken-done")
 
 
-async def choose_declarer(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Open the reader's own declaration, or send the form to the member they chose."""
-    member = tap.entered("member")
-    if member == tap.act.person:
-        query, about = DeclarationQuery(act=tap.act, meeting=tap.value), {"about": f"{MEETING}:{tap.value}"}
-        return {"response_action": "update", "view": await render_declaration(desk, tap, query, about)}
-    result = await desk.run(ask_to_declare, AskToDeclare(act=tap.act, meeting=tap.value, person=member))
-    return await respond_to_meeting_form(desk, tap, result, "console-declare-asked", who=person(member))
-
-
 ACTIONS = {
     CALLBACK: open_console,
     CHANGED: redraw,
@@ -235,7 +219,6 @@ ACTIONS = {
     **dict.fromkeys(_STAGE_BY_ACTION, change_stage),
     "console.agenda": make_meeting_handler(forms.render_agenda, "item"),
     "console.left": make_meeting_handler(left_rules.render_page),
-    "console.declare": make_meeting_handler(forms.render_declarer, "item"),
 }
-VIEWS = {CALLBACK: submit, "console.agenda": go_to_item, "console.declare": choose_declarer}
+VIEWS = {CALLBACK: submit, "console.agenda": go_to_item}
 VERBS = {"run": on_run_command}

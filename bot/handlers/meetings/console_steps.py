@@ -53,8 +53,9 @@ from bot.services.votes.show_of_hands import (
 )
 from bot.text import body_words, own, plainly
 from bot.views.components import form
-from bot.views.console import forms, motions
+from bot.views.console import motions
 from bot.views.console.business import PRESENT, WELCOME, list_ticked
+from bot.views.console.interest_form import render_declarer
 from bot.views.console.parts import get_item, get_motion
 from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_step
 from bot.views.decisions.money import MONEY
@@ -117,7 +118,7 @@ async def submit_step(desk: HandlerContext, tap: Interaction, *, has_saved_notes
     plan: Plan = Call(_refuse_stale, _build_query(tap))
     if console.step.key == shown and is_readers_step(console) and console.step.stage in _PLANNERS:
         if tap.entered("interests") == "yes":
-            return {"response_action": "push", "view": mark_origin(tap, forms.render_declarer(console.meeting, words))}
+            return {"response_action": "push", "view": mark_origin(tap, render_declarer(console.meeting, words))}
         plan = _PLANNERS[console.step.stage](console, tap, words)
     if plan is None:
         return _update(await render_current(desk, tap))

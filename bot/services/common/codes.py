@@ -44,7 +44,9 @@ OUT_OF_THE_RECORD: Mapping[str, str] = {
 }
 
 AT_MEETINGS: Mapping[str, str] = {
-    "supporter-not-there": "The proposer or seconder is absent or cannot take part in the item.",
+    "supporter-not-there": "The proposer, seconder or declaring member is absent or cannot take part in the item.",
+    "what-happened-unsaid": "Where members decide for themselves, a recorded interest must say what the member did.",
+    "declares-in-person": "Where members decide for themselves, only the member can make this declaration now.",
     "not-to-preside": "The terms do not let this seat take the chair in the Chair's absence. Facts: seat.",
     "partner-absent": "An absent partner that sent no written position cannot be given an action. Facts: organisation.",
     "nobody-to-abstain": "The person chosen to abstain must be a member with a vote.",

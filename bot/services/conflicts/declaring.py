@@ -32,7 +32,17 @@ def declare(
 
     If the terms let members decide for themselves, their choice in `votes` is applied at once instead.
     """
-    seat = subject.find_declaring_seat(tx.act.person)
+    entry = read_entry(subject, tx.act.person, kind, nature)
+    if isinstance(entry, Refusal | FieldErrors):
+        return entry
+    if subject.terms.conflicts.members_decide:
+        return store_with_own_ruling(tx, subject, entry, Ruling.TAKE_PART if votes else Ruling.WITHDRAW)
+    return store_for_ruling(tx, subject, entry)
+
+
+def read_entry(subject: Subject[Entry], person: str, kind: str, nature: str) -> Entry | Refusal | FieldErrors:
+    """Check that a person can declare this interest now, and return its entry without storing it."""
+    seat = subject.find_declaring_seat(person)
     if isinstance(seat, Finding):
         return subject.refuse("conflict", seat)
     nature = clean_text(nature, lines=True)
@@ -40,12 +50,7 @@ def declare(
         None if kind in KINDS else Finding(code="kind-unknown", met=False, facts={"kinds": KINDS}, reading="entry")
     )
     errors = wrong_fields({"kind": unknown, "nature": check_words(nature, name="nature", limit=REASON_LIMIT)})
-    if errors is not None:
-        return errors
-    entry = subject.make_entry(seat, tx.act.person, kind, nature)
-    if subject.terms.conflicts.members_decide:
-        return store_with_own_ruling(tx, subject, entry, Ruling.TAKE_PART if votes else Ruling.WITHDRAW)
-    return store_for_ruling(tx, subject, entry)
+    return subject.make_entry(seat, person, kind, nature) if errors is None else errors
 
 
 def store_for_ruling(tx: Transaction, subject: Subject[Entry], entry: Entry) -> Declaration:

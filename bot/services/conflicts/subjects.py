@@ -205,9 +205,11 @@ class ItemSubject:
             self.log("declared", {**data, "nature": self.tx.text(entry.nature)})
             redraw_invited(self.tx, self.meeting, entry.declared_by)
 
-    def apply_ruling(self, entry: ItemConflict, ruling: Ruling) -> Voided:
-        self.tx.rule_item_conflict(entry.id, ruling, self.tx.act.person, self.tx.now())
-        self.log("ruled", {"conflict": entry.id, "of_seat": entry.seat, "ruling": ruling.value})
+    def apply_ruling(self, entry: ItemConflict, ruling: Ruling, by: str = "") -> Voided:
+        """`by` gave the ruling in the room, if the actor is only recording it."""
+        self.tx.rule_item_conflict(entry.id, ruling, by or self.tx.act.person, self.tx.now())
+        data = {"conflict": entry.id, "of_seat": entry.seat, "ruling": ruling.value}
+        self.log("ruled", data | ({"by": by} if by else {}))
         if entry.in_error is InError.AGREED:
             redraw_invited(self.tx, self.meeting, entry.declared_by)
         if self.meeting.sitting.state is SittingState.SITTING:
@@ -218,6 +220,14 @@ class ItemSubject:
         key, answer = _describe_answer(self.tx, entry, ruling)
         data = describe_interest(self.meeting, self.record, entry) | answer | {"title": called_item(self.record)}
         notify_about_body(self.tx, "item-ruled", self.meeting.body, entry.declared_by, key, data=data)
+
+    def tell_recorded(self, entry: ItemConflict) -> None:
+        """Send a member the receipt for an interest that the actor recorded in their name."""
+        if entry.declared_by == self.tx.act.person:
+            return
+        data = describe_interest(self.meeting, self.record, entry) | {"title": called_item(self.record)}
+        data |= {"recorded_by": self.tx.act.person, "can_withdraw": True}
+        notify_about_body(self.tx, "item-ruled", self.meeting.body, entry.declared_by, entry.id, data=data)
 
     def tell_abstention(self, entry: ItemConflict, *, over: bool = False) -> None:
         tell_abstention(self.tx, self.meeting.body, self.terms, entry, called_item(self.record), over=over)

@@ -33,9 +33,15 @@ if TYPE_CHECKING:
 
 
 def record_ruling(
-    tx: Transaction, occasion: Decision | AgendaItem, entry: Conflict | ItemConflict, ruling: Ruling, reason: str = ""
+    tx: Transaction,
+    occasion: Decision | AgendaItem,
+    entry: Conflict | ItemConflict,
+    ruling: Ruling,
+    reason: str = "",
+    *,
+    by: str = "",
 ) -> None:
-    """Store the acting person's ruling on an interest, and apply it wherever the matter is open or waits for it."""
+    """Store a ruling, by default the actor's, and apply it wherever the matter is open or waits for it."""
     matter, body, interest = occasion.matter, occasion.body, get_interest_id(entry)
     matter_ruling = MatterRuling(
         team=tx.team,
@@ -44,7 +50,7 @@ def record_ruling(
         matter=matter,
         interest=interest,
         ruling=ruling,
-        ruled_by=tx.act.person,
+        ruled_by=by or tx.act.person,
         ruled_at=tx.now(),
         reason=reason,
     )

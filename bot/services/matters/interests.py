@@ -67,6 +67,12 @@ def list_ruled_out(tx: Transaction, matter: str) -> frozenset[str]:
     return frozenset(interest.declared_by for interest in list_interests(tx, matter) if interest.recuses)
 
 
+def has_interest(tx: Transaction, matter: str, person: str) -> bool:
+    """Return whether a person has an interest in a matter, whatever the ruling, unless it was declared in error."""
+    interests = list_interests(tx, matter)
+    return any(interest.declared_by == person and interest.in_error is not InError.AGREED for interest in interests)
+
+
 def find_interest(tx: Transaction, matter: str, entry: Conflict | ItemConflict) -> MatterInterest:
     """Return how an entry's interest stands now. The entry itself stops changing once its occasion is over."""
     same = (interest for interest in list_interests(tx, matter) if interest.id == get_interest_id(entry))

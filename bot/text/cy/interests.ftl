@@ -90,6 +90,14 @@ item-ruled-withdraw = Mae { $who } wedi dyfarnu bod rhaid i chi ymneilltuo o’r
 item-ruled-send-alternate = Mae { $who } wedi dyfarnu na chewch bleidleisio, ond caiff { $alternate } sydd heb y buddiant hwn.
 item-not-counted = Nid ydych yn cyfrif tuag at y cworwm na’r mwyafrif.
     .yet = Nes i rywun bleidleisio ar eich rhan, nid ydych yn cyfrif tuag at y cworwm na’r mwyafrif.
+interest-recorded = Mae { $who } wedi cofnodi eich bod wedi datgan buddiant.
+    .ruling = Cofnododd { $who } hyn fel eich dyfarniad yn y cyfarfod.
+    .happened = { $ruling ->
+        [take-part] Cofnodwyd eich bod yn cymryd rhan yn yr eitem hon.
+        [speak] Cofnodwyd eich bod yn siarad ar yr eitem hon ond heb bleidleisio.
+        [none] Ni chofnodwyd dyfarniad gydag ef.
+       *[withdraw] Cofnodwyd eich bod yn gadael yr ystafell ar gyfer yr eitem hon.
+    }
 title-change-ruling = Newid dyfarniad
 submit-change-ruling = Newid dyfarniad
 change-ruling-choose = Dewiswch y dyfarniad newydd.

@@ -84,6 +84,14 @@ item-ruled-withdraw = { $who } ruled that you must withdraw from this item.
 item-ruled-send-alternate = { $who } ruled that you cannot vote, but { A($alternate) } without this interest can.
 item-not-counted = You don’t count towards the quorum or the majority.
     .yet = Until someone votes for you, you don’t count towards the quorum or the majority.
+interest-recorded = { $who } recorded that you declared an interest.
+    .ruling = { $who } recorded this as your ruling at the meeting.
+    .happened = { $ruling ->
+        [take-part] You are recorded as taking part in this item.
+        [speak] You are recorded as speaking on this item but not voting.
+        [none] No ruling was recorded with it.
+       *[withdraw] You are recorded as leaving the room for this item.
+    }
 title-change-ruling = Change ruling
 submit-change-ruling = Change ruling
 change-ruling-choose = Choose the new ruling.

@@ -1,16 +1,13 @@
-"""The forms that open on top of "Run meeting": another item, and whose interest is being declared."""
+"""The form that opens on top of "Run meeting" to go to another item, and the messages about its notes."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from bot.rules.facts.record import Ruling
 from bot.services.meetings.running import can_reopen
-from bot.text import title_of
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, bullets, button, message, rich, section
-from bot.views.components.fields import carrier
-from bot.views.components.form import Field, question
+from bot.views.components.form import Field
 from bot.views.console.parts import render_quote
 from bot.views.console.screen import number_item
 from bot.views.meetings.agenda_rows import number_items
@@ -51,28 +48,6 @@ def render_agenda(brief: MeetingBrief, words: Words, notice: str = "") -> Block:
     submit = words.say("console-go-to-item") if choices else ""
     title, close = words.say("title-agenda"), words.say("close-form" if choices else "close-page")
     return form.modal("console.agenda", title, blocks, close=close, submit=submit, about=meeting)
-
-
-def render_declarer(brief: MeetingBrief, words: Words) -> Block:
-    """Ask who has an interest. The person in the chair can also ask a member to abstain from the current item."""
-    seats = {entry.person: entry.seat for entry in brief.presences if entry.state in ("present", "acting")}
-    people = [
-        (person, carrier(brief.names.get(person, ""), title_of(brief.terms, seat), words))
-        for person, seat in seats.items()
-        if seat in brief.terms.seat_ids
-    ]
-    blocks = [form.one_of(question("member", "console-declarer", words), people)]
-    item, can_rule = brief.current, brief.reader is not None and brief.reader.presides
-    takes_votes = item is not None and item.item.kind in ("matter", "ratification") and item.item.state == "accepted"
-    if item is not None and brief.reader is not None:
-        own_interests = (entry for entry in item.declared if entry.declared_by == brief.reader.person)
-        can_rule = can_rule and all(entry.ruling is Ruling.TAKE_PART for entry in own_interests)
-    if item is not None and takes_votes and can_rule and not brief.terms.conflicts.members_decide:
-        blocks.append(actions("abstain", button("abstain.ask", words.say("title-abstain"), item.item.id)))
-    title, submit = words.say("title-interest"), words.say("console-continue")
-    return form.modal(
-        "console.declare", title, blocks, close=words.say("close-form"), submit=submit, about=brief.meeting.id
-    )
 
 
 def render_unsaved_notes(notes: str, words: Words) -> Message:

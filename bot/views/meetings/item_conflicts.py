@@ -8,7 +8,7 @@ from datetime import datetime
 from bot.rules.terms.interests import KINDS
 from bot.services.read_models.ruling_request import ItemRequest
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
-from bot.views.components.blocks import Message, actions, button, message, section
+from bot.views.components.blocks import Message, actions, button, message, quote, rich, section
 from bot.views.components.message_data import text_of
 from bot.views.decisions.in_error import describe_withdrawal, render_ask_button
 from bot.views.votes.ruling_request import Request, render_request
@@ -26,17 +26,18 @@ SEND_ALTERNATE = ("item.rule.send-alternate", "ruling-let-alternate")
 def ruling_asked(about: object, data: Data, words: Words) -> Message:
     """Render the request about an interest in an agenda item. Without an `ItemRequest`, show it as it was queued."""
     current = about if isinstance(about, ItemRequest) else None
-    data = current.data if current else data
+    queued, data = data, current.data if current else data
     conflict, ruling = text_of(data, "conflict") or "-", text_of(data, "ruling")
+    recorded = _describe_recording(queued, "interest-recorded.ruling", words) if queued.get("ruling") == ruling else ""
     member, own_words, meeting = _name_person(data, "person", words), _get_titles(data), _name_meeting(data, words)
     choices = (*RULINGS, SEND_ALTERNATE) if data.get("alternates") is True else RULINGS
     request = Request(
         conflict=conflict,
         title=words.called(own(text_of(data, "title"), TITLE)),
         public_title=meeting,
-        summary=[words.say("ruling-was-asked.item", who=member), meeting],
+        summary=[recorded or words.say("ruling-was-asked.item", who=member), meeting],
         is_confidential=bool(data.get("confidential")),
-        footer=[meeting],
+        footer=[recorded, meeting],
         member=member,
         short_name=member,
         kind=text_of(data, "kind") if data.get("kind") in KINDS else "indirect",
@@ -56,6 +57,8 @@ def ruling_asked(about: object, data: Data, words: Words) -> Message:
 
 def ruled(_brief: object, data: Data, words: Words) -> Message | None:
     """Tell the member the ruling on their interest, or the answer to their request to withdraw it."""
+    if text_of(data, "recorded_by"):
+        return _render_receipt(data, words)
     ruling, who = text_of(data, "ruling"), _name_person(data, "by", words)
     if withdrawal := text_of(data, "withdrawal"):
         outcome, effect = describe_withdrawal(withdrawal, who, words)
@@ -71,6 +74,22 @@ def ruled(_brief: object, data: Data, words: Words) -> Message | None:
     if data.get("can_withdraw"):
         blocks.append(actions("in-error", render_ask_button(text_of(data, "conflict"), words)))
     return message([outcome, title, footer, effect], blocks, footer=footer)
+
+
+def _render_receipt(data: Data, words: Words) -> Message:
+    """Tell a member what was recorded in their name. They may have to withdraw, so it has nothing confidential."""
+    lead, ruling = _describe_recording(data, "interest-recorded", words), text_of(data, "ruling")
+    title, footer = own(text_of(data, "title"), TITLE), _name_meeting(data, words)
+    nature = [] if data.get("confidential") else [rich(quote(own_lines(text_of(data, "nature"), NATURE)))]
+    happened = words.say("interest-recorded.happened", ruling=ruling or "none")
+    in_error = actions("in-error", render_ask_button(text_of(data, "conflict"), words))
+    return message(
+        [lead, title, footer], [section(strong(lead), title), *nature, section(happened), in_error], footer=footer
+    )
+
+
+def _describe_recording(data: Data, key: str, words: Words) -> str:
+    return words.say(key, who=_name_person(data, "recorded_by", words)) if text_of(data, "recorded_by") else ""
 
 
 def _name_meeting(data: Data, words: Words) -> str:

@@ -109,6 +109,7 @@ def at_it(after: str) -> tuple[Step, ...]:
         "consensus": "Vote in Slack",
         "declared": "Everybody was asked at the start.",
     }
+    declares = {"member": GP, "kind": "Personal", "nature": "His sister is a nurse.", "ruling": "Took part"}
     abstains = {"seat": "Medicines", "reason": "Your shop sells the vaccine."}
     voters = (LEAD, GP, "Anita Desai", "Margaret Osei", "Tomos Vaughan", "Siân Maddocks")
     votes = tuple(Step(who=name, on=("Flu clinics", "in favour to carry"), taps="vote.for") for name in voters)
@@ -152,9 +153,9 @@ def at_it(after: str) -> tuple[Step, ...]:
         ),
         Step(who=LEAD, at=OPEN, taps="console.agenda", keeps=True, shows=("Add item",)),
         Step(who=LEAD, at=OPEN, fills={"go_to": "Flu clinics"}, shows=("Next step",), keeps=True),
-        Step(who=LEAD, at=OPEN, taps="console.declare", keeps=True, shows=("declare their own",)),
-        Step(who=LEAD, at=OPEN, fills={"member": GP}, shows=("has been sent the form",), keeps=True),
-        Step(who=LEAD, at=OPEN, taps="console.declare", keeps=True, shows=("declare their own",)),
+        Step(who=LEAD, at=OPEN, taps="console.declare", keeps=True, shows=("What happened?",)),
+        Step(who=LEAD, at=OPEN, fills=declares, shows=("Interest recorded",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="console.declare", keeps=True, shows=("What happened?",)),
         Step(who=LEAD, at=OPEN, taps="abstain.ask", keeps=True, shows=("Reason",)),
         Step(who=LEAD, at=OPEN, fills=abstains, shows=("has been asked to abstain",)),
         Step(who="Nia Cadwaladr", at=MESSAGES, sees=("has asked you to abstain", "Your shop sells the vaccine.")),

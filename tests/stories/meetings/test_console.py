@@ -198,9 +198,9 @@ async def test_an_action_belongs_to_the_item_for_which_its_form_was_opened(works
 
 
 async def test_an_interest_is_declared_and_ruled_on_without_leaving_the_screen(workspace, chair, secretary):
-    assert "has been sent the form" in await chair.fill_in("console.declare", member="Huw Bevan")
-    await workspace.answer("U0DENTAL", "has asked you to declare your interest", "item.conflict")
-    await workspace.fill_in("U0DENTAL", kind="personal", nature="My sister runs the ward.")
+    interest = {"member": "Huw Bevan", "kind": "personal", "nature": "My sister runs the ward."}
+    assert "has been asked to give the ruling" in await secretary.fill_in("console.declare", **interest)
+    await workspace.told("U0DENTAL", "No ruling was recorded with it.")
     assert "Waiting for Carys Llewellyn’s ruling" in await secretary.open()
     assert "My sister" not in secretary.text
     assert "Huw Bevan has declared a personal interest" in await chair.open()
@@ -209,6 +209,15 @@ async def test_an_interest_is_declared_and_ruled_on_without_leaving_the_screen(w
     await chair.put(MOTION, "hands")
     await chair.choose("most", "For")
     assert not any("Huw" in name for name in chair.options("against"))
+
+
+async def test_the_form_of_the_last_release_still_sends_a_member_their_own(workspace, chair):
+    await chair.press("console.declare")
+    modals = workspace.slack.stage.modals
+    view = modals.top(LEAD)
+    modals.update(view, {**view.given, "blocks": view.given["blocks"][:1]})
+    assert "has been sent the form" in await chair.submit(member="Huw Bevan")
+    await workspace.told("U0DENTAL", "has asked you to declare your interest")
 
 
 async def test_a_request_to_withdraw_an_interest_is_answered_on_the_screen_or_from_home(workspace, chair):
@@ -233,8 +242,8 @@ async def test_a_request_to_withdraw_an_interest_is_answered_on_the_screen_or_fr
 
 
 async def test_a_chair_who_is_ruled_out_hands_over_for_the_item(workspace, chair, secretary):
-    await chair.fill_in("console.declare", member="Carys Llewellyn")
-    assert "Waiting for" in await chair.submit(kind="financial", nature="I own the ward.")
+    interest = {"member": "Carys Llewellyn", "kind": "financial", "nature": "I own the ward."}
+    assert "Waiting for" in await chair.fill_in("console.declare", **interest)
     await secretary.open()
     assert "ruled out of this item" in await secretary.submit(ruling="Can speak only")
     assert secretary.submit_label == "Hand over the chair"

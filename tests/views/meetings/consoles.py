@@ -10,6 +10,7 @@ from bot.services.console.steps import MeetingStep, Stage
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import Hand, HandsEntered, ShowOfHands, Voter
 from bot.views.console import forms
+from bot.views.console.interest_form import render_declarer
 from bot.views.console.parts import Entered
 from bot.views.console.screen import render_console
 from storage.facts import ItemConflict
@@ -79,4 +80,4 @@ def views(own):
         yield f"waiting for {stage.value}", screen(meeting, stage, actor="U0GP", decision=b.closed())
     yield "withdrawn", screen(meeting, Stage.DISCUSSION, is_hidden=True)
     yield "another item", forms.render_agenda(replace(meeting, items=meeting.items[2:]), SAY)
-    yield "whose interest", forms.render_declarer(meeting, SAY)
+    yield "whose interest", render_declarer(meeting, SAY)

@@ -1,0 +1,133 @@
+"""The secretary records an interest that was declared aloud, and the ruling that was given in the room."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Ruling
+from bot.services.common.fields import FieldErrors
+from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
+from bot.services.conflicts.recording import RecordInterest, record_interest
+from bot.services.conflicts.withdrawing import WithdrawInterest, withdraw_interest
+from bot.text import words
+from bot.views.messages import render
+from tests.services.meeting_world import LEAD, close, gathered, matters, put
+from tests.services.minutes.stored_world import change
+from tests.services.participation.test_declared_in_error import assert_verifies
+from tests.services.secrecy.months import accepted
+from tests.services.world import PEOPLE, SEATS, SECRETARY, terms_data
+from tests.views.reading import read
+
+DENTIST, GP = PEOPLE["dental"], PEOPLE["gp"]
+OTHERS = [seat for seat in SEATS if seat != "dental"]
+NATURE = "His practice would run the outreach"
+
+
+async def start(world, present=SEATS):
+    meeting = await gathered(world, [seat for seat in present if seat != "lead"])
+    return meeting, (await matters(world, meeting))[0].id
+
+
+async def record(world, item, ruling=Ruling.WITHDRAW, person=DENTIST, by=SECRETARY):
+    facts = {"item": item, "person": person, "kind": "financial", "nature": NATURE, "ruling": ruling}
+    return await world.do(record_interest, RecordInterest, by, **facts)
+
+
+async def read_messages(world, kind):
+    sent = {message["to"]: render(kind, None, message["data"], (words(),)) for message in await world.parcels(kind)}
+    return {person: (message.text, "\n".join(read(message.blocks))) for person, message in sent.items()}
+
+
+@pytest.mark.parametrize(
+    ("ruling", "base"), [(Ruling.WITHDRAW, 11), (Ruling.SPEAK, 11), (Ruling.TAKE_PART, 12)], ids=str
+)
+async def test_the_ruling_is_the_chairs_and_applies_to_the_motion(world, tmp_path, ruling, base):
+    meeting, item = await start(world)
+    recorded = await record(world, item, ruling)
+    entry = await world.look(lambda tx: tx.item_conflict(recorded.conflict))
+    assert (entry.declared_by, entry.ruling, entry.ruled_by) == (DENTIST, ruling, LEAD)
+    decision = (await put(world, meeting)).decision
+    await world.votes(decision, OTHERS[:6])
+    assert isinstance(await world.vote(decision, "dental"), Refusal) is ruling.recuses
+    await close(world, decision)
+    outcome = (await world.brief(decision)).outcome
+    assert (outcome.needed, outcome.result) == (base // 2 + 1, "carried")
+    await assert_verifies(world, tmp_path)
+
+
+async def test_the_member_and_the_chair_are_told_who_recorded_it_and_can_answer(world):
+    _, item = await start(world)
+    recorded = await record(world, item)
+    ((member, (text, shown)),) = (await read_messages(world, "item-ruled")).items()
+    assert member == DENTIST
+    assert f"<@{SECRETARY}> recorded that you declared an interest" in text
+    assert NATURE not in text
+    assert NATURE in shown
+    assert "leaving the room" in shown
+    ((chair, (_, shown)),) = (await read_messages(world, "item-ruling")).items()
+    assert chair == LEAD
+    assert f"@{SECRETARY} recorded this as your ruling" in shown
+    accepted(await world.do(rule_on_item, RuleOnItem, LEAD, conflict=recorded.conflict, ruling=Ruling.SPEAK))
+    assert (await world.do(withdraw_interest, WithdrawInterest, DENTIST, conflict=recorded.conflict)).asked == LEAD
+
+
+async def test_it_can_be_recorded_days_later(world):
+    _, item = await start(world)
+    world.now += timedelta(days=2)
+    assert (await record(world, item)).ruling is Ruling.WITHDRAW
+
+
+async def test_without_a_ruling_the_chair_is_asked(world):
+    _, item = await start(world)
+    recorded = await record(world, item, None)
+    assert (recorded.ruling, recorded.asked) == (None, LEAD)
+    assert [message["to"] for message in await world.parcels("item-ruling")] == [LEAD]
+
+
+@pytest.mark.parametrize(
+    ("voter", "ruling", "is_recorded"),
+    [("dental", Ruling.WITHDRAW, False), ("dental", Ruling.TAKE_PART, True), ("gp", Ruling.WITHDRAW, True)],
+)
+async def test_a_ruling_that_would_void_a_vote_is_left_to_the_chair(world, voter, ruling, is_recorded):
+    meeting, item = await start(world)
+    decision = (await put(world, meeting)).decision
+    await world.vote(decision, voter)
+    assert (await record(world, item, ruling)).ruling is (ruling if is_recorded else None)
+    assert [ballot.seat for ballot in await world.look(lambda tx: tx.ballots(decision))] == [voter]
+
+
+async def test_someone_with_an_interest_records_no_ruling_on_themselves_or_others(world):
+    await change(world, lambda tx: tx.appoint(world.body, "gp", SECRETARY))
+    _, item = await start(world)
+    own, other = await record(world, item, Ruling.TAKE_PART, person=SECRETARY), await record(world, item)
+    assert [(result.ruling, result.asked) for result in (own, other)] == [(None, LEAD)] * 2
+
+
+async def test_only_those_who_run_the_meeting_record_it_and_only_for_someone_present(world):
+    meeting, item = await start(world, OTHERS)
+    assert isinstance(await record(world, item, person=PEOPLE["pharmacy"], by=GP), Refusal)
+    assert list((await record(world, item)).errors) == ["member"]
+    assert await world.look(lambda tx: tx.item_conflicts(meeting)) == ()
+
+
+async def test_the_receipt_for_a_confidential_item_has_none_of_its_words(world):
+    _, item = await start(world)
+    await change(world, lambda tx: tx.update_item(item, confidential="Contracts"))
+    await record(world, item)
+    (receipt,) = (await read_messages(world, "item-ruled")).values()
+    assert "Winter" not in str(receipt)
+    assert NATURE not in str(receipt)
+
+
+async def test_where_members_decide_it_is_the_members_own_choice(world):
+    terms = terms_data()
+    terms["conflicts"]["members_decide"] = True
+    world.body = (await world.adopt(key="other", channel="C0OTHER", terms=terms)).body
+    _, item = await start(world)
+    assert isinstance(await record(world, item, None), FieldErrors)
+    recorded = await record(world, item)
+    assert (await world.look(lambda tx: tx.item_conflict(recorded.conflict))).ruled_by == DENTIST
+    assert not await world.parcels("item-ruling")
