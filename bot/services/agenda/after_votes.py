@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.agreement import ask_setters
 from bot.services.agenda.coming import prepared
+from bot.services.agenda.item_interests import is_item_pending
 from bot.services.agenda.items import enter_item, is_late
 from bot.services.agenda.leftovers import next_after
 from bot.services.common.permissions import check_permission
@@ -66,10 +67,10 @@ def bring_to_meeting(tx: Transaction, command: BringToMeeting) -> Brought | Refu
 
 
 def _find_existing_item(tx: Transaction, decision: Decision) -> tuple[Meeting, AgendaItem] | None:
-    """Return the latest meeting whose agenda has the decision, with its item, unless it was taken off."""
+    """Return the latest meeting that has still to take the decision, with its item."""
     for meeting in reversed(tx.meetings(decision.body, after=decision.closed_at)):
         for item in tx.items(meeting.id):
-            if item.decision == decision.id and item.kind is ItemKind.MATTER and item.state is not ItemState.NOT_TAKEN:
+            if item.decision == decision.id and item.kind is ItemKind.MATTER and is_item_pending(tx, item):
                 return meeting, item
     return None
 

@@ -10,10 +10,10 @@ from bot.rules.facts.findings import Refusal
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.agenda.agenda import LeaveOut, leave_out
 from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import words
 from bot.views.meetings.after_votes import brought
-from storage.facts import ItemKind
+from storage.facts import ItemKind, ItemState
 from tests.services.meeting_world import LEAD, agree, attended, called, put
 from tests.services.world import ATTENDING, DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused
 
@@ -113,13 +113,16 @@ async def test_after_the_agenda_was_set_those_who_set_it_are_asked(world):
     assert (await brings(world, late)).before
 
 
-async def test_an_item_that_its_meeting_did_not_reach_is_said_to_be_on_the_later_agenda(world):
+@pytest.mark.parametrize("was_noted", [False, True], ids=["not reached", "only noted"])
+async def test_what_a_meeting_did_not_decide_ends_up_on_the_later_agenda(world, was_noted):
     decision = await inquorate(world)
     await brings(world, decision)
-    ((meeting, _),) = await linked(world, decision)
+    ((meeting, item),) = await linked(world, decision)
     await called(world, kind="ordinary", date="2027-02-11", matters="")
     world.now = MEETING
     await world.do(begin, Begin, LEAD, meeting=meeting.id)
+    if was_noted:
+        await world.do(settle_item, SettleItem, LEAD, item=item.id, outcome=ItemState.DONE)
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting.id, confirmed=True)
     again = await brings(world, decision)
-    assert (again.held_at[:10], again.before) == ("2027-02-11", True)
+    assert (again.held_at[:10], again.before) == ("2027-02-11", not was_noted)
