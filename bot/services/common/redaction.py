@@ -82,7 +82,7 @@ _PUBLIC_FIELDS = {
     "Replaced": "ref halted disputed in_force",
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed",
     "SeatBrief": """
-        seat title person alternate answered recused voted via cast_by since doubled not_counted organisations
+        seat title person alternate answered recused via cast_by since doubled not_counted organisations
         awaits_alternate proxied
     """,
     "TooFew": "decision_class votes needed",

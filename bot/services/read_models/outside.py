@@ -66,9 +66,7 @@ def _for_outsiders(tx: Transaction, asked: Asked, brief: DecisionBrief) -> Decis
         **{name: getattr(brief, name) for name in _PUBLISHED_FIELDS},
         names=names_told(tx, asked, brief.names),
         # A seat whose proxy was counted has voted, although the notice does not say how.
-        seats=tuple(
-            replace(seat, voted=None, via=None, cast_by="", proxied=seat.via is Via.PROXY) for seat in redacted.seats
-        ),
+        seats=tuple(replace(seat, via=None, cast_by="", proxied=seat.via is Via.PROXY) for seat in redacted.seats),
         conflicts=conflicts if asked.readers is Readers.OUTSIDE else (),
         steps=tuple(step for step in redacted.steps if step.choice is None),
         proxies=(),

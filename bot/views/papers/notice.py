@@ -122,13 +122,12 @@ def _build_outcome(notice_brief: NoticeBrief, outcome: Outcome, words: Words) ->
 
 def _redact_outcome(notice_brief: NoticeBrief, outcome: Outcome) -> Outcome:
     """Return the outcome without the findings that these readers may not see."""
-    hidden: frozenset[str] = frozenset()
-    if not notice_brief.asked.within:
-        hidden = SAYS_CHOICES
+    shows_choices = notice_brief.asked.within and not notice_brief.decision.withheld
+    hidden = frozenset() if shows_choices else SAYS_CHOICES
     if notice_brief.asked.readers is Readers.PUBLIC:
         hidden |= SAYS_CONFLICTS
     findings = [finding for finding in outcome.findings if finding.code not in hidden]
-    return replace(outcome, findings=tuple(findings if notice_brief.asked.within else map(hide_blockers, findings)))
+    return replace(outcome, findings=tuple(findings if shows_choices else map(hide_blockers, findings)))
 
 
 def _make_bullets(lines: list[str], brief: DecisionBrief, words: Words) -> Bullets:
