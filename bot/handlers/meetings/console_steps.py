@@ -345,7 +345,9 @@ def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:
     if entered.most and not entered.names_shown:
         return None  # It was submitted before the names on each side could be rendered.
     reply = read_reply(tap.entered(CONSENSUS_FIELD))
-    command = RecordHands(act=tap.act, decision=console.step.decision, entered=entered, consensus=reply)
+    command = RecordHands(
+        act=tap.act, decision=console.step.decision, entered=entered, consensus=reply, closes_for_chair=True
+    )
     return Call(commands.record_hands, command)
 
 

@@ -163,9 +163,11 @@ PERMISSIONS: Mapping[str, Authority] = {
     "agenda-item": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS),
     "agenda-edit": _permit_at_meeting(Phase.AHEAD, "not-editing-agenda", *_MEETING_RUNNERS, Role.AGENDA_SETTER),
     "presence": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS, Role.INVITED),
-    "invitation": _permit_at_meeting(Phase.OPEN, "not-inviting", Role.PRESIDING, *_AGENDA_SETTERS, rule="invitation"),
+    "invitation": _permit_at_meeting(
+        Phase.OPEN, "not-inviting", Role.PRESIDING, Role.SECRETARIAT, *_AGENDA_SETTERS, rule="invitation"
+    ),
     "invitation-end": _permit_at_meeting(
-        Phase.OPEN, "not-inviting", Role.PRESIDING, *_AGENDA_SETTERS, rule="invitation"
+        Phase.OPEN, "not-inviting", Role.PRESIDING, Role.SECRETARIAT, *_AGENDA_SETTERS, rule="invitation"
     ),
     "nothing-declared": _permit_at_meeting(
         Phase.OPEN, "no-seat-to-declare-for", Role.HOLDER, Role.ALTERNATE, rule="declaring"
@@ -181,7 +183,9 @@ PERMISSIONS: Mapping[str, Authority] = {
     "show-of-hands": _permit_at_meeting(
         Phase.DURING, "hands-recorder", Role.PRESIDING, Role.SECRETARIAT, matter=Matter.DECISION
     ),
-    "vote-closing": _permit_at_meeting(Phase.DURING, "not-the-presider", Role.PRESIDING, matter=Matter.DECISION),
+    "vote-closing": _permit_at_meeting(
+        Phase.DURING, "not-the-presider", Role.PRESIDING, Role.SECRETARIAT, matter=Matter.DECISION
+    ),
     "confidence": _permit_at_meeting(Phase.WHENEVER, "not-your-item", *_MEETING_RUNNERS, Role.OPENER),
     "minutes-noting": _permit_at_meeting(Phase.AFTER, "not-running-it", *_MEETING_RUNNERS),
     "witnessing": _permit_at_meeting(Phase.AFTER, "not-running-it", *_MEETING_RUNNERS),

@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Finding
 from bot.services.console.starting import Expected, list_expected
 from bot.services.console.steps import MeetingStep, Stage, find_step
 from bot.services.meetings.beginning import can_hand_over
-from bot.services.meetings.closing_checks import Unheard, still_to_ask
+from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
 from bot.services.meetings.quorum import out_of_reach
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.replacing import list_replaceable
@@ -66,11 +66,12 @@ class Console:
     not_awaited: frozenset[str] = frozenset()
     """The outstanding seats in which no one can vote for themselves, because the meeting has ended."""
     can_hand_over: bool = True
+    can_close_vote: bool = False
 
     @property
     def is_waiting(self) -> bool:
         """Whether the step is someone else's to take."""
-        return self.step.actor not in ("", self.reader)
+        return self.step.actor not in ("", self.reader) and not self.can_close_vote
 
 
 def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
@@ -125,6 +126,7 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
         return replace(
             console,
             outstanding=outstanding,
+            can_close_vote=check_may_close(tx, meeting, vote, reader) is None,
             not_awaited=frozenset(
                 seat for seat in outstanding if console.has_dispersed and not _can_vote(tx, meeting, vote, seat)
             ),

@@ -69,7 +69,7 @@ class MeetingStep:
     decision: str = ""
     conflict: Conflict | ItemConflict | None = None
     actor: str = ""
-    """The only person who can take this step. Empty if anyone who runs the meeting can."""
+    """The person who takes this step. Empty if anyone who runs the meeting can. A secretary may close a vote too."""
     chairs: tuple[str, ...] = ()
     """The seats that can take the chair."""
     key: str = ""

@@ -11,7 +11,9 @@ from bot.rules.decision.money import find_money_class
 from bot.rules.facts.findings import Fact, Finding
 from bot.services.common.messages import notify
 from bot.services.common.permissions import not_met
-from bot.services.people.at_meeting import load_meeting
+from bot.services.matters.interests import has_interest
+from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.meeting_hours import dispersed
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
@@ -49,6 +51,25 @@ def check_consensus(roll: MeetingRoll) -> Finding | None:
     terms = roll.meeting.terms
     seats = find_proxies_against(terms, roll.to_record())
     return not_met(terms, "proxy-against", "proxies", seats=seats) if seats else None
+
+
+def check_may_close(tx: Transaction, meeting: MeetingFacts, decision: Decision, person: str) -> Finding | None:
+    """Return why a person can't close a vote, or None. The secretary records that the person in the chair closed it."""
+    finding = unfit_at(tx, "vote-closing", meeting, person)
+    if finding is None and person != meeting.presider and _needs_the_chair(tx, meeting, decision, person):
+        return not_met(meeting.terms, "chair-must-close", "meeting")
+    return finding
+
+
+def _needs_the_chair(tx: Transaction, meeting: MeetingFacts, decision: Decision, recorder: str) -> bool:
+    """One person's word is not enough if they have an interest, or would release money that no one else checks."""
+    if meeting.presider is None or has_interest(tx, decision.matter, recorder):
+        return True
+    terms = tx.terms_on(decision)
+    kind = terms.decision_class(decision.judged_as)
+    is_spending = kind.financial or bool(decision.amount_pence)
+    is_signed_for = kind.needs_signature and terms.signature is not None
+    return is_spending and not is_signed_for and dispersed(terms, meeting.meeting, tx.now()) is not None
 
 
 def tell_earlier_voters(tx: Transaction, house: MeetingFacts, decision: Decision) -> None:
@@ -139,7 +160,7 @@ def still_to_ask(tx: Transaction, query: ItemQuery) -> Unheard | None:
     meeting = load_meeting(tx, tabled.meeting, lock=False) if tabled else None
     if meeting is None or decision is None or decision.state is not DecisionState.OPEN:
         return None
-    if meeting.presider != query.act.person or just_taken_back(tx, decision) is not None:
+    if check_may_close(tx, meeting, decision, query.act.person) or just_taken_back(tx, decision):
         return None
     if tabled is not None and take_roll(tx, meeting, tx.item(tabled.item)).needs_hand_over:
         return None

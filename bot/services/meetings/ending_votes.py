@@ -12,9 +12,9 @@ from bot.services.common.permissions import check_timing
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.closing import Closed, close_and_announce
 from bot.services.decisions.presence_counted import tell_counted
-from bot.services.meetings.closing_checks import not_heard, tell_earlier_voters
+from bot.services.meetings.closing_checks import check_may_close, not_heard, tell_earlier_voters
 from bot.services.meetings.hand_over import check_chair_is_free
-from bot.services.people.at_meeting import JUST_AFTER, load_meeting, refresh_panel, refuse_at, unfit_at
+from bot.services.people.at_meeting import JUST_AFTER, load_meeting, refresh_panel, refuse_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.roll import take_roll
@@ -41,7 +41,7 @@ class CloseVote:
 
 
 def close_vote(tx: Transaction, command: CloseVote) -> Closed | Refusal:
-    """Close a vote at a meeting and announce its result, which is final. Only the person in the chair can do this."""
+    """Close a vote at a meeting and announce its result, which is final."""
     tabled = tx.tabled(command.decision)
     meeting = load_meeting(tx, tabled.meeting) if tabled else None
     decision = tx.lock_decision(command.decision, exclusive=True)
@@ -49,7 +49,7 @@ def close_vote(tx: Transaction, command: CloseVote) -> Closed | Refusal:
     if meeting is None or decision is None or item is None:
         return refuse_unknown("no-such-decision")
     now = tx.now()
-    finding = unfit_at(tx, "vote-closing", meeting, command.act.person) or check_timing("ballot", decision, now)
+    finding = check_may_close(tx, meeting, decision, command.act.person) or check_timing("ballot", decision, now)
     finding = finding or check_chair_is_free(take_roll(tx, meeting, item))
     finding = finding or not_heard(tx, meeting, decision, asked=command.asked, money=command.money)
     if finding is not None:

@@ -227,7 +227,8 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
         for actor in actors_at(tx, meeting, command.act.person)
     ]
     finding: Finding | None = first_met(findings)
-    if meeting.presider == command.act.person and finding is not None and finding.code == "may-not-close":
+    speaks_for_chair = command.act.person in (meeting.presider, *tx.officers(meeting.body.id, SECRETARIAT))
+    if speaks_for_chair and finding is not None and finding.code == "may-not-close":
         chair = next(iter(meeting.terms.may_preside), None)
         finding = may_close_meeting(meeting.terms, by=chair, financial_log=command.confirmed)
     if finding is not None and finding.met:

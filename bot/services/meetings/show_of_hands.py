@@ -1,4 +1,4 @@
-"""Record a show of hands and, if the person in the chair records it, close the vote in the same transaction."""
+"""Record a show of hands and, if the recorder can, close the vote in the same transaction."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.services.decisions.closing import Closed
-from bot.services.meetings.closing_checks import just_taken_back, money_taken_back
+from bot.services.meetings.closing_checks import check_may_close, just_taken_back, money_taken_back
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.hands_as_consensus import resolve_consensus
 from bot.services.people.at_meeting import load_meeting
@@ -31,7 +31,7 @@ def record_show_of_hands(tx: Transaction, command: RecordHands) -> HandsRecorded
     """Record every vote on the list, or none. Field errors are keyed by block ID.
 
     After a refusal, show the list again from `find_show_of_hands`, because it may have changed. The vote stays open if
-    the secretary records it, or if the person in the chair must first ask about a vote that was not listed or a cost.
+    the recorder can't close it, or if the meeting must first be asked about a vote that was not listed or a cost.
     """
     if command.consensus in (ConsensusReply.UNANSWERED, ConsensusReply.YES):
         hands = check_hands(tx, command)
@@ -39,18 +39,22 @@ def record_show_of_hands(tx: Transaction, command: RecordHands) -> HandsRecorded
         if result is not None:
             return result
     recorded = store_hands(tx, command)
-    if not isinstance(recorded, HandsRecorded) or not _can_close(tx, recorded):
+    if not isinstance(recorded, HandsRecorded) or not _can_close(tx, recorded, for_chair=command.closes_for_chair):
         return recorded
     closed = close_vote(tx, CloseVote(act=command.act, decision=recorded.decision, asked=True))
     return replace(recorded, result=closed.result.value) if isinstance(closed, Closed) else recorded
 
 
-def _can_close(tx: Transaction, recorded: HandsRecorded) -> bool:
+def _can_close(tx: Transaction, recorded: HandsRecorded, *, for_chair: bool) -> bool:
     tabled, decision = tx.tabled(recorded.decision), tx.decision(recorded.decision)
     meeting = load_meeting(tx, tabled.meeting) if tabled else None
-    if meeting is None or decision is None or meeting.presider != tx.act.person:
+    if meeting is None or decision is None or not (for_chair or meeting.presider == tx.act.person):
         return False
-    if just_taken_back(tx, decision) or money_taken_back(tx, decision):
+    if (
+        check_may_close(tx, meeting, decision, tx.act.person)
+        or just_taken_back(tx, decision)
+        or money_taken_back(tx, decision)
+    ):
         return False
     terms, facts = tx.terms_on(decision), load_facts(tx, decision)
     unasked = set(list_outstanding_votes(terms, facts)).difference(recorded.not_voting)

@@ -191,7 +191,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="The secretary records a show of hands",
-        who="the person in the chair, who closes the vote",
+        who="the person in the chair, if they must close the vote",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("close-request",),

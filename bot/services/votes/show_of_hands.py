@@ -1,7 +1,7 @@
 """A show of hands: who is listed for it, and storing their votes as recorded votes.
 
 `find_show_of_hands` gives the list to show. Handlers record it with
-`bot.services.meetings.show_of_hands.record_show_of_hands`, which also closes the vote for the person in the chair.
+`bot.services.meetings.show_of_hands.record_show_of_hands`, which also closes the vote.
 Nothing is counted here: the votes are ordinary ballots and proxy votes, and the rules count them at the close.
 """
 
@@ -137,6 +137,8 @@ class RecordHands:
     entered: HandsEntered
     consensus: ConsensusReply | None = None
     """If it is unanswered and must be asked, the question is returned as a field error. With None it is not asked."""
+    closes_for_chair: bool = False
+    """The secretary also records that the vote was closed. Callers written against 0.2.0 close it themselves."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.services.agenda.notes import merge_notes
+from bot.services.meetings import closing_checks
 from bot.views.components.blocks import button
 from tests.stories.forms import read_store, wait_for_confirmation
 from tests.stories.meetings.running import GP, LEAD, SECRETARY, THERE, called, console, day, workspace
@@ -120,9 +121,17 @@ async def test_everyone_is_here_leaves_out_apologies_and_a_deputy_can_be_added(w
     assert (await read_store(workspace, lambda tx: tx.sitting(meeting))).presiding == "lead"
 
 
-async def test_two_people_see_the_same_step_and_the_chair_closes_what_the_secretary_recorded(
-    workspace, chair, secretary
+async def test_the_secretarys_record_closes_the_vote(workspace, secretary):
+    await secretary.put(MOTION, "hands")
+    await secretary.choose("most", "Against")
+    assert "Not carried" in await secretary.submit()
+    assert secretary.submit_label == "Next item"
+
+
+async def test_two_people_see_the_same_step_and_the_chair_closes_what_the_secretary_may_not(
+    workspace, chair, secretary, monkeypatch
 ):
+    monkeypatch.setattr(closing_checks, "has_interest", lambda _tx, _matter, person: person == SECRETARY)
     await secretary.submit(text=MOTION)
     assert MOTION in await chair.open()
     await chair.submit(how="hands")

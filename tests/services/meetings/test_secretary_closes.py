@@ -1,0 +1,89 @@
+"""The secretary records that the Chair closed a vote or the meeting, unless that needs a second person."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.record import Ruling
+from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.meetings.guests_invited import InviteGuest, invite_guest
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.meetings.show_of_hands import record_show_of_hands
+from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
+from storage.facts import PresenceState
+from tests.services.meeting_world import HELD, LEAD, close, gathered, here, matters, put
+from tests.services.minutes.stored_world import change
+from tests.services.secrecy.months import accepted
+from tests.services.world import PEOPLE, SEATS, SECRETARY, refused, terms_data
+
+MEMBERS = [seat for seat in SEATS if seat != "lead"]
+SPENDING = {"decision_class": "financial", "amount": "£6,000"}
+LIVE, LAST_MOMENT, LATER = timedelta(minutes=5), timedelta(hours=18, seconds=-1), timedelta(hours=18, seconds=1)
+
+
+async def adopt_with(world, change_terms):
+    terms = terms_data()
+    change_terms(terms)
+    world.body = accepted(await world.adopt(key="other", channel="C0OTHER", terms=terms)).body
+
+
+async def record_all_for(world, decision):
+    listed = await world.ask(find_show_of_hands, HandsQuery, SECRETARY, decision=decision)
+    entered = HandsEntered(fingerprint=listed.fingerprint, most="for", names_shown=True)
+    facts = {"decision": decision, "entered": entered, "closes_for_chair": True}
+    return await world.do(record_show_of_hands, RecordHands, SECRETARY, **facts)
+
+
+@pytest.mark.parametrize(
+    ("is_signed", "motion", "delay", "is_closed"),
+    [
+        (True, SPENDING, LATER, True),
+        (False, {}, LATER, True),
+        (False, SPENDING, LIVE, True),
+        (False, SPENDING, LAST_MOMENT, True),
+        (False, SPENDING, LATER, False),
+    ],
+    ids=["signed for", "no cost", "live", "within 18 hours", "unsigned and later"],
+)
+async def test_her_record_closes_the_vote_unless_no_one_would_check_the_spending(
+    world, *, is_signed, motion, delay, is_closed
+):
+    def set_signature(terms):
+        next(kind for kind in terms["classes"] if kind["id"] == "financial")["needs_signature"] = is_signed
+
+    await adopt_with(world, set_signature)
+    meeting = await gathered(world, MEMBERS)
+    world.now = HELD + delay
+    decision = (await put(world, meeting, SECRETARY, **motion)).decision
+    assert (await record_all_for(world, decision)).result == ("carried" if is_closed else "")
+    if not is_closed:
+        refused(await close(world, decision, SECRETARY), "chair-must-close")
+        assert (await close(world, decision)).result == "carried"
+
+
+async def test_a_secretary_with_an_interest_leaves_it_to_the_chair_even_if_she_can_vote(world):
+    await change(world, lambda tx: tx.appoint(world.body, "nursing", SECRETARY))
+    meeting = await gathered(world, [SECRETARY, *(seat for seat in MEMBERS if seat != "nursing")])
+    item = (await matters(world, meeting))[0].id
+    declared = await world.do(declare_on_item, DeclareOnItem, SECRETARY, item=item, kind="personal", nature="Kin")
+    accepted(await world.do(rule_on_item, RuleOnItem, LEAD, conflict=declared.conflict, ruling=Ruling.TAKE_PART))
+    decision = accepted(await put(world, meeting)).decision
+    assert (await record_all_for(world, decision)).result == ""
+    refused(await close(world, decision, SECRETARY), "chair-must-close")
+
+
+async def test_no_vote_is_closed_for_an_empty_chair(world):
+    meeting = await gathered(world, MEMBERS)
+    decision = (await put(world, meeting)).decision
+    await here(world, meeting, "lead", PresenceState.LEFT)
+    refused(await close(world, decision, SECRETARY), "chair-must-close")
+
+
+async def test_she_adds_a_guest_and_closes_a_meeting_that_the_terms_give_to_the_chair(world):
+    await adopt_with(world, lambda terms: terms["meetings"]["closing"].update(closed_by=["chair"]))
+    meeting = await gathered(world)
+    accepted(await world.do(invite_guest, InviteGuest, SECRETARY, meeting=meeting, name="11 residents"))
+    refused(await world.do(close_meeting, CloseMeeting, PEOPLE["gp"], meeting=meeting, confirmed=True), "may-not-close")
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
