@@ -86,6 +86,8 @@ class PutBrief:
     by_show_of_hands: bool = False
     names_voters: bool = False
     """False for a secret ballot."""
+    took_part: frozenset[str] = frozenset()
+    """The people who voted or, for a consensus, were present."""
 
     @property
     def is_open(self) -> bool:
@@ -206,6 +208,12 @@ def _count_votes(tx: Transaction, decision: Decision) -> int:
     return len({*proxied, *(ballot.seat for ballot in tx.ballots(decision.id))})
 
 
+def _list_participants(tx: Transaction, decision: Decision, tabled: Tabled) -> frozenset[str]:
+    if is_agreed(tx, decision, tabled):
+        return frozenset(tx.present_seats(tabled.meeting, until=decision.closed_at).values())
+    return frozenset(ballot.cast_by for ballot in tx.ballots(decision.id))
+
+
 def _find_counted_proxies(tx: Transaction, decision: Decision, outcome: Outcome | None) -> dict[str, str]:
     findings = outcome.findings if outcome is not None else ()
     seats = next((finding.facts["seats"] for finding in findings if finding.code == "proxies-counted"), ())
@@ -230,6 +238,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         proxies=_find_counted_proxies(tx, decision, outcome),
         by_show_of_hands=any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id)),
         names_voters=tx.terms_on(decision).ballots.shown != "never",
+        took_part=_list_participants(tx, decision, tabled),
         conflicts=tx.conflicts(decision.id),
         nominations=tx.nominations(decision=decision.id),
         money=tx.money_words(decision.id),

@@ -100,6 +100,8 @@ minute-interest-recalled = Roedd { $who } wedi datgan buddiant{ $ruling ->
     [none] , ac ni roddwyd dyfarniad
    *[withdraw] , ac ni châi gymryd rhan
 } (gweler eitem { $number }).
+minute-interest-after-vote = Datganodd { $who } fuddiant ar ôl y penderfyniad, heb bleidleisio arno.
+    .voted = Cymerodd { $who } ran yn y penderfyniad, a datgan buddiant wedyn. Cafodd y bleidlais ei chyfrif.
 minute-no-interests = { $scope ->
     [part-one] Ni ddatganwyd unrhyw fuddiannau yn Rhan I.
    *[all] Ni ddatganwyd unrhyw fuddiannau.

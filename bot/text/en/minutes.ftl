@@ -105,6 +105,8 @@ minute-interest-recalled = { CAP($who) } { $ruling ->
     [none] had an interest, on which no ruling was given
    *[withdraw] had an interest and could take no part
 } (see item { $number }).
+minute-interest-after-vote = { CAP($who) } declared an interest after the decision, having not voted on it.
+    .voted = { CAP($who) } took part in the decision, and declared an interest afterwards. Their vote was counted.
 minute-no-interests = { $scope ->
     [part-one] No interests were declared in Part I.
    *[all] No interests were declared.

@@ -45,7 +45,9 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
     `declared_at` is the number of the agenda item that gives the details, if there is one.
     """
     interests = _group_entries(item)
-    sentences = [
+    late = [entries for entries in interests if _is_after_the_vote(entries, item)]
+    sentences = [_describe_late(entries[0], item, brief, words) for entries in late]
+    sentences += [
         words.say(
             "minute-interest-recalled",
             who=name_person(entries[-1].declared_by, brief, words),
@@ -53,7 +55,7 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
             number=declared_at,
         )
         for entries in interests
-        if declared_at is not None and entries[-1].in_error is not InError.AGREED
+        if declared_at is not None and entries[-1].in_error is not InError.AGREED and entries not in late
     ]
     # A ruling on an earlier occasion of the same matter can bar someone who has no entry here.
     barred = (*item.recused, *(item.answer.vote.recused if item.answer and item.answer.vote else ()))
@@ -61,6 +63,18 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
     if names := [name_member(seat, brief, words) for seat in dict.fromkeys(barred) if seat not in listed]:
         sentences.append(words.say("full-stop", sentence=words.say("item-recused", seats=words.listing(names))))
     return list(dict.fromkeys(sentences))
+
+
+def _is_after_the_vote(entries: Sequence[Entry], item: ItemBrief) -> bool:
+    """Return whether an interest was declared after every motion under the item had closed, so changed no count."""
+    closed = [put.decision.closed_at for put in item.put if put.outcome is not None and put.decision.closed_at]
+    return bool(closed) and entries[0].declared_at > max(closed) and entries[-1].in_error is not InError.AGREED
+
+
+def _describe_late(entry: Entry, item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    took_part = any(entry.declared_by in put.took_part for put in item.put if put.outcome is not None)
+    key = "minute-interest-after-vote.voted" if took_part else "minute-interest-after-vote"
+    return words.say(key, who=name_person(entry.declared_by, brief, words))
 
 
 def _group_entries(item: ItemBrief) -> list[list[Entry]]:

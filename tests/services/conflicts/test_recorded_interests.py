@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.papers.kept import said_in
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
 from bot.services.common.fields import FieldErrors
@@ -14,7 +15,8 @@ from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.conflicts.withdrawing import WithdrawInterest, withdraw_interest
 from bot.text import words
 from bot.views.messages import render
-from tests.services.meeting_world import LEAD, close, gathered, matters, put
+from bot.views.papers.minutes import minutes
+from tests.services.meeting_world import LEAD, close, gathered, look, matters, put
 from tests.services.minutes.stored_world import change
 from tests.services.participation.test_declared_in_error import assert_verifies
 from tests.services.secrecy.months import accepted
@@ -131,3 +133,30 @@ async def test_where_members_decide_it_is_the_members_own_choice(world):
     recorded = await record(world, item)
     assert (await world.look(lambda tx: tx.item_conflict(recorded.conflict))).ruled_by == DENTIST
     assert not await world.parcels("item-ruling")
+
+
+@pytest.mark.parametrize(
+    ("declared", "voters", "expected"),
+    [
+        ("before", OTHERS, "had an interest and could take no part"),
+        ("after", SEATS, "took part in the decision, and declared an interest afterwards. Their vote was counted."),
+        ("after", OTHERS, "declared an interest after the decision, having not voted on it."),
+    ],
+    ids=["before the vote", "after voting", "after not voting"],
+)
+async def test_the_minutes_give_the_interest_and_say_truly_whether_the_member_voted(world, declared, voters, expected):
+    meeting, item = await start(world)
+    if declared == "before":
+        await record(world, item)
+    decision = (await put(world, meeting)).decision
+    await world.votes(decision, voters)
+    await close(world, decision)
+    if declared == "after":
+        await record(world, item)
+    brief = await look(world, meeting, LEAD)
+    text = said_in(minutes(brief, words()))
+    assert f"{brief.held['dental']} declared a financial interest" in text
+    assert f"{brief.held['dental']} {expected}" in text
+    assert ("could take no part" in text) is (declared == "before")
+    assert "No interests were declared" not in text
+    assert (await world.brief(decision)).outcome.votes_for == len(voters)
