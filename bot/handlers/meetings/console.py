@@ -191,6 +191,11 @@ async def ask_about_others(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def ask_about_supporters(desk: HandlerContext, tap: Interaction) -> Answer:
+    await _redraw_with(desk, tap, {"proposed_by": "", **tap.all_entered})
+    return None
+
+
 async def _redraw_with(desk: HandlerContext, tap: Interaction, values: Mapping[str, str]) -> None:
     entered = replace(read_entered(tap), values=values, nonce="")
     await desk.update_modal(tap, await render_current(desk, tap, entered=entered))
@@ -216,6 +221,7 @@ ACTIONS = {
     show_of_hands.CHANGED: redraw,
     "console.everyone": tick_everyone,
     "console.others": ask_about_others,
+    "console.supporters": ask_about_supporters,
     **dict.fromkeys(_STAGE_BY_ACTION, change_stage),
     "console.agenda": make_meeting_handler(forms.render_agenda, "item"),
     "console.left": make_meeting_handler(left_rules.render_page),

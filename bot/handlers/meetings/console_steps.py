@@ -314,9 +314,8 @@ def _plan_motion(console: Console, tap: Interaction, words: Words) -> Plan:
     if how not in (motions.AGREED, motions.HANDS, motions.SLACK) or decision_class not in terms.classes:
         return None
     rules = as_for(terms, decision_class)
-    if (how == motions.AGREED and rules.consensus is None) or (
-        how == motions.HANDS and not allows_show_of_hands(rules)
-    ):
+    is_consensus = how == motions.AGREED and rules.consensus is not None
+    if how != motions.SLACK and not is_consensus and not allows_show_of_hands(rules):
         return Mistake("how", words.say("console-how-not-allowed"))
     command = PutDecision(
         act=tap.act,
@@ -325,7 +324,7 @@ def _plan_motion(console: Console, tap: Interaction, words: Words) -> Plan:
         text=values.get("text", entry.item.motion_text or ""),
         amount=values.get("amount", entry.item.motion_cost or ""),
         decision_class=decision_class,
-        consensus=AGREED if how == motions.AGREED else VOTE,
+        consensus=AGREED if is_consensus else VOTE,
         papers=entry.item.papers,
         supported_by=(tap.entered("proposed_by"), *read_seats(tap, "seconded_by")),
         plan_line=tap.entered("plan_line"),
@@ -337,7 +336,9 @@ def _plan_motion(console: Console, tap: Interaction, words: Words) -> Plan:
         same_matter=read_matter_answers(tap),
         can_ask=True,
     )
-    return Call(commands.put_for_show_of_hands if how == motions.HANDS else put_decision, command)
+    if is_consensus or how == motions.SLACK:
+        return Call(put_decision, command)
+    return Call(commands.put_for_show_of_hands if how == motions.HANDS else commands.put_with_all_in_favour, command)
 
 
 def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:

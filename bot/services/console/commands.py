@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.record import Choice
 from bot.services.agenda.declarations import seat_at
 from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, clean_text, parse_amount
 from bot.services.common.permissions import not_met
@@ -17,7 +18,7 @@ from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
 from bot.services.people.at_meeting import load_meeting, refuse_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
-from bot.services.votes.show_of_hands import HandsRecorded, RecordHands
+from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, HandsRecorded, RecordHands, find_show_of_hands
 from storage.facts import Act, ItemState
 from storage.queries.inbox import service_result
 
@@ -120,6 +121,25 @@ def put_for_show_of_hands(tx: Transaction, command: PutDecision) -> DecisionPut 
     if isinstance(result, DecisionPut) and not result.result:
         tx.update_item(command.item, progress=Stage.HANDS.value)
     return result
+
+
+def put_with_all_in_favour(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal | FieldErrors:
+    """Record "Agreed" where the terms have no consensus: everyone present who can vote, and each free proxy, is for.
+
+    If the actor can't record those votes, the motion waits at its show of hands.
+    """
+    motion = put_for_show_of_hands(tx, command)
+    if not isinstance(motion, DecisionPut):
+        return motion
+    listed = find_show_of_hands(tx, HandsQuery(act=command.act, decision=motion.decision))
+    if isinstance(listed, Refusal):
+        return motion
+    proxies = {hand.key: Choice.FOR.value for hand in listed.hands if hand.is_proxy}
+    entered = HandsEntered(fingerprint=listed.fingerprint, most=Choice.FOR.value, proxies=proxies, names_shown=True)
+    hands = record_hands(
+        tx, RecordHands(act=command.act, decision=motion.decision, entered=entered, closes_for_chair=True)
+    )
+    return replace(motion, result=hands.result) if isinstance(hands, HandsRecorded) else motion
 
 
 def record_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusal | FieldErrors:

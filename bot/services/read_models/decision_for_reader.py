@@ -111,10 +111,17 @@ def _name_people(
     *,
     with_proposer: bool,
 ) -> dict[str, Any]:
-    decision = facts.decision
-    proposal = tx.proposal_behind(decision.id) if with_proposer and decision.channel is Channel.REMOTE else None
-    proposer = proposal.proposed_by if proposal and proposal.proposed_by != decision.opened_by else ""
+    proposer = _find_proposer(tx, facts.decision) if with_proposer else ""
     return {"proposed_by": proposer, "names": _load_names(tx, facts, signing, recorded, proposer)}
+
+
+def _find_proposer(tx: Transaction, decision: Decision) -> str:
+    """Return a motion's recorded proposer, or the member whose proposal someone else started as a vote."""
+    if decision.channel is Channel.MEETING:
+        tabled = tx.tabled(decision.id)
+        return (tabled.supported_by or "").partition(",")[0] if tabled else ""
+    proposal = tx.proposal_behind(decision.id) if decision.channel is Channel.REMOTE else None
+    return proposal.proposed_by if proposal and proposal.proposed_by != decision.opened_by else ""
 
 
 def _describe_recorded(tx: Transaction, facts: DecisionFacts, recorded: tuple[RecordedVote, ...]) -> dict[str, Any]:

@@ -26,7 +26,7 @@ from bot.views.decisions.status import get_headline
 from bot.views.decisions.tallies import describe_figures
 from bot.views.meetings.before_vote import before_putting, dispute_line
 from bot.views.meetings.forms import AMOUNT, TEXT, TITLE, ask_replaces, list_classes, propose_text
-from bot.views.meetings.motions import supporters_asked
+from bot.views.meetings.motions import ask_supporters, needs_supporters
 from bot.views.meetings.show_of_hands import render_show_of_hands
 
 if TYPE_CHECKING:
@@ -74,31 +74,34 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     """Render the step that asks how a motion is being decided, and for anything else that the rules need."""
     brief, item = console.meeting, get_item(console)
     terms, cost = brief.terms, item.item.motion_cost or ""
-    by_class = [as_for(terms, name) for name in terms.classes]
+    by_class, values = [as_for(terms, name) for name in terms.classes], _entered.values
     ways = {
-        AGREED: any(rules.consensus is not None for rules in by_class),
+        AGREED: any(rules.consensus is not None or allows_show_of_hands(rules) for rules in by_class),
         HANDS: any(allows_show_of_hands(rules) for rules in by_class),
         # Without a show of hands, this is the only way to open a vote so that each member's can be recorded.
         SLACK: not console.has_dispersed or not all(allows_show_of_hands(rules) for rules in by_class),
     }
     choices = list_choices("console-how", (way for way, is_allowed in ways.items() if is_allowed), words)
+    if ways[AGREED] and all(rules.consensus is None for rules in by_class):
+        choices[0] = (AGREED, words.say("console-how-all-for"), words.say("console-how-all-for.gloss"))
     hint = words.say("console-how-consensus") if terms.consensus is not None else ""
     how = Field(name="how", label=words.say("consensus-asked"), hint=hint)
     blocks = [render_quote(item.item.motion_text or "")]
     if cost and isinstance(pence := parse_amount(cost), int):
         blocks.append(section(words.say("console-cost", amount=words.money(pence))))
-    blocks.append(form.picked(how, choices, entered=choices[0][0] if len(choices) == 1 else ""))
+    blocks.append(form.picked(how, choices, entered=choices[0][0] if len(choices) == 1 else values.get("how", "")))
     if len(terms.classes) > 1:
         field = Field(name="class", label=words.say("open-class"))
-        blocks.append(
-            form.chosen(field, list_classes(terms, words), entered=_suggest_class(terms, has_cost=bool(cost)))
-        )
-    blocks += [*ask_replaces(item, words), *supporters_asked(brief, words)]
+        chosen = values.get("class") or _suggest_class(terms, has_cost=bool(cost))
+        blocks.append(form.chosen(field, list_classes(terms, words), entered=chosen))
+    has_supporters = needs_supporters(brief) or "proposed_by" in values
+    blocks += [*ask_replaces(item, words), *(ask_supporters(brief, words) if has_supporters else ())]
     blocks += funding.asked(item.budgets, words, {}, optional=True) if cost else []
     blocks += [block for block in consulted.asked(terms, words) if not block["optional"]]
     blocks += [*asked_how(brief, words), *before_putting(item, terms, words)]
     change = button("console.discuss", words.say("console-change-motion"), console.step.key)
-    return Middle(blocks=blocks, submit="console-continue", buttons=[change])
+    add = [] if has_supporters else [button("console.supporters", words.say("console-add-proposer"), brief.meeting.id)]
+    return Middle(blocks=blocks, submit="console-continue", buttons=[change], menu=add)
 
 
 def _suggest_class(terms: Terms, *, has_cost: bool) -> str:

@@ -90,10 +90,16 @@ def _list_cost(brief: DecisionBrief, words: Words) -> list[str]:
 
 
 def name_proposer(brief: DecisionBrief, words: Words) -> str:
-    """Say who made the proposal, and whether they stated that it costs nothing. Empty if their name is not known."""
-    name = own(brief.names.get(brief.opened_by, ""), MAX_NAME_LENGTH)
+    """Say who made the proposal, and whether they stated that it costs nothing. Empty if their name is not known.
+
+    The person who enters a motion at a meeting has not proposed it.
+    """
+    is_motion = brief.channel == "meeting"
+    name = own(brief.names.get(brief.proposed_by if is_motion else brief.opened_by, ""), MAX_NAME_LENGTH)
     if not name or brief.withheld:
         return ""
+    if is_motion:
+        return words.say("card-proposed", who=name)
     is_free = brief.amount_pence == 0 and not brief.terms.classes[brief.decision_class].financial
     key = "card-proposed-free" if is_free else "card-proposed"
     if member := own(brief.names.get(brief.proposed_by, ""), MAX_NAME_LENGTH):

@@ -19,7 +19,7 @@ from bot.views.meetings.before_vote import before_putting, dispute_line, recused
 from bot.views.meetings.consent import ask_consent
 from bot.views.meetings.items import declared_on, item_title
 from bot.views.meetings.meeting import which
-from bot.views.meetings.motions import supporters_asked
+from bot.views.meetings.motions import ask_supporters, needs_supporters, supporters_asked
 from bot.views.meetings.partners_away import partners_away
 
 if TYPE_CHECKING:
@@ -158,6 +158,7 @@ def render_put_options(brief: MeetingBrief, item: ItemBrief, words: Words, *, is
     """Render a motion's rarely used fields, or the button that reveals them."""
     papers = question("papers", "open-papers", words, optional=True)
     fields = [
+        *([] if needs_supporters(brief) else ask_supporters(brief, words)),
         form.typed(papers, entered=item.item.papers, lines=True, most=PAPERS_LIMIT),
         form.typed(question("plan_line", "open-falls-under", words, optional=True), most=TITLE),
         funding.project(words, {}),

@@ -22,15 +22,22 @@ TRIED = 100
 
 
 def supporters_asked(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Render the proposer and seconder fields, listing the members present, if the terms require a seconder."""
+    """Render the proposer and seconder fields if the terms require a seconder."""
+    return ask_supporters(brief, words) if needs_supporters(brief) else []
+
+
+def needs_supporters(brief: MeetingBrief) -> bool:
+    return any(seconders(brief.terms, name, Channel.MEETING) for name in brief.terms.classes)
+
+
+def ask_supporters(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Render the proposer and seconder fields, listing the members present."""
     rules = [seconders(brief.terms, name, Channel.MEETING) for name in brief.terms.classes]
-    if not any(rules):
-        return []
     latest = {presence.seat: presence for presence in brief.presences if presence.seat in brief.terms.seat_ids}
     present = {presence.person for presence in latest.values() if presence.state in ("present", "acting")}
     people = sorted(((member, _get_name(brief, member, words)) for member in present), key=lambda member: member[1])
 
-    hint = words.say("motion-hint" if all(rules) else "motion-hint-some")
+    hint = words.say("motion-hint" if all(rules) else "motion-hint-some") if any(rules) else ""
     first = Field(name="proposed_by", label=words.say("motion-proposer"), hint=hint, optional=not all(rules))
     alone = any(
         rule is None or enough_ask(brief.terms, rule, (seat,)).met for rule in rules for seat in [*latest][:TRIED]

@@ -142,7 +142,9 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
         "disputed" if classify_dispute(dispute) == "disputed" else result, put, outcome, brief, words
     )
     is_plain = outcome.result in (Result.CARRIED, Result.LOST, Result.REFERRED, Result.DEFERRED, Result.INQUORATE)
-    details = [_add_amount(decision, words), words.say("minute-show-of-hands") if put.by_show_of_hands else ""]
+    # "Agreed" is stored as a show of hands, so the minutes mention one only if the meeting was divided.
+    by_hands = put.by_show_of_hands and bool(outcome.votes_against or outcome.abstentions or dispute)
+    details = [_add_amount(decision, words), words.say("minute-show-of-hands") if by_hands else ""]
     if classify_dispute(dispute) == "disputed" and has_casting_vote(outcome):
         details.append(words.say("minute-casting-vote-used"))
     details += _describe_objections(put, dispute, brief, words)

@@ -246,15 +246,20 @@ def _describe_declined_signature(brief: DecisionBrief, words: Words) -> str:
 
 def render_proposal(brief: DecisionBrief, words: Words) -> list[Block]:
     text = own_lines(brief.text, MAX_TEXT)
-    starter = by_names(brief, [brief.opened_by], words)
-    proposer = words.say("card-proposed", who=starter)
-    if brief.proposed_by:
-        proposer = words.say("card-proposed.started", who=by_names(brief, [brief.proposed_by], words), by=starter)
+    proposer = _describe_proposer(brief, words)
     return [
         section(strong(words.say("details-proposal"))),
         *(rich(quote(text[start : start + PIECE])) for start in range(0, len(text), PIECE)),
         rich(*map(paragraph, spaced([kind(brief, words), proposer, *list_background(brief, words)]))),
     ]
+
+
+def _describe_proposer(brief: DecisionBrief, words: Words) -> str:
+    starter, is_motion = by_names(brief, [brief.opened_by], words), brief.channel == "meeting"
+    if not brief.proposed_by:
+        return words.say("card-entered" if is_motion else "card-proposed", who=starter)
+    key = "card-entered.proposed" if is_motion else "card-proposed.started"
+    return words.say(key, who=by_names(brief, [brief.proposed_by], words), by=starter)
 
 
 def _join_names(names: Sequence[str], words: Words) -> list[str]:

@@ -65,7 +65,7 @@ async def test_her_record_closes_the_vote_unless_no_one_would_check_the_spending
 
 async def test_a_secretary_with_an_interest_leaves_it_to_the_chair_even_if_she_can_vote(world):
     await change(world, lambda tx: tx.appoint(world.body, "nursing", SECRETARY))
-    meeting = await gathered(world, [SECRETARY, *(seat for seat in MEMBERS if seat != "nursing")])
+    meeting = await gathered(world, MEMBERS)
     item = (await matters(world, meeting))[0].id
     declared = await world.do(declare_on_item, DeclareOnItem, SECRETARY, item=item, kind="personal", nature="Kin")
     accepted(await world.do(rule_on_item, RuleOnItem, LEAD, conflict=declared.conflict, ruling=Ruling.TAKE_PART))

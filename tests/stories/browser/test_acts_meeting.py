@@ -178,6 +178,8 @@ def at_it(after: str) -> tuple[Step, ...]:
             keeps=True,
         ),
         Step(who=LEAD, at=OPEN, sends=True, shows=(". Winter pressures", "Next step"), keeps=True),
+        Step(who=LEAD, at=OPEN, fills={"text": "That we open more beds."}, shows=("Show of hands",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="console.supporters", shows=("Seconded by",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="console.defer", keeps=True, shows=("Deferred",)),
         Step(who=LEAD, at=OPEN, sends=True, shows=("Saved for the minutes",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="meeting.close", keeps=True, shows=("Is the financial log complete?",)),

@@ -121,6 +121,19 @@ async def test_everyone_is_here_leaves_out_apologies_and_a_deputy_can_be_added(w
     assert (await read_store(workspace, lambda tx: tx.sitting(meeting))).presiding == "lead"
 
 
+async def test_the_proposer_is_the_member_who_was_named_and_never_the_secretary(workspace, secretary):
+    await secretary.submit(text=MOTION)
+    await secretary.choose("how", "hands")
+    await secretary.press("console.supporters")
+    await secretary.submit(proposed_by="Huw Bevan", seconded_by=["Anita Desai"])
+    await workspace.until(lambda: "Proposed by Huw Bevan" in str(workspace.cards()), "the motion's card")
+    await secretary.choose("most", "For")
+    await secretary.submit()
+    await secretary.put("That the clinics open on Saturdays.", "hands")
+    await workspace.until(lambda: "open on Saturdays" in str(workspace.cards()), "the second card")
+    assert "Proposed by" not in str(workspace.cards()[-1])
+
+
 async def test_the_secretarys_record_closes_the_vote(workspace, secretary):
     await secretary.put(MOTION, "hands")
     await secretary.choose("most", "Against")
