@@ -36,7 +36,7 @@ from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
-from bot.services.meetings.guests_invited import InviteGuest, invite_guest
+from bot.services.meetings.guests_invited import NAME_LIMIT, InviteGuest, invite_guest
 from bot.services.meetings.ratification import Ratified, Ratify, ratify
 from bot.services.meetings.ratification_hands import add_hands, list_hands
 from bot.services.meetings.running import CloseMeeting, MeetingClosed, close_meeting
@@ -194,6 +194,8 @@ def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:
     if bool(tap.entered("deputy")) != bool(tap.entered("absent")):
         field = "absent" if tap.entered("deputy") else "deputy"
         return Mistake(field, words.say("console-deputy-and-member", **own_words))
+    if any(len(guest) > NAME_LIMIT for guest in _read_guests(tap)):
+        return Mistake("guest", words.say("console-guest.long", limit=NAME_LIMIT))
     came = [entry for entry in console.expected if entry.key in ticked]
     covered = {tap.entered("absent"), *(entry.seat for entry in came if entry.is_deputy)} - {""}
     if (both := next((entry for entry in came if not entry.is_deputy and entry.seat in covered), None)) is not None:
@@ -203,19 +205,23 @@ def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:
     return Call(start_meeting, command)
 
 
+def _read_guests(tap: Interaction) -> list[str]:
+    return list(dict.fromkeys(filter(None, map(str.strip, tap.entered("guest").splitlines()))))
+
+
 def _read_deputy(tap: Interaction) -> NoteActing:
     act = replace(tap.act, request=f"{tap.act.request}:deputy")
     return NoteActing(act=act, meeting=tap.value, seat=tap.entered("absent"), person=tap.entered("deputy"))
 
 
 async def _add_others(desk: HandlerContext, tap: Interaction) -> object:
-    """Add the deputy and the guest who were not on the list, now that the meeting has started. Return any refusal."""
+    """Add the deputy and the guests who were not on the list, now that the meeting has started. Return any refusal."""
     results: list[object] = []
     if tap.entered("deputy"):
         added = await run_for_person(desk, tap, note_acting, _read_deputy(tap), "deputy")
         results.append(Refusal(finding=next(iter(added.errors.values()))) if isinstance(added, FieldErrors) else added)
-    if guest := tap.entered("guest").strip():
-        act = replace(tap.act, request=f"{tap.act.request}:guest")
+    for number, guest in enumerate(_read_guests(tap)):
+        act = replace(tap.act, request=f"{tap.act.request}:guest:{number}")
         results.append(await desk.run(invite_guest, InviteGuest(act=act, meeting=tap.value, name=guest)))
     return next((result for result in results if isinstance(result, Refusal)), None)
 

@@ -222,17 +222,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
-    findings = [
-        may_close_meeting(meeting.terms, by=actor, financial_log=command.confirmed)
-        for actor in actors_at(tx, meeting, command.act.person)
-    ]
-    finding: Finding | None = first_met(findings)
-    speaks_for_chair = command.act.person in (meeting.presider, *tx.officers(meeting.body.id, SECRETARIAT))
-    if speaks_for_chair and finding is not None and finding.code == "may-not-close":
-        chair = next(iter(meeting.terms.may_preside), None)
-        finding = may_close_meeting(meeting.terms, by=chair, financial_log=command.confirmed)
-    if finding is not None and finding.met:
-        finding = out_of_phase(meeting, Phase.DURING) or not_yet(tx, meeting)
+    finding = _check_closer(tx, meeting, command) or out_of_phase(meeting, Phase.DURING) or not_yet(tx, meeting)
     if finding is not None:
         return refuse_at(tx, "meeting-closing", finding, meeting)
     log = clean_text(command.log, lines=True)
@@ -260,6 +250,16 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     tell_missed(tx, meeting.body, now, after=meeting.meeting.id, votes=False)
     _announce_closure(tx, meeting, command.act.person)
     return MeetingClosed(meeting=meeting.meeting.id)
+
+
+def _check_closer(tx: Transaction, meeting: MeetingFacts, command: CloseMeeting) -> Finding | None:
+    """The person in the chair has the Chair's right to close, and a secretary records that they used it."""
+    person, terms = command.act.person, meeting.terms
+    actors = actors_at(tx, meeting, person)
+    finding = first_met([may_close_meeting(terms, by=actor, financial_log=command.confirmed) for actor in actors])
+    if finding.code == "may-not-close" and person in (meeting.presider, *tx.officers(meeting.body.id, SECRETARIAT)):
+        finding = may_close_meeting(terms, by=next(iter(terms.may_preside), None), financial_log=command.confirmed)
+    return None if finding.met else finding
 
 
 def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> None:

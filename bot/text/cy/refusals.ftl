@@ -754,6 +754,7 @@ finding-vote-still-open = Mae’r bleidlais ar { $ref } ar agor o hyd
     .next = Rhaid i gadeirydd y cyfarfod ei chau yn gyntaf.
 finding-not-the-presider = Dim ond cadeirydd y cyfarfod neu’r ysgrifennydd all gau’r bleidlais
 finding-chair-must-close = Rhaid i gadeirydd y cyfarfod gau’r bleidlais hon
+    .next = Gofynnwch i’r cadeirydd agor y cyfarfod a’i chau.
 finding-not-all-voted = Yn bresennol ond heb bleidleisio eto: { $seats }
     .next = Gofynnwch iddynt nawr. Os byddwch yn cau’r bleidlais hebddynt, bydd y canlyniad yn eu henwi.
 finding-proxy-not-cast = Pleidlais drwy brocsi heb ei bwrw eto ar ran: { $seats }

@@ -822,6 +822,7 @@ finding-vote-still-open = The vote on { $ref } is still open
     .next = The person in the chair must close it first.
 finding-not-the-presider = Only the person in the chair or the secretary can close the vote
 finding-chair-must-close = The person in the chair must close this vote
+    .next = Ask them to open Run meeting.
 finding-not-all-voted = Present but yet to vote: { $seats }
     .next = Ask them now. If you close the vote without them, the result will name them.
 finding-proxy-not-cast = Proxy vote not cast yet for: { $seats }

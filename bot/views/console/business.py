@@ -39,6 +39,7 @@ if TYPE_CHECKING:
 PRESENT = "present"
 """The checkboxes at the start are named `present.0`, `present.1` and so on."""
 WELCOME = "welcome"
+MAX_GUESTS_LENGTH = 1000
 GROUP_SIZE, MAX_MARKS, MAX_OPEN_ACTIONS = 10, 5, 10
 _RULING_LABELS = {
     Ruling.TAKE_PART: "button-take-part",
@@ -102,7 +103,7 @@ def _ask_about_others(console: Console, entered: Entered, words: Words) -> Itera
     yield form.chosen(absent, members, entered=values.get("absent", ""))
     if reader is not None and reader.invites:
         guest = question("guest", "console-guest", words, optional=True)
-        yield form.typed(guest, entered=values.get("guest", ""), most=MAX_NAME)
+        yield form.typed(guest, entered=values.get("guest", ""), lines=True, most=MAX_GUESTS_LENGTH)
 
 
 def render_chair(console: Console, _entered: Entered, words: Words) -> Middle:

@@ -121,6 +121,19 @@ async def test_everyone_is_here_leaves_out_apologies_and_a_deputy_can_be_added(w
     assert (await read_store(workspace, lambda tx: tx.sitting(meeting))).presiding == "lead"
 
 
+async def test_the_secretary_lists_guests_and_the_public_at_the_start(workspace):
+    await at_start(workspace)
+    screen = console(workspace, SECRETARY)
+    await screen.open()
+    await screen.press("console.everyone")
+    await screen.press("console.others")
+    assert "Keep each line to 90" in await screen.try_submit(guest="x" * 91)
+    await screen.submit(guest=f"Cllr Ann Rees, County Council\n\n11 residents\n{'x' * 90}")
+    meeting = screen.view["private_metadata"]
+    guests = await read_store(workspace, lambda tx: tx.guests(meeting))
+    assert {"Cllr Ann Rees, County Council", "11 residents", "x" * 90} <= set(guests)
+
+
 async def test_the_proposer_is_the_member_who_was_named_and_never_the_secretary(workspace, secretary):
     await secretary.submit(text=MOTION)
     await secretary.choose("how", "hands")
