@@ -7,7 +7,7 @@ _STORIES = {
         /admin /away /coming /extraordinary /leaving /new /quorum /ratify /status /todo /uninvite /urgent
     """,
     "test_every_act_around_a_meeting_is_done_on_the_page": """
-        agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /alternate /here /invite /meeting /minutes /run
+        agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /here /invite /meeting /minutes /run
         console.agenda console.agenda+ console.declare console.declare+ console.defer console.everyone
         console.hands console.others meeting.run+
         action.done agenda.add agenda.add+ agenda.agree agenda.confidential agenda.confidential+ agenda.leave-out agenda.show call.date home.meetings
@@ -38,7 +38,7 @@ _STORIES = {
         /practice practice.for practice.end agenda.bring
     """,
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """
-        /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms
+        /alternate /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms
         interest.change interest.change+ interest.declare interest.end+ interests.show
         home.admin home.go language.cy /notify notices.digest notices.all mandate.end members.outside members.outside+ proxy.accept away.open away.change away.send+ away.cancel away.end
         /apologies acting.name acting.proxy
