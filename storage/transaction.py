@@ -20,6 +20,7 @@ from storage.queries.duties import DutyQueries
 from storage.queries.feeds import FeedQueries
 from storage.queries.interests import InterestQueries
 from storage.queries.matter_questions import MatterQuestionQueries
+from storage.queries.note_drafts import NoteDraftQueries
 from storage.queries.petitions import PetitionQueries
 from storage.queries.restoring import RestoreQueries
 from storage.queries.stating import StatementQueries
@@ -34,6 +35,7 @@ class _Redraws(NamedTuple):
 
 class Transaction(
     FeedQueries,
+    NoteDraftQueries,
     DisclosureQueries,
     MatterQuestionQueries,
     StatementQueries,

@@ -20,6 +20,7 @@ from bot.text import HOME_ZONE, Words, own, person, stress
 from bot.text.naming import title_of
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, bullets, button, by_own_clock, header, paragraph, rich
+from bot.views.components.boxes import render_boxes
 from bot.views.decisions.buttons import about
 from bot.views.decisions.details import deadline as deadline_lines
 from bot.views.decisions.money import by_money, keyed
@@ -28,7 +29,6 @@ from bot.views.decisions.presence import is_asked, so_far
 from bot.views.decisions.wording import quorum_so_far
 from bot.views.duties.buttons import duty_buttons
 from bot.views.duties.naming import duty_line
-from bot.views.meetings.forms import NOTE
 from bot.views.meetings.forms import settle as current_settle
 from bot.views.meetings.items import item_title
 from bot.views.meetings.items import state_of_item as current_state_of_item
@@ -132,7 +132,7 @@ def settle(one: ItemBrief, words: Words) -> Block:
     blocks = [
         rich(paragraph(item_title(one, words))),
         form.picked(form.Field(name="outcome", label=words.say("settle-outcome")), choices, entered="done"),
-        form.typed(note, entered=one.item.note, lines=True, most=NOTE),
+        *render_boxes(note, one.item.note, words),
     ]
     return form.sheet("meeting.settle", "settle", blocks, words, about=one.item.id)
 

@@ -84,7 +84,7 @@ def _add_listeners(app: AsyncApp, desk: HandlerContext) -> None:
     @app.view(_ANY)
     async def on_view(ack: AsyncAck, interaction: Interaction) -> None:
         handler = _show_picker_errors if interaction.picker_errors else find_view_handler(interaction)
-        await run_handler(ack, desk, interaction, handler)
+        await run_handler(ack, desk, interaction, _ask_again if interaction.unanswered else handler)
 
     @app.view_closed(_ANY)
     async def on_view_closed(ack: AsyncAck, interaction: Interaction) -> None:
@@ -197,7 +197,13 @@ async def run_handler(
         case str():
             return await ack(text=answer)
         case _:
+            desk.note_answer(interaction, answer)
             return await ack(**restore_slack_ids(interaction, answer))
+
+
+async def _ask_again(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Leave the form as it is, with an error on the first field whose value did not arrive."""
+    return {"response_action": "errors", "errors": {tap.unanswered[0]: (await desk.words(tap)).say("field-not-sent")}}
 
 
 async def _show_picker_errors(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.portal.page import ENTERED, NotOfferedError, list_controls
 from bot.views.components.blocks import MENU
+from bot.views.components.boxes import is_box
 from bot.views.components.form import MAX_TYPED
 
 if TYPE_CHECKING:
@@ -45,7 +46,8 @@ def takes_several(control: Control) -> bool:
 
 def sends_changes(control: Control) -> bool:
     """Return whether Slack would report each change of this field at once."""
-    return control.block["type"] != "input" or bool(control.block.get("dispatch_action"))
+    is_typing = is_box(control.element)  # The page sends notes with every press, so it has no use for drafts.
+    return control.block["type"] != "input" or (bool(control.block.get("dispatch_action")) and not is_typing)
 
 
 def list_options(control: Control, page: Page) -> list[dict[str, Any]]:
@@ -105,6 +107,8 @@ def check_fields(view: View, words: Words, *, is_submitted: bool) -> dict[str, s
 def _check_typed(element: dict[str, Any], value: str, words: Words, *, is_submitted: bool) -> str:
     most, least = element.get("max_length", MAX_TYPED), element.get("min_length", 0)
     match element["type"]:
+        case "plain_text_input" if is_box(element):
+            return ""  # The page can't add a box during typing, so one takes any length. The service checks the total.
         case "plain_text_input" if len(value) > most:
             return words.say("web-field-long", most=most, length=len(value))
         case "plain_text_input" if is_submitted and len(value) < least:

@@ -120,7 +120,9 @@ class Press:
             self.errors = fields.check_fields(view, self.words, is_submitted=False)
             if self.errors:
                 return
-            await self._run(interactions.from_view, find_close_handler)
+            self.errors = dict((await self._run(interactions.from_view, find_close_handler)).get("errors", {}))
+            if self.errors:
+                return
         self.page.views.pop()
 
     async def _run(

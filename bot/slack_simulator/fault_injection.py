@@ -13,7 +13,8 @@ No fault is on by default. A rule is a mapping, given to `FaultInjector.add` or 
     skip      number of matches to ignore first (default 0)
 
 Kinds on call, and their extra keys (`accepted`: whether the call takes effect despite the bad response):
-    latency {seconds: 1}                    rate_limited {seconds: 1}: 429 with Retry-After
+    latency {seconds: 1}: the call takes effect late, so a `views.update` can land after the user's next action
+    rate_limited {seconds: 1}: 429 with Retry-After
     server_error {status: 500|502|503, accepted: false}
     html {accepted: false}                  an HTML page instead of JSON
     cut_off {accepted: true}                truncated JSON
@@ -28,6 +29,7 @@ Kinds on delivery:
     disconnect: every socket is closed first      silent: the socket stays open but delivers nothing
 Kinds on form:
     sent_again: the response is too late, Slack says "Try again?", and the same form is sent with a new trigger
+    stale_state: the submission has the current blocks, but the `state.values` of the screen that they replaced
 A rule is used up when its count has been reached. Several rules may apply to one call; the first that breaks the
 response wins, and latency and delays add up.
 
@@ -60,7 +62,7 @@ CALL_KINDS = frozenset(
 DELIVERY_KINDS = frozenset(
     {"duplicate", "delay", "reorder", "drop", "wrong_signature", "skewed_timestamp", "disconnect", "silent"}
 )
-FORM_KINDS = frozenset({"sent_again"})
+FORM_KINDS = frozenset({"sent_again", "stale_state"})
 ACCEPTED_ANYWAY = frozenset({"cut_off", "answer_lost", "double_accept"})
 KEYS = frozenset(
     {"on", "kind", "method", "count", "probability", "skip", "seconds", "status", "code", "times", "accepted"}

@@ -95,19 +95,19 @@ class Payloads:
             }
         return payload | {"actions": [action]}
 
-    def submission(self, person: Person, view: View) -> Json:
-        """Build the `view_submission` payload for a modal."""
+    def submission(self, person: Person, view: View, *, is_stale: bool = False) -> Json:
+        """Build the `view_submission` payload for a modal. A stale one has the previous screen's state."""
         payload = self._interaction("view_submission", person)
         return payload | {
             "trigger_id": self.stage.passes.trigger(person.id, view.id),
-            "view": self.stage.modals.as_slack(view),
+            "view": self.stage.modals.as_slack(view) | ({"state": view.earlier_state} if is_stale else {}),
             "response_urls": [],
         }
 
     def closed(self, person: Person, view: View, *, cleared: bool) -> Json:
-        """Build the `view_closed` payload for a modal."""
+        """Build the `view_closed` payload for a modal. Slack sends its blocks, but not what was entered."""
         payload = self._interaction("view_closed", person)
-        return payload | {"view": self.stage.modals.as_slack(view), "is_cleared": cleared}
+        return payload | {"view": self.stage.modals.as_slack(view) | {"state": {"values": {}}}, "is_cleared": cleared}
 
     def action(self, block: Json, element: Json, value: Any) -> Json:
         """Build one entry of a payload's `actions`, which identifies the element and its current value."""

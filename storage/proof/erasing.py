@@ -57,6 +57,7 @@ TYPED = {
     "minutescopies": ("recipient",),
     "money_words": ("words",),
     "movings": ("reason",),
+    "notedrafts": ("shown", "typed"),
     "outbox": ("data", "why"),
     "parents": ("name", "email"),
     "petitions": ("title", "form"),

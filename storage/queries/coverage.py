@@ -25,6 +25,7 @@ WORKING_TABLES = frozenset(
         "installations",
         "installstates",
         "instance",
+        "notedrafts",
         "outbox",
         "passes",
         "practices",

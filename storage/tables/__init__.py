@@ -64,6 +64,7 @@ from storage.tables.meetings import (
     TabledDecisions,
 )
 from storage.tables.money import Budgets, Fundings
+from storage.tables.note_drafts import NoteDrafts
 from storage.tables.outcomes import Meetings, Ratifications, Signatures
 from storage.tables.people import Attendances, Bodies, FormerNames, Offices, People, Seats, Terms
 from storage.tables.petitions import Backings, Petitions
@@ -133,6 +134,7 @@ __all__ = [
     "Movings",
     "NilReturns",
     "Nominations",
+    "NoteDrafts",
     "Offices",
     "Outbox",
     "Parents",

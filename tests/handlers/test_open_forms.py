@@ -22,6 +22,7 @@ class Form:
         if hash is not None and hash != self.hash:
             raise SlackApiError("no", {"error": "hash_conflict"})
         self.hash, self.shown = f"{self.hash}+", view["said"]
+        return {"view": {"hash": self.hash}}
 
 
 def choice(at):
@@ -37,6 +38,45 @@ async def test_of_two_quick_choices_the_later_is_answered(order, shown):
     for at in order:
         await desk.update_modal(choice(at), {"said": at})
     assert form.shown == shown
+
+
+def submit(desk, form):
+    act = Act(team="T1", person="U1", request="submission", via="form")
+    tap = Interaction(act=act, name="open", view={"id": "V1", "hash": form.hash})
+    desk.note_answer(tap, {"response_action": "update"})
+    form.hash, form.shown = "next", "the next step"
+
+
+async def test_a_choice_that_arrives_after_the_submission_is_not_answered():
+    form = Form()
+    desk = HandlerContext(store=None, client=form)
+    submit(desk, form)
+    assert not await desk.update_modal(choice("1.1"), {"said": "1.1"})
+    assert form.shown == "the next step"
+
+
+async def test_a_retry_that_is_overtaken_by_a_submission_does_not_undo_it():
+    class Slow(Form):
+        calls = 0
+
+        async def views_update(self, **asked):
+            self.calls += 1
+            if self.calls == 3:
+                submit(desk, self)
+            return await super().views_update(**asked)
+
+    form = Slow()
+    desk = HandlerContext(store=None, client=form)
+    for at in ("1.1", "1.2"):
+        await desk.update_modal(choice(at), {"said": at})
+    assert form.shown == "the next step"
+
+
+async def test_a_later_choice_is_answered_after_another_process_answered_the_first():
+    form = Form()
+    for at in ("1.1", "1.2"):
+        await HandlerContext(store=None, client=form).update_modal(choice(at), {"said": at})
+    assert form.shown == "1.2"
 
 
 async def test_a_form_that_was_closed_meanwhile_is_left_alone():

@@ -11,7 +11,18 @@ from storage.transaction import Transaction
 APART = frozenset(
     {
         *("inbox", "outbox", "heads", "events", "texts", "instance", "counters", "reminders", "fingerprints"),
-        *("people", "formernames", "terms", "drafts", "feeds", "passes", "practices", "checkpoints", "erasing"),
+        *(
+            "people",
+            "formernames",
+            "terms",
+            "drafts",
+            "notedrafts",
+            "feeds",
+            "passes",
+            "practices",
+            "checkpoints",
+            "erasing",
+        ),
     }
 )
 """Tables that are exempt, because they hold nothing that can make a job due or are written with the log.

@@ -87,6 +87,24 @@ async def test_the_app_hears_of_a_closed_window_only_if_it_asked_to(r, slack, li
     assert heard == [False]
 
 
+async def test_a_closed_window_is_reported_without_what_was_entered(r, slack, listen):
+    heard = []
+
+    def declare(app):
+        @app.view_closed("form")
+        async def closed(ack, body):
+            heard.append(body["view"]["state"])
+            await ack()
+
+    await listen(r, declare)
+    field = {"type": "plain_text_input", "action_id": "a", "initial_value": "words"}
+    block = {"type": "input", "block_id": "b", "label": {"type": "plain_text", "text": "B"}, "element": field}
+    view = modal(callback_id="form", notify_on_close=True, submit={"type": "plain_text", "text": "Save"})
+    await slack.views_open(trigger_id=trigger(r), view={**view, "blocks": [block]})
+    await r.close("U0ANN")
+    assert heard == [{"values": {}}]
+
+
 async def test_clear_on_close_takes_all_windows_away(r, slack):
     first = await opened(r, slack)
     await slack.views_push(trigger_id=trigger(r, view=first["id"]), view=modal(clear_on_close=True))

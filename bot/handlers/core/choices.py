@@ -49,10 +49,10 @@ def _get_name(block: Block) -> str:
 
 def _list_options(block: Block) -> list[str]:
     """Return the values of a block's options."""
-    return [str(option["value"]) for element in _list_elements(block) for option in element.get("options") or ()]
+    return [str(option["value"]) for element in list_elements(block) for option in element.get("options") or ()]
 
 
-def _list_elements(block: Block) -> Iterator[Mapping[str, Any]]:
+def list_elements(block: Block) -> Iterator[Mapping[str, Any]]:
     yield from (block[name] for name in ("element", "accessory") if name in block)
     if block.get("type") == "actions":
         yield from block["elements"]

@@ -9,6 +9,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.console.reading import read_console
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.views.components import pages
+from bot.views.components.boxes import read_boxes
 from bot.views.console.parts import Entered
 from bot.views.console.screen import read_step, render_console
 from bot.views.meetings.show_of_hands import read_show_of_hands
@@ -48,7 +49,8 @@ async def render_current(
     done = "\n".join(filter(None, (done, tap.warning)))
     entered = (entered or read_entered(tap)) if read_step(tap.view)[0] == console.step.key else Entered()
     request = tap.act.request[:8]
-    return render_console(console, words, replace(entered, nonce=entered.nonce or request, request=request), done)
+    entered = replace(entered, nonce=entered.nonce or request, request=request, boxes=read_boxes(tap.view))
+    return render_console(console, words, entered, done)
 
 
 async def redraw_console(desk: HandlerContext, tap: Interaction, result: object = None, *, done: str = "") -> bool:

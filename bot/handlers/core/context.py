@@ -38,7 +38,7 @@ Answer = Mapping[str, Any] | str | None
 ANSWER_SECONDS = 2.5
 """The deadline for acknowledging, including any Slack calls. After three seconds Slack reports a failure."""
 MAX_FORMS = 1_000
-"""Open forms for which the time of the latest change is remembered."""
+"""Open forms whose changes are remembered."""
 _recorded: ContextVar[bool] = ContextVar("recorded", default=False)
 _stale: ContextVar[bool] = ContextVar("stale", default=False)
 _deadline: ContextVar[float] = ContextVar("deadline", default=math.inf)
@@ -57,6 +57,19 @@ class Handler(Protocol):
     """Reads an interaction, calls a service and returns the answer."""
 
     async def __call__(self, desk: HandlerContext, tap: Interaction) -> Answer: ...
+
+
+@dataclass(slots=True)
+class _OpenForm:
+    """What this process knows of an open modal's changes, so that a late redraw never undoes a newer one."""
+
+    changed_at: str = ""
+    """Slack's timestamp of the latest press that redrew it."""
+    hash: str | None = None
+    """Its hash after the last `views.update` that succeeded."""
+    replaced: dict[object, str] = field(default_factory=dict)
+    """The request key of each submission that replaced it, by the hash that it had."""
+    is_closed: bool = False
 
 
 @dataclass(slots=True)
@@ -79,8 +92,7 @@ class HandlerContext:
     restored_teams: dict[str, bool] = field(default_factory=dict)
     """Whether each workspace has been restored from a backup. That cannot change while Quorate runs."""
     _languages: dict[tuple[str, str], Audience] = field(default_factory=dict)
-    _changed_at: dict[str, str] = field(default_factory=dict)
-    """The time of the latest change in each open form."""
+    _forms: dict[str, _OpenForm] = field(default_factory=dict)
     _background_tasks: set[asyncio.Task[Any]] = field(default_factory=set)
     vote_rate: VoteRate = field(default_factory=VoteRate)
 
@@ -136,7 +148,25 @@ class HandlerContext:
         return _stale.get() and not self.has_updated_modal(tap)
 
     def has_updated_modal(self, tap: Interaction) -> bool:
-        return self._changed_at.get(str(tap.view.get("id"))) == tap.act.action_ts
+        form = self._forms.get(str(tap.view.get("id")))
+        return form is not None and form.changed_at == tap.act.action_ts
+
+    def note_answer(self, tap: Interaction, answer: Mapping[str, Any]) -> None:
+        """Remember a submission whose answer replaces its modal."""
+        if answer.get("response_action") == "update":
+            self._get_form(tap).replaced[tap.view.get("hash")] = tap.act.request
+
+    def note_closed(self, tap: Interaction) -> None:
+        self._get_form(tap).is_closed = True
+
+    def is_modal_closed(self, tap: Interaction) -> bool:
+        """Return True if Slack has already told this process that the request's modal was closed."""
+        return self._get_form(tap).is_closed
+
+    def _get_form(self, tap: Interaction) -> _OpenForm:
+        if len(self._forms) >= MAX_FORMS:
+            self._forms.clear()
+        return self._forms.setdefault(str(tap.view.get("id")), _OpenForm())
 
     async def run(self, service: Callable[[Transaction, C], R], command: C) -> R:
         """Run a service in a transaction. It has committed when this returns."""
@@ -198,6 +228,15 @@ class HandlerContext:
         self.run_in_background(self._send_privately(find_origin(tap), tap.act.person, outcome))
         return {"response_action": "clear"}
 
+    def send_in_order(self, tap: Interaction, messages: Sequence[Message]) -> None:
+        """Send private messages one after another, without delaying the acknowledgement."""
+
+        async def send() -> None:
+            for message in messages:
+                await self._send_privately(find_origin(tap), tap.act.person, message)
+
+        self.run_in_background(send())
+
     async def _send_privately(self, channel: str, person: str, outcome: Message) -> None:
         content: dict[str, Any] = {"text": outcome.text, "blocks": outcome.blocks}
         if channel:
@@ -207,30 +246,40 @@ class HandlerContext:
         await self.client.chat_postMessage(channel=person, unfurl_links=False, unfurl_media=False, **content)
 
     async def update_modal(self, tap: Interaction, view: Mapping[str, Any]) -> bool:
-        """Replace the open modal, unless a later change in it has already done so.
+        """Replace the open modal, unless a later press or submission in it has already done so.
 
         Return False if the view was not shown: it was superseded, the modal was closed, or Slack was too slow.
         """
-        view = await self._keep_typed(tap, view)
-        view_id, shown = str(tap.view["id"]), {**add_suffixes(view, tap.view, tap.marks), **_get_origin_marker(tap)}
-        if len(self._changed_at) >= MAX_FORMS:
-            self._changed_at.clear()
-        self._changed_at[view_id] = max(tap.act.action_ts, self._changed_at.get(view_id, ""))
-        for view_hash in (tap.view.get("hash"), None):
-            try:
-                await self.call_with_deadline(self.client.views_update(view_id=view_id, hash=view_hash, view=shown))
-            except SlackApiError as error:
-                if get_error_code(error) == "not_found":
-                    return False
-                if get_error_code(error) != "hash_conflict":
-                    raise
-                if tap.act.action_ts < self._changed_at.get(view_id, ""):
-                    return False
-            except TimeoutError:
-                return False  # The call continues, so the view may still appear.
-            else:
-                return True
-        return False
+        form = self._get_form(tap)
+        form.changed_at = max(tap.act.action_ts, form.changed_at)
+        earlier = set(form.replaced) - {tap.view.get("hash")}
+        view, tried = await self._keep_typed(tap, view), [tap.view.get("hash")]
+        while (is_shown := await self._try_update(tap, view, tried[-1])) is None:
+            submissions = {request for old, request in form.replaced.items() if old not in earlier}
+            if tap.act.action_ts < form.changed_at or submissions - {tap.act.request} or tried[-1] is None:
+                return False
+            # With a hash, a retry that is itself late can't undo a submission. Only another process's change has none.
+            tried.append(None if form.hash in tried else form.hash)
+        return is_shown
+
+    async def update_unchanged_modal(self, tap: Interaction, view: Mapping[str, Any]) -> None:
+        """Replace the open modal only if nothing has changed it since this request. It supersedes no other redraw."""
+        await self._try_update(tap, view, tap.view.get("hash"))
+
+    async def _try_update(self, tap: Interaction, view: Mapping[str, Any], view_hash: str | None) -> bool | None:
+        """Return whether the view was shown, or None if the modal no longer has this hash."""
+        shown = {**add_suffixes(view, tap.view, tap.marks), **_get_origin_marker(tap)}
+        try:
+            call = self.client.views_update(view_id=str(tap.view["id"]), hash=view_hash, view=shown)
+            response = await self.call_with_deadline(call)
+        except SlackApiError as error:
+            if get_error_code(error) not in ("not_found", "hash_conflict"):
+                raise
+            return None if get_error_code(error) == "hash_conflict" else False
+        except TimeoutError:
+            return False  # The call continues, so the view may still appear.
+        self._get_form(tap).hash = response["view"].get("hash") if response and response.get("view") else None
+        return True
 
     # Names from earlier releases.
     in_time = call_with_deadline

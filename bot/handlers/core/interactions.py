@@ -8,10 +8,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from bot.handlers.core.choices import MARK, strip_suffixes
+from bot.handlers.core.choices import MARK, list_elements, strip_suffixes
 from bot.handlers.core.pickers import fold_second_lists
 from bot.rules.parsing.commands import command_typed, find_cancelling_command
 from bot.views.components.blocks import MENU
+from bot.views.components.boxes import get_field_name, join_boxes, read_boxes
 from bot.views.components.typed_words import split_words
 from storage.facts import Act
 
@@ -44,6 +45,8 @@ class Interaction:
     """The block ID of each field whose ID in Slack differs from its name. See `choices` and `pickers`."""
     picker_errors: Mapping[str, str] = field(default_factory=dict)
     """The message key for each field of a submitted form whose two lists of people hold too many or too few."""
+    unanswered: tuple[str, ...] = ()
+    """The block IDs of a submitted form's fields that Slack left out, because it sent an earlier screen's state."""
     event: Payload = field(default_factory=dict)
     bot: str = ""
     """Quorate's own user ID in this workspace. Only events carry it."""
@@ -55,6 +58,8 @@ class Interaction:
     def entered(self, block: str) -> str:
         """Return a form field's value as text: what was typed, a date, a time or the chosen option."""
         fields = self.view.get("state", {}).get("values", {}).get(block, {})
+        if fields and (boxes := read_boxes(self.view).get(block)):
+            return join_boxes(boxes.typed)
         return next((_as_text(element) for element in fields.values()), "")
 
     @property
@@ -65,13 +70,31 @@ class Interaction:
     @property
     def all_entered(self) -> dict[str, str]:
         """The value of every field in the form."""
-        return {block: self.entered(block) for block in self.view.get("state", {}).get("values", {})}
+        names = dict.fromkeys(map(get_field_name, self.view.get("state", {}).get("values", {})))
+        return {name: self.entered(name) for name in names}
 
     @property
     def prefilled(self) -> dict[str, str]:
         """The text that each field had when the form was rendered."""
         inputs = (block for block in self.view.get("blocks", ()) if block["type"] == "input")
-        return {block["block_id"]: block["element"].get("initial_value", "") for block in inputs}
+        texts = {get_field_name(block["block_id"]): block["element"].get("initial_value", "") for block in inputs}
+        return texts | {name: join_boxes(boxes.shown) for name, boxes in read_boxes(self.view).items()}
+
+
+def _drop_stale_values(view: Payload) -> tuple[Payload, tuple[str, ...]]:
+    """Return the view with only the values of the fields that it shows, and the IDs of input blocks left without one.
+
+    After a modal is updated in place, Slack sometimes sends the new blocks with an earlier screen's values.
+    """
+    if not view.get("blocks"):
+        return view, ()
+    sent, values = (view.get("state") or {}).get("values") or {}, {}
+    for block in view["blocks"]:
+        actions = {element.get("action_id") for element in list_elements(block)}
+        if own := {action: value for action, value in sent.get(block.get("block_id"), {}).items() if action in actions}:
+            values[block["block_id"]] = own
+    inputs = (block["block_id"] for block in view["blocks"] if block["type"] == "input")
+    return {**view, "state": {"values": values}}, tuple(block_id for block_id in inputs if block_id not in values)
 
 
 def _as_text(element: Payload) -> str:
@@ -117,7 +140,7 @@ def from_action(body: Payload, received: Payload) -> Interaction:
     stamp = str(action.get("action_ts", ""))
     trigger = str(body.get("trigger_id", ""))
     key = _make_request_key(team, "action", trigger, action["action_id"], stamp, person)
-    view, marks = strip_suffixes(body.get("view") or {})
+    view, marks = strip_suffixes(_drop_stale_values(body.get("view") or {})[0])
     view = fold_second_lists(view)[0]
     name, value = str(action["action_id"]).partition(MARK)[0], action.get("value")
     if name == MENU:
@@ -155,7 +178,8 @@ def from_view(body: Payload, received: Payload) -> Interaction:
     view, person, team = body["view"], str(body["user"]["id"]), _find_team(body, received)
     values = json.dumps([view.get("private_metadata"), (view.get("state") or {}).get("values")], sort_keys=True)
     key = _make_request_key(team, "view", view["id"], view.get("hash", ""), values, person)
-    shown, marks = strip_suffixes(view)
+    shown, unanswered = _drop_stale_values(view)
+    shown, marks = strip_suffixes(shown)
     shown, used_lists, picker_errors = fold_second_lists(shown)
     return Interaction(
         act=Act(team=team, person=person, request=key, via="form", payload_sha=_hash_payload(body, received)),
@@ -165,6 +189,7 @@ def from_view(body: Payload, received: Payload) -> Interaction:
         view=shown,
         marks=marks | used_lists,
         picker_errors=picker_errors,
+        unanswered=unanswered,
     )
 
 

@@ -13,6 +13,7 @@ from bot.handlers.core.console_answers import render_current
 from bot.handlers.core.context import RUN_MEETING, Answer, Handler, HandlerContext, get_meeting_below
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral
+from bot.handlers.core.unsaved_notes import return_typed_notes
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import TellUnseen, notify_unseen_refusal
@@ -129,6 +130,7 @@ async def respond_to_meeting_form(
         errors = decision_forms.field_errors(result.errors, tap.view, words_with_names, terms)
         return {"response_action": "errors", "errors": errors}
     if isinstance(result, Refusal):
+        await return_typed_notes(desk, tap)
         return {"response_action": "update", "view": await _render_refusal(desk, tap, result.finding, meeting)}
     text = words.say(key, **facts)
     if has_joined_notes(result):

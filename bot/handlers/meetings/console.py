@@ -15,9 +15,11 @@ from bot.handlers.core.meeting_answers import (
     resolve_meeting,
     respond_to_meeting_form,
 )
+from bot.handlers.core.unsaved_notes import return_notes, return_typed_notes
 from bot.handlers.meetings.console_steps import submit_step
 from bot.handlers.votes.declaring import render_declaration
 from bot.rules.facts.findings import Refusal
+from bot.services.agenda.notes import check_notes
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.declaration_options import DeclarationQuery
@@ -29,6 +31,7 @@ from bot.services.console.commands import (
     change_progress,
     take_step,
 )
+from bot.services.console.note_drafts import KeepDraft, SaveDrafts, has_drafts, keep_draft, save_drafts
 from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
@@ -37,11 +40,13 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import MeetingBrief
 from bot.text import person
 from bot.views.components import form
+from bot.views.components.boxes import TYPING, add_spare_boxes, restore_boxes
 from bot.views.console import forms
-from bot.views.console.business import PRESENT
+from bot.views.console.business import PRESENT, WELCOME
 from bot.views.console.parts import CHANGED
 from bot.views.console.screen import CALLBACK, NOTES, has_long_menu, read_step
 from bot.views.meetings import left_rules, show_of_hands
+from bot.views.minutes.notes import OTHER_ITEM, show_other_item
 from bot.views.people.declaration_form import MEETING
 
 if TYPE_CHECKING:
@@ -53,6 +58,8 @@ if TYPE_CHECKING:
 _STAGE_BY_ACTION = {"console.discuss": Stage.DISCUSSION, "console.hands": Stage.HANDS, "console.slack": Stage.VOTE}
 _ABOUT_CURRENT_ITEM = frozenset({"meeting.put", "meeting.settle", "meeting.action", "meeting.preside", "console.defer"})
 """Actions that open a form for the item on the screen, which must still be the current one."""
+_SHOW_NOTES = frozenset({"minutes.show", "minutes.notes", "minutes.send"})
+"""Actions that use the saved notes, and so first save any left in a screen that was never reported closed."""
 
 
 def wrap_handler(tap: Interaction, handler: Handler | None) -> Handler | None:
@@ -60,8 +67,19 @@ def wrap_handler(tap: Interaction, handler: Handler | None) -> Handler | None:
 
     This applies only to requests from that screen, or from a form on top of it.
     """
-    if handler is None:
-        return None
+    if handler is None or tap.name == TYPING:
+        return handler
+    if tap.act.via == "button" and tap.name in _SHOW_NOTES:
+        return lambda desk, tap: _run_after_drafts(desk, tap, _wrap(tap, handler))
+    return _wrap(tap, handler)
+
+
+async def _run_after_drafts(desk: HandlerContext, tap: Interaction, handler: Handler) -> Answer:
+    await _save_drafts(desk, tap)
+    return await handler(desk, tap)
+
+
+def _wrap(tap: Interaction, handler: Handler) -> Handler:
     if tap.act.via == "button" and read_step(tap.view)[0]:
         return lambda desk, tap: _press_on_console(desk, tap, handler)
     if get_meeting_below(tap):
@@ -73,7 +91,8 @@ async def _press_on_console(desk: HandlerContext, tap: Interaction, handler: Han
     """Save the notes, run the button's own handler, and redraw the screen if that has left it out of date."""
     saved = await _save_notes(desk, tap)
     if isinstance(saved, FieldErrors):
-        await desk.update_modal(tap, form.amend(tap.view, await _describe_notes_error(desk, tap, saved)))
+        amended = form.amend(tap.view, await _describe_notes_error(desk, tap, saved))
+        await desk.update_modal(tap, restore_boxes(amended, tap.view["blocks"]))
         return None
     tap = await _warn_if_joined(desk, tap, saved)
     if tap.name in _ABOUT_CURRENT_ITEM and await _has_moved_on(desk, tap):
@@ -93,6 +112,7 @@ async def _has_moved_on(desk: HandlerContext, tap: Interaction) -> bool:
 
 async def _return_to_console(desk: HandlerContext, tap: Interaction, handler: Handler) -> Answer:
     """Run a request from a form on top of the screen. Where it would close every modal, close only that form."""
+    await _save_drafts(desk, tap)  # Words can be typed while the form is on its way.
     answer = await handler(desk, tap)
     is_clearing = answer == {"response_action": "clear"}
     if is_clearing or (tap.act.via == "button" and desk.recorded()):
@@ -109,17 +129,63 @@ def _find_notes(tap: Interaction) -> Payload | None:
     return next((block for block in tap.view["blocks"] if block.get("block_id", "").startswith(NOTES)), None)
 
 
-async def _save_notes(desk: HandlerContext, tap: Interaction) -> object:
-    """Save the notes if the reader has changed them, and return the result. Otherwise return None."""
-    block = _find_notes(tap)
-    if block is None or block["block_id"] not in tap.all_entered:
+def _read_draft(tap: Interaction) -> KeepDraft | None:
+    """Return the notes on the screen, or None if it has none or Slack did not send them."""
+    name = (_find_notes(tap) or {}).get("block_id", WELCOME)
+    if name not in tap.all_entered:
         return None
-    shown, typed = block["element"].get("initial_value", ""), tap.entered(block["block_id"])
-    if typed == shown:
+    item, shown = ("", "") if name == WELCOME else (name.removeprefix(NOTES), tap.prefilled[name])
+    act = replace(tap.act_on_page, request="")
+    return KeepDraft(act=act, meeting=_get_meeting(tap), item=item, shown=shown, typed=tap.entered(name))
+
+
+async def _save_notes(desk: HandlerContext, tap: Interaction) -> object:
+    """Save the notes if the reader has changed them, and return the result. Otherwise return None.
+
+    Before the start there may be no item, so they stay a draft. Notes that are refused are sent back.
+    """
+    draft = _read_draft(tap)
+    if draft is None:
+        return None
+    if not draft.item and (error := check_notes(draft.typed)) is not None:
+        return FieldErrors(errors={"note": error})
+    if not draft.item or draft.typed == draft.shown:
+        await desk.store.run(keep_draft, draft)
+        await _save_drafts(desk, tap)
         return None
     act = replace(tap.act_on_page, request=f"{tap.act.request}:notes")
-    command = SaveNotes(act=act, item=block["block_id"].removeprefix(NOTES), shown=shown, typed=typed)
-    return await desk.store.run(save_notes, command)
+    saved = await desk.store.run(save_notes, SaveNotes(act=act, item=draft.item, shown=draft.shown, typed=draft.typed))
+    if isinstance(saved, Refusal):
+        await desk.store.run(keep_draft, replace(draft, typed=draft.shown))
+        await return_typed_notes(desk, tap)
+    return saved
+
+
+async def _save_drafts(desk: HandlerContext, tap: Interaction) -> None:
+    """Save whatever the reader has typed and not yet saved, and tell them if it was joined or refused."""
+    command = SaveDrafts(act=replace(tap.act, request="", on_page=True))
+    if await desk.read(has_drafts, command):
+        saved = await desk.store.run(save_drafts, command)
+        await return_notes(desk, tap, saved.refused)
+        if saved.has_joined_notes:
+            screen = tap.view if read_step(tap.view)[0] else {"blocks": []}
+            await desk.confirm(tap, forms.render_joined_notes(screen, await desk.words(tap)))
+
+
+async def change_notes(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Handle typing in any form's notes, or the choice of an item whose notes did not fit in the form."""
+    words = await desk.words(tap)
+    if item := tap.entered(OTHER_ITEM):
+        if brief := await read_meeting_brief(desk, tap, _get_meeting(tap).partition(" ")[0]):
+            await desk.update_modal(tap, show_other_item(tap.view, brief, words, item))
+        return None
+    if read_step(tap.view)[0] and (draft := _read_draft(tap)):
+        await desk.store.run(keep_draft, draft)
+        if desk.is_modal_closed(tap):  # The last words can arrive after the screen was hidden.
+            await _save_drafts(desk, tap)
+    if view := add_spare_boxes(tap.view, words):
+        await desk.update_unchanged_modal(tap, view)
+    return None
 
 
 async def _warn_if_joined(desk: HandlerContext, tap: Interaction, saved: object) -> Interaction:
@@ -135,7 +201,7 @@ async def _warn_if_joined(desk: HandlerContext, tap: Interaction, saved: object)
 
 
 async def _describe_notes_error(desk: HandlerContext, tap: Interaction, result: FieldErrors) -> dict[str, str]:
-    words, block = await desk.words(tap), _find_notes(tap) or {}
+    words, block = await desk.words(tap), _find_notes(tap) or {"block_id": WELCOME}
     return {block["block_id"]: " ".join(words.field_error(finding, None) for finding in result.errors.values())}
 
 
@@ -149,15 +215,23 @@ async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
     tap = await _warn_if_joined(desk, tap, saved)
     if tap.warning and not await _has_moved_on(desk, tap):  # The step could take the notes off the screen.
         return {"response_action": "update", "view": await render_current(desk, tap)}
-    return await submit_step(desk, tap, has_saved_notes=saved is not None)
+    answer = await submit_step(desk, tap, has_saved_notes=saved is not None)
+    if WELCOME in tap.all_entered:
+        await _save_drafts(desk, tap)
+    return answer
 
 
 async def save_on_close(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Save the notes when the screen is hidden. If they cannot be saved, send them back so that they are not lost."""
+    """Save the notes when the screen is hidden. Slack does not send them, so they come from the draft.
+
+    The web page does send them, and stays open if they are in error.
+    """
+    desk.note_closed(tap)
     saved = await _save_notes(desk, tap)
+    if isinstance(saved, FieldErrors) and tap.act.browser:
+        return {"response_action": "errors", "errors": await _describe_notes_error(desk, tap, saved)}
     await _warn_if_joined(desk, tap, saved)
-    if isinstance(saved, Refusal | FieldErrors) and (block := _find_notes(tap)):
-        await desk.confirm(tap, forms.render_unsaved_notes(tap.entered(block["block_id"]), await desk.words(tap)))
+    await _save_drafts(desk, tap)
     return None
 
 
@@ -166,6 +240,7 @@ async def open_console(desk: HandlerContext, tap: Interaction) -> Answer:
 
     It replaces any modal that it is opened from, because Slack stacks only three and it opens forms of its own.
     """
+    await _save_drafts(desk, tap)
     view = await render_current(desk, tap, meeting=tap.value)
     await (desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal)(tap, view)
     return None
@@ -229,6 +304,7 @@ async def choose_declarer(desk: HandlerContext, tap: Interaction) -> Answer:
 ACTIONS = {
     CALLBACK: open_console,
     CHANGED: redraw,
+    TYPING: change_notes,
     show_of_hands.CHANGED: redraw,
     "console.everyone": tick_everyone,
     "console.others": ask_about_others,

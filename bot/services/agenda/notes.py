@@ -2,9 +2,19 @@
 
 from __future__ import annotations
 
-from bot.services.common.fields import clean_text
+from collections import Counter
+from typing import TYPE_CHECKING
 
-NOTE_LIMIT = 1500
+from bot.services.common.fields import check_words, clean_text
+
+if TYPE_CHECKING:
+    from bot.rules.facts.findings import Finding
+
+NOTE_LIMIT = 20_000
+
+
+def check_notes(notes: str) -> Finding | None:
+    return check_words(clean_text(notes, lines=True), name="note", limit=NOTE_LIMIT, required=False)
 
 
 def merge_notes(shown: str, typed: str, stored: str) -> str:
@@ -12,9 +22,27 @@ def merge_notes(shown: str, typed: str, stored: str) -> str:
     shown, typed = (clean_text(text, lines=True) for text in (shown, typed))
     if stored == shown or (stored.startswith(shown) and typed.startswith(stored)):
         return typed
-    before, after, current = shown.splitlines(), typed.splitlines(), stored.splitlines()
-    retained = [line for line in current if line in after or line not in before]
-    return "\n".join([*retained, *(line for line in after if line not in before and line not in current)])
+    before, after, current = (Counter(text.splitlines()) for text in (shown, typed, stored))
+    retained = _drop_lines(stored, before - after - (before - current))
+    return clean_text("\n".join([*retained, *_drop_lines(typed, before | current)]), lines=True)
+
+
+def list_added_lines(shown: str, typed: str) -> list[str]:
+    """Return the lines that a person has written or changed."""
+    return _drop_lines(clean_text(typed, lines=True), Counter(clean_text(shown, lines=True).splitlines()))
+
+
+def _drop_lines(text: str, unwanted: Counter[str]) -> list[str]:
+    """Return a text's lines, less each unwanted one as often as it is counted. A blank line goes with the next."""
+    lines, left, gap = [], unwanted.copy(), []
+    for line in text.splitlines():
+        if not line:
+            gap = [line]
+            continue
+        lines += [] if left[line] > 0 else [*gap, line]
+        left[line] -= 1
+        gap = []
+    return lines
 
 
 def is_joined(merged: str, typed: str, stored: str) -> bool:

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
-from bot.services.common.fields import FieldErrors, check_words
+from bot.services.agenda.notes import check_notes, is_joined, merge_notes
+from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.minutes.corrections import AmendNotes, NotesAmended, amend_notes, amended
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
@@ -39,8 +39,9 @@ def save_notes(tx: Transaction, command: SaveNotes) -> NotesAmended | Refusal | 
     if item is None or meeting is None or is_item_hidden(tx, item.id, command.act.person):
         return refuse_unknown("no-such-meeting-here")
     notes = merge_notes(command.shown, command.typed, str(item.note))
-    if (error := check_words(notes, name="note", limit=NOTE_LIMIT, required=False)) is not None:
+    if (error := check_notes(notes)) is not None:
         return FieldErrors(errors={"note": error})
+    tx.delete_note_draft(command.act.person, item.meeting, item.id)
     if meeting.sitting.state is SittingState.CLOSED:
         typed, shown = {item.id: command.typed}, {f"note.{item.id}": command.shown}
         return amend_notes(tx, AmendNotes(act=command.act, meeting=item.meeting, notes=typed, shown=shown))

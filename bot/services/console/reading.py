@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
+from bot.services.console.note_drafts import find_draft
 from bot.services.console.starting import Expected, list_expected
 from bot.services.console.steps import MeetingStep, Stage, find_step
 from bot.services.meetings.beginning import can_hand_over
@@ -66,6 +67,8 @@ class Console:
     not_awaited: frozenset[str] = frozenset()
     """The outstanding seats in which no one can vote for themselves, because the meeting has ended."""
     can_hand_over: bool = True
+    welcome_draft: str = ""
+    """The notes that the reader has typed before the start."""
 
     @property
     def is_waiting(self) -> bool:
@@ -100,7 +103,8 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
 def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, console: Console) -> Console:
     step, reader, entry = console.step, console.reader, console.item
     if step.stage is Stage.START:
-        return replace(console, expected=list_expected(tx, meeting, reader))
+        draft = find_draft(tx, reader, meeting.meeting.id, "")
+        return replace(console, expected=list_expected(tx, meeting, reader), welcome_draft=draft.typed if draft else "")
     if entry is not None and (entry.item.kind == "minutes" or entry.item.standing == StandingItem.MATTERS_ARISING):
         return _add_matters_arising(tx, console, entry.item)
     if step.stage is Stage.RATIFICATION:

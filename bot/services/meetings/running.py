@@ -61,6 +61,9 @@ if TYPE_CHECKING:
 
 OUTCOMES = (ItemState.DONE, ItemState.DEFERRED, ItemState.REFERRED)
 
+LOG_LIMIT = 1500
+"""The most that can be added to the financial log when a meeting is closed."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SettleItem:
@@ -235,7 +238,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     if finding is not None:
         return refuse_at(tx, "meeting-closing", finding, meeting)
     log = clean_text(command.log, lines=True)
-    if (error := check_words(log, name="note", limit=NOTE_LIMIT, required=False)) is not None:
+    if (error := check_words(log, name="note", limit=LOG_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"log": error})
 
     now = tx.now()

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.terms.titles import Title, elsewhere_of
-from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
+from bot.services.agenda.notes import check_notes, is_joined, merge_notes
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.files import Tongue, Wanted, send_file
 from bot.services.common.permissions import not_met
@@ -166,10 +166,7 @@ def wrong_notes(notes: Mapping[str, str], elsewhere: Mapping[str, Mapping[str, s
         for item, by_language in elsewhere.items()
         for language, words in by_language.items()
     }
-    checked = {
-        name: check_words(clean_text(words, lines=True), name="note", limit=NOTE_LIMIT, required=False)
-        for name, words in texts.items()
-    }
+    checked = {name: check_notes(words) for name, words in texts.items()}
     return {name: error for name, error in checked.items() if error is not None}
 
 

@@ -34,8 +34,10 @@ class Forms:
         errors = complaints(view.blocks, view.raw)
         if errors:
             return Outcome("errors", errors, view)
-        answer = await self.acts.deliveries.send("interactive", self.acts.payloads.submission(person, view))
-        if self.acts.stage.weather.strike("form", str(view.given.get("callback_id"))):
+        faults = {rule.kind for rule in self.acts.stage.weather.strike("form", str(view.given.get("callback_id")))}
+        payload = self.acts.payloads.submission(person, view, is_stale="stale_state" in faults)
+        answer = await self.acts.deliveries.send("interactive", payload)
+        if "sent_again" in faults:
             answer = await self.acts.deliveries.send("interactive", self.acts.payloads.submission(person, view))
         if not answer.good:
             raise DeskError(FAILURES[answer.reason][0], TROUBLE)

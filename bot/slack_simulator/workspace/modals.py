@@ -24,6 +24,8 @@ class View:
     root: str
     previous: str | None = None
     raw: Raw = field(default_factory=dict)
+    earlier_state: Json = field(default_factory=lambda: {"values": {}})
+    """The state of the fields before the last update that added or removed any."""
 
     @property
     def blocks(self) -> list[Json]:
@@ -71,7 +73,10 @@ class Modals:
         self._check_external_id(given, view)
         self.by_external.pop(view.given.get("external_id", ""), None)
         old, view.given = view.blocks, self._add_ids(given)
-        view.raw = fill(view.blocks, {}, before=same_fields(view.raw, old, view.blocks))
+        raw = fill(view.blocks, {}, before=same_fields(view.raw, old, view.blocks))
+        if _list_fields(raw) != _list_fields(view.raw):
+            view.earlier_state = slack_state(old, view.raw)
+        view.raw = raw
         view.hash = self._make_hash()
         self._index(view)
         self._notify_page(view)
@@ -178,6 +183,10 @@ class Modals:
     def _notify_page(self, view: View) -> None:
         kind = "home" if view.given["type"] == "home" else "view"
         self.world.tell({"type": kind, "view_id": view.id}, (view.user,))
+
+
+def _list_fields(raw: Raw) -> set[tuple[str, str]]:
+    return {(block, action) for block, values in raw.items() for action in values}
 
 
 def as_desk(view: View | None, depth: int = 1) -> Json | None:

@@ -340,6 +340,7 @@ missed-then-taken-up = Bydd y cyfarfod nesaf yn trafod eich aelodaeth{ $cited }.
 
 form-about = { $ref }
 field-see-below = Newidiwch hyn yn gyntaf. Mae’r rheswm isod.
+field-not-sent = Gwiriwch yr ateb hwn a chyflwynwch eto. Ni anfonodd Slack ef, felly ni chofnodwyd dim.
 field-change = Newidiwch hyn yn gyntaf.
 declared-how = Sut y gofynnwyd am ddatganiadau{ $cited }?
     .hint = Heb ddatgan: { $seats }. Bydd hyn yn mynd i’r cofnodion ac yn cwblhau’r eitem honno.

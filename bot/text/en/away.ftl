@@ -340,6 +340,7 @@ missed-then-taken-up = The next meeting will discuss your membership{ $cited }. 
 
 form-about = { $ref }
 field-see-below = Change this first. The reason is below.
+field-not-sent = Check this answer and submit again. Slack didn’t send it, so nothing was recorded.
 field-change = Change this first.
 declared-how = How were declarations requested{ $cited }?
     .hint = No declaration from: { $seats }. This goes in the minutes and completes that item.

@@ -449,6 +449,10 @@ notes-not-in-en = { $count ->
     [one] 1 note isn’t in English yet. You can still send the draft.
    *[other] { $count } notes aren’t in English yet. You can still send the draft.
 }
+notes-continued = { $label } (continued)
+notes-other-item = Show another item’s notes
+    .hint = They don’t all fit at once. Your changes stay in the form.
+minutes-cut = The rest doesn’t fit here. Download the minutes to read it.
 notes-amended-done = Notes saved. Members will see them when you send the draft.
 notes-summary = What have you changed?
     .hint = Members get a new draft, and this is listed with the corrections.

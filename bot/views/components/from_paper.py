@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Para, Run, Table
 from bot.rules.parsing.links import strip_credentials
-from bot.text import cut
+from bot.text import cut, width
 from bot.views.components.blocks import PARAGRAPH, Block, header, rich
+from bot.views.components.shortened import split_text
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -75,11 +76,26 @@ def _render_part(part: Part) -> list[Block]:
             if part.look in UNSHOWN:
                 return []
             kind = "rich_text_quote" if part.look == "note" else "rich_text_section"
-            return [{**_render_section(part.runs), "type": kind}]
+            return [{**_render_section(runs), "type": kind} for runs in _split_runs(part.runs)]
         case Bullets():
             return _render_list(part.items, "ordered" if part.numbered else "bullet")
         case _:
             return _render_list((_join_cells(row) for row in part.rows), "bullet")
+
+
+def _split_runs(runs: Runs) -> list[Runs]:
+    """Split a paragraph into as many as it takes to fit Slack's limit."""
+    paragraphs: list[list[Run]] = [[]]
+    room = PARAGRAPH
+    for run in runs:
+        is_whole = run.person or run.link or width(run.words) <= PARAGRAPH
+        for index, text in enumerate([run.words] if is_whole else split_text(run.words, PARAGRAPH)):
+            if paragraphs[-1] and (index or width(text) > room):
+                paragraphs.append([])
+                room = PARAGRAPH
+            paragraphs[-1].append(replace(run, words=text))
+            room -= width(text)
+    return [tuple(paragraph) for paragraph in paragraphs]
 
 
 def _render_list(items: Iterable[Runs], style: str) -> list[Block]:

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from itertools import accumulate
+from urllib.parse import quote_plus
 
 from bot.text import cut, width
 from bot.views.components.blocks import (
@@ -12,6 +15,7 @@ from bot.views.components.blocks import (
     TOP_TEXT,
     Block,
     Message,
+    bounded,
     characters,
     paragraph,
     rich,
@@ -20,6 +24,8 @@ from bot.views.components.blocks import (
 
 _PARTIAL_MARKUP = re.compile(r"(&[a-z]*|<[^>]*)$")
 _ELLIPSIS = "…"
+MAX_MODAL_BYTES = 180_000
+"""A press in a modal sends its blocks back, URL-encoded, and the request must be small enough to accept."""
 
 
 def half(text: str) -> str:
@@ -28,6 +34,21 @@ def half(text: str) -> str:
         return text
     truncated = cut(text, TOP_TEXT // 2 - 1, "")
     return _PARTIAL_MARKUP.sub("", truncated).rstrip() + _ELLIPSIS
+
+
+def cut_at_break(text: str, most: int) -> str:
+    """Return the start of a text, up to `most` characters. It ends with a whole line if one ends in its second half."""
+    head = cut(text, most, "")
+    if head != text and (end := head.rfind("\n")) > most // 2:
+        head = head[:end].rstrip()
+    return head or text[: most // 2]
+
+
+def split_text(text: str, most: int) -> Iterator[str]:
+    """Yield the whole of a text in parts of up to `most` characters, without the white space between them."""
+    while text:
+        yield (head := cut_at_break(text, most))
+        text = text[len(head) :].lstrip()
 
 
 def shorter(message: Message) -> Message:
@@ -41,6 +62,14 @@ def shorter(message: Message) -> Message:
             break
         fitting.append(piece)
     return Message(half(message.text), [*fitting, *(block for block in message.blocks if block["type"] == "actions")])
+
+
+def fit_in_modal(blocks: Sequence[Block], most: int, rest: str) -> list[Block]:
+    """Return as much of a long text as fits in `most` blocks of a modal. The sentence `rest` replaces any overflow."""
+    pieces = [piece for block in blocks for piece in in_pieces(block)]
+    sizes = accumulate(len(quote_plus(json.dumps(piece))) for piece in pieces)
+    fitting = sum(size <= MAX_MODAL_BYTES for size in sizes)
+    return bounded(pieces, min(most, fitting if fitting < len(pieces) else most), rest)
 
 
 def in_pieces(block: Block) -> list[Block]:

@@ -11,6 +11,7 @@ from bot.services.record.outcomes import settled_by
 from bot.text import body_words, holder_of, own, person, plainly, strong, title_of
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, bullets, button, paragraph, rich, section
+from bot.views.components.boxes import render_boxes
 from bot.views.components.fields import asked_how, carrier
 from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
@@ -18,7 +19,6 @@ from bot.views.console.parts import MAX_NAME, Entered, Middle, ask, get_item, li
 from bot.views.decisions.hindrances import way_out
 from bot.views.meetings.before_vote import dispute_line
 from bot.views.meetings.closing import render_log, render_ties
-from bot.views.meetings.forms import NOTE
 from bot.views.meetings.items import declared_on, item_title
 from bot.views.meetings.meeting import state_of
 from bot.views.meetings.pages import waiting
@@ -76,7 +76,8 @@ def render_start(console: Console, entered: Entered, words: Words) -> Middle:
     first = next((entry.item for _, entry in brief.agenda), None)
     if first is None or (first.standing == StandingItem.WELCOME and not first.title):
         notes = Field(name=WELCOME, label=words.say("settle-note"), optional=True)
-        blocks.append(form.typed(notes, entered=entered.values.get(WELCOME, ""), lines=True, most=NOTE))
+        text = entered.values.get(WELCOME, console.welcome_draft)
+        blocks += render_boxes(notes, text, words, entered.boxes.get(WELCOME))
     return Middle(blocks=blocks, submit="button-begin")
 
 

@@ -11,7 +11,8 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, bullets, button, message, rich, section
 from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
-from bot.views.console.parts import render_quote
+from bot.views.components.shortened import split_text
+from bot.views.console.parts import MAX_QUOTED, render_quote
 from bot.views.console.screen import number_item
 from bot.views.meetings.agenda_rows import number_items
 from bot.views.meetings.confidences import mark
@@ -77,7 +78,12 @@ def render_declarer(brief: MeetingBrief, words: Words) -> Block:
 
 def render_unsaved_notes(notes: str, words: Words) -> Message:
     lead = words.say("console-notes-unsaved")
-    return message([lead], [section(lead), render_quote(notes)])
+    return message([lead], [section(lead), *map(render_quote, split_text(notes, MAX_QUOTED))])
+
+
+def list_unsaved_messages(notes: str, words: Words) -> list[Message]:
+    """Return as many messages as it takes to send back the whole of some notes."""
+    return [render_unsaved_notes(part, words) for part in split_text(notes, 3 * MAX_QUOTED)]
 
 
 def render_joined_notes(screen: Mapping[str, Any], words: Words) -> Message:

@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from bot.services.console.reading import Console
     from bot.services.read_models.items import ItemBrief, PutBrief
     from bot.text import Words
+    from bot.views.components.boxes import Boxes
 
 CHANGED = "console.changed"
 """The action ID of a field whose value changes which other fields are shown."""
@@ -29,6 +30,8 @@ class Entered:
 
     values: Mapping[str, str] = field(default_factory=dict)
     hands: HandsEntered = field(default_factory=HandsEntered)
+    boxes: Mapping[str, Boxes] = field(default_factory=dict)
+    """The notes in the view that is being replaced, whichever step it showed."""
     nonce: str = ""
     """A token in the fields' action IDs. Slack keeps a field's selection for as long as the token is unchanged."""
     request: str = ""

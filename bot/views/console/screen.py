@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
@@ -22,6 +21,7 @@ from bot.views.components.blocks import (
     section,
     select_menu,
 )
+from bot.views.components.boxes import is_box, render_boxes
 from bot.views.components.form import Field
 from bot.views.console import business, motions
 from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, render_details
@@ -29,7 +29,6 @@ from bot.views.meetings import left_rules, pages
 from bot.views.meetings.agenda import details
 from bot.views.meetings.agenda_rows import list_arrangements, number_items
 from bot.views.meetings.apologies import views_on
-from bot.views.meetings.forms import NOTE
 from bot.views.meetings.items import declared_on, describe_chair, item_title
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.partners_away import partners_away
@@ -86,7 +85,7 @@ def render_console(console: Console, words: Words, entered: Entered | None = Non
     blocks += [*_render_top(console, words), *_render_disputes(console, words)]
     blocks += [_bind_to_step(block, console.step.key, entered.nonce) for block in middle.blocks]
     background = [*render_details(middle.details), *_render_about_item(console, words)]
-    notes = [_ask_notes(console.item, words)] if console.item is not None and not console.is_hidden else []
+    notes = _ask_notes(console.item, entered, words) if console.item is not None and not console.is_hidden else []
     has_question = any(block["type"] in ("input", "actions") for block in middle.blocks)
     blocks += [*background, *notes] if has_question else [*notes, *background]
     if stage is not Stage.START:
@@ -218,21 +217,16 @@ def _bind_to_step(block: Block, key: str, nonce: str) -> Block:
     Slack keeps a field's value while its block ID and action ID stay the same. Typed text survives any redraw of the
     step. A choice survives only the redraws that have read it, which keep the nonce.
     """
-    if block["type"] != "input":
+    if block["type"] != "input" or is_box(block["element"]):
         return block
     element = block["element"]
     suffix = key if element["type"] == "plain_text_input" else f"{key}.{nonce}"
     return {**block, "element": {**element, "action_id": f"{element['action_id']}~{suffix}"}}
 
 
-def _ask_notes(item: ItemBrief, words: Words) -> Block:
-    """Render the field for an item's notes.
-
-    Its action ID changes with the saved notes, so that a refresh shows what someone else has added.
-    """
-    action = f"notes~{hashlib.sha256(item.item.note.encode()).hexdigest()[:12]}"
-    field = Field(name=f"{NOTES}{item.item.id}", label=words.say("settle-note"), optional=True, action=action)
-    return form.typed(field, entered=str(item.item.note), lines=True, most=NOTE)
+def _ask_notes(item: ItemBrief, entered: Entered, words: Words) -> list[Block]:
+    field = Field(name=f"{NOTES}{item.item.id}", label=words.say("settle-note"), optional=True)
+    return render_boxes(field, str(item.item.note), words, entered.boxes.get(field.name))
 
 
 def _render_controls(console: Console, middle: Middle, entered: Entered, words: Words) -> Block:

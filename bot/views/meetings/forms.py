@@ -10,6 +10,7 @@ from bot.rules.parsing.links import PAPERS_LIMIT, PLACE_LIMIT
 from bot.text import Words, holder_of, kind_of_meeting, own
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, button, context, paragraph, rich
+from bot.views.components.boxes import render_boxes
 from bot.views.components.clock_fields import bank_holiday, clock_change, how_long
 from bot.views.components.fields import asked_how
 from bot.views.components.form import Field, question
@@ -194,7 +195,7 @@ def settle(brief: MeetingBrief, one: ItemBrief, words: Words, preset: str = "don
     fields = [
         _render_outcome(one, brief.terms, words, preset),
         *partners_away(brief, one.item.id, words),
-        form.typed(question("note", "settle-note", words, optional=True), entered=one.item.note, lines=True, most=NOTE),
+        *render_boxes(question("note", "settle-note", words, optional=True), one.item.note, words),
     ]
     return _render_form(brief, "meeting.settle", "settle", item_title(one, words), fields, words, about=one.item.id)
 

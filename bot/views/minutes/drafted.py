@@ -12,7 +12,6 @@ from bot.views.components.blocks import (
     Block,
     Message,
     actions,
-    bounded,
     button,
     context,
     paragraph,
@@ -24,6 +23,7 @@ from bot.views.components.files import file_button
 from bot.views.components.form import modal
 from bot.views.components.from_paper import block_of, blocks_of, lines_of
 from bot.views.components.pages import page
+from bot.views.components.shortened import fit_in_modal
 from bot.views.meetings.buttons import minutes_button
 from bot.views.meetings.meeting import heading, render_message
 from bot.views.minutes.copies import copy_button, copying_blocks, copying_lines
@@ -50,7 +50,7 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
         return page(words, "minutes", [heading(brief, words), words.say("minutes-of-members")])
     if brief.meeting.earlier or (state == "none" and Shown.NOTES not in brief.shown):
         return page(words, "minutes", [heading(brief, words), *_explain_absence(brief, words)])
-    blocks = [*([context(said)] if said else []), *minutes_blocks(brief, words)]
+    blocks: list[Block] = []
     row: list[Block] = []
     closed = brief.sitting.state == "closed"
     if reader is not None and closed and state != "approved":
@@ -71,7 +71,8 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     blocks += copying_blocks(brief, words)
     if row:
         blocks.append(actions("minutes", *row))
-    bound = bounded(blocks, BLOCKS_IN_MODAL, words.say("cut-agenda"))
+    text = [*([context(said)] if said else []), *minutes_blocks(brief, words)]
+    bound = [*fit_in_modal(text, BLOCKS_IN_MODAL - len(blocks), words.say("minutes-cut")), *blocks]
     return modal(
         "page.minutes", words.say("title-minutes"), bound, close=words.say("close-page"), about=brief.meeting.id
     )

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from bot.rules.terms.titles import elsewhere_of
 from bot.text import BOTH, own
 from bot.views.components import form
 from bot.views.components.blocks import Block, paragraph, rich
+from bot.views.components.boxes import TYPING, get_field_name, is_box, read_boxes, render_boxes
 from bot.views.components.form import Field, question
 from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import heading
@@ -17,10 +18,16 @@ from bot.views.papers.head import OTHER
 from bot.views.papers.runs import tongue_of
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
 NOTE, MAX_ITEMS, TITLE = 1500, 90, 100
+MAX_TEXT = 40_000
+"""The characters of notes in one form. Slack sends them back twice, and the request must be small enough to accept."""
+OTHER_ITEM = "other-item"
 
 
 def notes(brief: MeetingBrief, words: Words) -> Block:
@@ -40,25 +47,52 @@ def notes(brief: MeetingBrief, words: Words) -> Block:
     )
 
 
-def note_fields(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Render a field for each agenda item's note, and one for its translation if the body is bilingual."""
-    items = [entry for _, entry in brief.agenda if not entry.is_withheld][:MAX_ITEMS]
-    twice = MAX_ITEMS - len(items) if brief.body.language == BOTH else 0
-    fields = []
-    for at, item in enumerate(items):
-        title = item_title(item, words)
-        fields.append(_render_field(f"note.{item.item.id}", title, item.item.note))
-        if at < twice:
-            language = _pick_other_language(item.item.note, words)
-            label = words.say(f"note-in-{language}", title=own(title, TITLE))
-            fields.append(
-                _render_field(f"note-{language}.{item.item.id}", label, elsewhere_of(item.item.note).get(language, ""))
-            )
-    return fields
+def note_fields(brief: MeetingBrief, words: Words, first: str = "", kept: Sequence[Block] = ()) -> list[Block]:
+    """Render the fields of as many items as fit in a form, and a menu of the rest.
+
+    The item `first` is given room before the others. The blocks in `kept` hold unsaved text, and stay as they are.
+    """
+    items = {entry.item.id: entry for _, entry in brief.agenda if not entry.is_withheld}
+    shown = {ident: blocks for ident in items if (blocks := [block for block in kept if _get_item(block) == ident])}
+    order = list(items)
+    start = order.index(first) if first in items else 0
+    for ident in (ident for ident in (*order[start:], *order[:start]) if ident not in shown):
+        fields = _render_fields(items[ident], brief, words)
+        blocks = [*(block for group in shown.values() for block in group), *fields]
+        length = sum(len(block["element"].get("initial_value", "")) for block in blocks)
+        if len(blocks) <= MAX_ITEMS and (length <= MAX_TEXT or ident == order[start]):
+            shown[ident] = fields
+    others = [(ident, item_title(entry, words)) for ident, entry in items.items() if ident not in shown]
+    menu = question(OTHER_ITEM, "notes-other-item", words, optional=True, action=f"{TYPING}~item")
+    return [
+        *([form.chosen(menu, others, at_once=True)] if others else []),
+        *(block for ident in items for block in shown.get(ident, ())),
+    ]
 
 
-def _render_field(name: str, label: str, entered: str) -> Block:
-    return form.typed(Field(name=name, label=label, optional=True), entered=entered, lines=True, most=NOTE)
+def show_other_item(view: Mapping[str, Any], brief: MeetingBrief, words: Words, item: str) -> Block:
+    """Return an open form with the fields of `item` in place of some that have not been edited."""
+    fields = read_boxes(view).items()
+    edited = {name.partition(".")[2] for name, boxes in fields if boxes.typed != boxes.shown}
+    old = [block for block in view["blocks"] if is_box(block.get("element", {})) or block["block_id"] == OTHER_ITEM]
+    new = note_fields(brief, words, item, [block for block in old if _get_item(block) in edited])
+    return form.replace_blocks(view, [*(block for block in view["blocks"] if block not in old), *new])
+
+
+def _get_item(block: Block) -> str:
+    return get_field_name(block["block_id"]).partition(".")[2]
+
+
+def _render_fields(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[Block]:
+    """Render a field for an item's notes, and one for their translation if the committee is bilingual."""
+    item, title = entry.item, item_title(entry, words)
+    blocks = render_boxes(Field(name=f"note.{item.id}", label=title, optional=True), item.note, words)
+    if brief.body.language == BOTH:
+        language = _pick_other_language(item.note, words)
+        label = words.say(f"note-in-{language}", title=own(title, TITLE))
+        field = Field(name=f"note-{language}.{item.id}", label=label, optional=True)
+        blocks += render_boxes(field, elsewhere_of(item.note).get(language, ""), words)
+    return blocks
 
 
 def _pick_other_language(note: str, words: Words) -> str:

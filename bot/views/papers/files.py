@@ -9,9 +9,21 @@ from bot.papers.kept import unpacked
 from bot.services.read_models.meeting import MeetingBrief
 from bot.text import own
 from bot.text.clean import escape
-from bot.views.components.blocks import BLOCKS_IN_MESSAGE, Block, Message, bounded, message, note, paragraph, rich
+from bot.views.components.blocks import (
+    BLOCKS_IN_MESSAGE,
+    TEXT_IN_MESSAGE,
+    Block,
+    Message,
+    fitted,
+    message,
+    note,
+    paragraph,
+    rich,
+    weight,
+)
 from bot.views.components.from_paper import blocks_of
 from bot.views.components.message_data import text_of
+from bot.views.components.shortened import in_pieces
 from bot.views.papers.corrected import redraft
 from bot.views.papers.runs import runs
 
@@ -70,9 +82,12 @@ def elsewhere(_brief: object, data: Mapping[str, object], words: Words) -> Messa
         "elements": [{"type": "text", "text": text_of(data, "command")}],
     }
     document = unpacked(text_of(data, "tree")) if data.get("tree") else None
-    text = blocks_of(document) if isinstance(document, Paper) else []
-    blocks = [*new, rich(paragraph(lead)), *bounded(text, BLOCKS_IN_MESSAGE - 4, words.say("cut-agenda"))]
-    return message([*changed, lead], [*blocks, rich(paragraph(command)), rich(command_block)])
+    text = [piece for block in blocks_of(document) for piece in in_pieces(block)] if isinstance(document, Paper) else []
+    above, below = [*new, rich(paragraph(lead))], [rich(paragraph(command)), rich(command_block)]
+    room = TEXT_IN_MESSAGE - sum(map(weight, (*above, *below)))
+    return message(
+        [*changed, lead], [*above, *fitted(text, BLOCKS_IN_MESSAGE - 4, room, words.say("cut-agenda")), *below]
+    )
 
 
 def barred(_brief: object, data: Mapping[str, object], words: Words) -> Message:

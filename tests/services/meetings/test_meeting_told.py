@@ -167,7 +167,7 @@ async def test_notes_can_be_put_right_until_the_members_have_the_draft(either):
     assert (await either.do(amend_notes, AmendNotes, SECRETARY, **facts)).changed == 1
     assert (await either.do(amend_notes, AmendNotes, SECRETARY, **facts)).changed == 0
     assert [one.note for one in await matters(either, meeting)] == ["The ward is full.", second.note]
-    too_long = {"meeting": meeting, "notes": {second.id: "x" * 1501}}
+    too_long = {"meeting": meeting, "notes": {second.id: "x" * 20_001}}
     assert list((await either.do(amend_notes, AmendNotes, SECRETARY, **too_long)).errors) == [f"note.{second.id}"]
     await either.do(send_minutes, SendMinutes, SECRETARY, meeting=meeting)
     refused(await either.do(amend_notes, AmendNotes, SECRETARY, **facts), "minutes-sent-already")

@@ -68,7 +68,7 @@ async def test_a_translation_can_be_put_right_alone_and_taken_away(world):
 
 async def test_one_that_is_too_long_is_answered_at_its_own_field(world):
     meeting, item = await over(world)
-    assert list((await amend(world, meeting, item, there="a" * 1501)).errors) == [f"note-cy.{item}"]
+    assert list((await amend(world, meeting, item, there="a" * 20_001)).errors) == [f"note-cy.{item}"]
 
 
 async def test_before_the_draft_goes_out_it_says_what_is_not_in_welsh_and_lets_it_go(world):

@@ -252,7 +252,7 @@ AFTER_IT = (
 AT_THE_NEXT = (
     Step(who=LEAD, types="/quorate run", keeps=True, shows=("Who is present?",)),
     Step(who=LEAD, at=OPEN, taps="console.everyone", keeps=True),
-    Step(who=LEAD, at=OPEN, sends=True, shows=("12 present",), keeps=True),
+    Step(who=LEAD, at=OPEN, fills={"welcome": "The Lead welcomed Ann."}, shows=("12 present",), keeps=True),
     Step(who=LEAD, at=OPEN, fills={"interests": "None"}, shows=("Approved as an accurate record",)),
     Step(who=LEAD, types="/quorate duties", sees=("Your tasks",)),
     Step(who=LEAD, on=("Your tasks",), row="pprove", taps="task.open", keeps=True, shows=("minutes",)),

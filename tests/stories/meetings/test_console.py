@@ -303,7 +303,9 @@ async def test_the_casting_vote_and_the_confirmation_are_steps_for_the_chair(wor
     assert "Waiting for Dr Kwame Boateng’s casting vote." in await secretary.open()
     assert "meeting.settle" not in str(secretary.view)
     assert chair.field("casting")["element"]["options"][-1]["description"]["text"] == "The motion falls"
-    assert result in await chair.submit(casting=casting)
+    workspace.slack.weather.add(on="form", kind="stale_state", count=1)
+    assert "Check this answer" in await chair.try_submit(casting=casting)
+    assert result in await chair.submit()
     assert "to confirm the result" in await secretary.submit()
     assert chair.submit_label == "Confirm and move on"
     workspace.meeting, stays = chair.view["private_metadata"], casting == "Against"
@@ -389,6 +391,8 @@ async def test_yes_to_declarations_opens_the_form_and_comes_back(workspace):
         ("a", "", "a\ntheirs", "theirs"),
         ("", "first words, then more", "first words", "first words, then more"),
         ("a", "a\nmine", "", "mine"),
+        ("", "one\n\ntwo", "three\n\nfour", "three\n\nfour\none\n\ntwo"),
+        ("a\nAgreed.", "a\nAgreed.\nb\nAgreed.", "a\nAgreed.\nc", "a\nAgreed.\nc\nb\nAgreed."),
     ],
 )
 def test_one_persons_changes_are_applied_to_the_stored_notes(shown, typed, stored, merged):

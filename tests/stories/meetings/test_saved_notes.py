@@ -17,7 +17,10 @@ async def note_interest_and_put_motion(workspace, note):
     screen = console(workspace, SECRETARY)
     await screen.open()
     await screen.go_to("Declarations of interest")
-    await screen.submit(notes=note, interests="yes")
+    for start in range(0, len(note), 3000):
+        box = [block["block_id"] for block in screen.view["blocks"] if block["block_id"].startswith("notes.")][-1]
+        await screen.choose(box, note[start : start + 3000])
+    await screen.submit(interests="yes")
     await screen.submit(member="Huw Bevan")
     await screen.open()
     await screen.go_to("Winter pressures")
@@ -33,7 +36,7 @@ async def test_saying_how_declarations_were_requested_adds_to_the_note(workspace
 
 
 async def test_an_answer_that_does_not_fit_beside_the_note_is_refused(workspace):
-    screen = await note_interest_and_put_motion(workspace, "x" * 1488)
+    screen = await note_interest_and_put_motion(workspace, "x" * 19_988)
     assert "by 1 character" in await screen.try_submit(how="agreed", declared="Asked aloud.")
     assert not await screen.try_submit(how="agreed", declared="Asked aloud")
 

@@ -29,12 +29,19 @@ function textField(spec, port, props = {}) {
   const tag = spec.multiline ? "textarea" : "input";
   const field = el(tag, { ...port.attrs, ...props, type: spec.multiline ? null : "text", rows: spec.multiline ? 5 : null, placeholder: plain(spec.placeholder) || null, autocomplete: "off" });
   field.value = port.value ?? "";
-  let pause;
+  let pause = null;
+  const report = () => {
+    if (pause === null) return;
+    clearTimeout(pause);
+    pause = null;
+    if (field.isConnected) port.commit(field.value === "" ? null : field.value);
+  };
+  field.addEventListener("blur", report);
   field.addEventListener("input", () => {
     port.set(field.value === "" ? null : field.value);
     if (!dispatchesOn(spec, port, "on_character_entered")) return;
     clearTimeout(pause);
-    pause = setTimeout(() => port.commit(field.value === "" ? null : field.value), 350);
+    pause = setTimeout(report, 350);
   });
   field.addEventListener("keydown", (event) => {
     if (event.key !== "Enter" || event.shiftKey || event.isComposing || !dispatchesOn(spec, port, "on_enter_pressed")) return;

@@ -62,8 +62,8 @@ export class Form {
 
   /** Delivers one tap or choice to the app; answers false if the person thought better of it, or if it failed. */
   async act(block, spec, value, node) {
-    // A second click on a busy button is an accident. A second choice from a menu is not.
-    if (spec.type !== "overflow" && node?.getAttribute("aria-busy")) return false;
+    // A second click on a busy button is an accident. A second choice from a menu is not, nor is more typing.
+    if (!["overflow", "plain_text_input"].includes(spec.type) && node?.getAttribute("aria-busy")) return false;
     if (spec.confirm && !(await confirmed(spec.confirm))) return false;
     busy(node, true);
     try {

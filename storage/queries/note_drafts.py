@@ -1,0 +1,32 @@
+"""Queries for notes that are being typed."""
+
+from __future__ import annotations
+
+from sqlalchemy import bindparam, delete
+
+from storage import tables as t
+from storage.database.connection import Prepared
+from storage.facts.note_drafts import NoteDraft
+from storage.queries.around_meetings import MeetingDetailQueries
+from storage.queries.row_mapper import RowMapper
+
+DRAFTS = RowMapper(NoteDraft, t.NoteDrafts, by="person")
+_d = DRAFTS.table.c
+_SELECT = Prepared(DRAFTS.select().where(_d.person == bindparam("person")).order_by(_d.meeting, _d.item))
+_DELETE = Prepared(
+    delete(DRAFTS.table).where(*(_d[name] == bindparam(name) for name in ("team", "person", "meeting", "item")))
+)
+
+
+class NoteDraftQueries(MeetingDetailQueries):
+    """Transaction methods for drafts of notes. Lock the meeting before changing one."""
+
+    def note_drafts(self, person: str) -> tuple[NoteDraft, ...]:
+        return self._all(DRAFTS, _SELECT, person=person)
+
+    def put_note_draft(self, draft: NoteDraft) -> None:
+        self.delete_note_draft(draft.person, draft.meeting, draft.item)
+        self._add(DRAFTS, draft)
+
+    def delete_note_draft(self, person: str, meeting: str, item: str) -> None:
+        self._link.change(_DELETE, team=self.team, person=person, meeting=meeting, item=item)
