@@ -9,6 +9,7 @@ from bot.doctor.cover import check_cover
 from bot.doctor.remark import Remark, trouble
 from bot.doctor.results import check_results
 from bot.doctor.rulings import check_rulings
+from bot.doctor.spending import check_spending
 from bot.doctor.terms import check_shipped_terms
 from bot.services.web.parts import OwnQuery, list_addresses
 from storage.facts import Act, Body
@@ -39,6 +40,7 @@ async def read_records(database: str, team: str = "") -> Records:
             *await check_rulings(store, bodies),
             *await check_cover(store, bodies),
             *await check_results(store, bodies),
+            *await check_spending(store, bodies),
         )
         addresses: list[Address] = []
         for workspace in dict.fromkeys(body.team for body in bodies):

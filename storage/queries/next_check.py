@@ -38,6 +38,7 @@ _SELECT_NEXT_CHECK = Prepared(
 )
 _this_log = (_heads.c.team == bindparam("by_team"), _heads.c.origin == bindparam("by_origin"))
 _SELECT_LAST_CHECK = Prepared(select(_heads.c.size, _heads.c.seen_at).where(*_this_log))
+_SELECT_UPGRADED_AT = Prepared(select(_heads.c.upgraded_at).where(*_this_log))
 _RECORD_CHECK = Prepared(
     update(_heads)
     .where(*_this_log, _heads.c.seen_size <= bindparam("by_size"))
@@ -75,6 +76,11 @@ class NextCheckQueries(AuditLogQueries):
         """Return the current size of the body's audit log and the time of its last check. None if it has no log."""
         row = self._link.row(_SELECT_LAST_CHECK, by_team=self.team, by_origin=self.origin(body))
         return None if row is None else (row[0], row[1])
+
+    def upgraded_at(self, body: str) -> datetime | None:
+        """Return when a body was last seen by a release that dated business by its time of entry, if it ever was."""
+        row = self._link.row(_SELECT_UPGRADED_AT, by_team=self.team, by_origin=self.origin(body))
+        return None if row is None else row[0]
 
     def cache_for(self, body: str, found: object, name: str = "found") -> None:
         """Cache a value derived from the body's record, in this process, until its audit log grows."""

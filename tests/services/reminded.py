@@ -8,11 +8,12 @@ from typing import Any
 from sqlalchemy import select
 
 from bot.jobs import sweep
+from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.reminders.digests import DigestQuery, digest
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import ActionPoint, Person
-from tests.services.world import TEAM, Query
+from tests.services.world import PEOPLE, TEAM, Query
 
 DUE = date(2026, 12, 16)
 """A Wednesday, so the reminders 7, 3 and 1 days earlier fall on a Wednesday, a Sunday and a Tuesday."""
@@ -45,6 +46,12 @@ async def give(world: Any, owner: str, *, due: date = DUE, body: str = "", ident
     if body != world.body:
         await world.store.run(lambda tx, _: tx.log(body, "test:something:done", {}), Query(act=world.act("U00")))
     return f"action:{ident}"
+
+
+async def cancel_first_meeting(world: Any) -> None:
+    """Cancel the meeting that the world starts with. Left without a record, it would cause digests of its own."""
+    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
+    await world.do(stand_down, StandDown, PEOPLE["lead"], meeting=meeting, reason="Snow")
 
 
 async def done(world: Any, ident: str = "A1") -> None:

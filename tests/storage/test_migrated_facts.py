@@ -40,6 +40,21 @@ SENT = (
 )
 
 
+@pytest.mark.parametrize("was_checked_later", [True, False])
+def test_an_upgrade_records_when_each_committee_was_last_seen(empty, was_checked_later):
+    store = open_store(empty)
+    database = store._engine.database
+    migrate(database, revisions()[0])
+    load_first(database)
+    migrate(database, "0093")
+    if was_checked_later:
+        execute(empty, "UPDATE heads SET seen_at = '2099-01-01T00:00:00.000000+00:00'")
+    store.migrate()
+    ((upgraded_at, seen_at, at),) = execute(empty, "SELECT upgraded_at, seen_at, at FROM heads WHERE body IS NOT NULL")
+    assert upgraded_at == (seen_at if was_checked_later else at)
+    store.dispose()
+
+
 @pytest.mark.parametrize("closed", [True, False])
 def test_what_was_decided_stays_so_and_on_what_is_open_the_latest_vote_of_a_person_stands_alone(empty, closed):
     store = open_store(empty)

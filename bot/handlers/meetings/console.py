@@ -8,13 +8,14 @@ from typing import TYPE_CHECKING
 from bot.handlers.core.console_answers import read_entered, redraw_console, render_current
 from bot.handlers.core.context import get_meeting_below
 from bot.handlers.core.meeting_answers import (
+    ask_which_meeting,
     has_joined_notes,
     make_meeting_handler,
     read_meeting_brief,
     refresh_parent_modal,
-    resolve_meeting,
     respond_to_meeting_form,
 )
+from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.meetings.console_steps import submit_step
 from bot.handlers.votes.declaring import render_declaration
 from bot.rules.facts.findings import Refusal
@@ -34,14 +35,15 @@ from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import MeetingBrief
+from bot.services.read_models.meeting_to_run import find_meetings_to_run
+from bot.services.read_models.meetings import MeetingsQuery
 from bot.text import person
 from bot.views.components import form
 from bot.views.console import forms
 from bot.views.console.business import PRESENT
 from bot.views.console.parts import CHANGED
 from bot.views.console.screen import CALLBACK, NOTES, has_long_menu, read_step
-from bot.views.meetings import left_rules, show_of_hands
+from bot.views.meetings import left_rules, pages, show_of_hands
 from bot.views.people.declaration_form import MEETING
 
 if TYPE_CHECKING:
@@ -172,10 +174,14 @@ async def open_console(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def on_run_command(desk: HandlerContext, tap: Interaction) -> Answer:
-    meeting = await resolve_meeting(desk, tap, CALLBACK)
-    if not isinstance(meeting, MeetingBrief):
-        return meeting
-    return await open_console(desk, replace(tap, value=meeting.meeting.id))
+    meetings = await desk.read(find_meetings_to_run, MeetingsQuery(act=tap.act, channel=tap.channel))
+    if len(meetings.meant) != 1:
+        return await ask_which_meeting(desk, tap, (*meetings.meant, *meetings.others), CALLBACK)
+    await open_console(desk, replace(tap, value=meetings.meant[0].meeting.id))
+    if not meetings.others:
+        return None
+    message = pages.meant(meetings.others, CALLBACK, await desk.words(tap), "meetings-to-write-up")
+    return build_ephemeral(message.text, message.blocks)
 
 
 async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:

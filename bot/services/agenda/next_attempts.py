@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.services.agenda.leftovers import stood_there
-from bot.services.people.came import had_quorum, held
+from bot.services.people.came import had_quorum
+from bot.services.people.held_meetings import list_held
 from bot.services.record.outcomes import attempt_at, ended, put_before
 
 if TYPE_CHECKING:
@@ -34,7 +35,7 @@ def _was_inquorate(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, dec
     outcome = None if before is None else ended(tx, before)
     if outcome is not None:
         return outcome.result is Result.INQUORATE
-    last = [previous for previous in held(tx, meeting.body.id) if previous.held_at < meeting.meeting.held_at][-1:]
+    last = [previous for previous in list_held(tx, meeting.body.id) if previous.held_at < meeting.meeting.held_at][-1:]
     return any(
         stood_there(tx, previous, item)
         and not had_quorum(tx, meeting.terms, previous.id, meeting.holders, of=decision_class)

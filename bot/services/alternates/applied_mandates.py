@@ -16,6 +16,7 @@ from bot.services.interests.suggestions import suggest_to_alternate
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.in_body import may_sit
 from bot.services.people.meeting_cover import list_ended_since
+from bot.services.people.meeting_dates import date_decision
 from bot.services.people.on_decision import get_seat_holders
 from bot.services.people.recusals import Recusals, list_asked_about, recusals_on
 from bot.services.people.seats import judged_as_of
@@ -136,7 +137,10 @@ def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> 
         for mandate in tx.mandates(decision.body)
         if _is_barred(mandate, earlier) or mandate.seat in ruled.for_alternates - earlier.for_alternates
         if tabled is None or mandate.kind is MandateKind.PROXY
-        if ((tabled and lasts(mandate, decision.opened_at, meeting)) or lasts(mandate, now, meeting))
+        if (
+            (tabled and lasts(mandate, date_decision(tx, decision, decision.opened_at), meeting))
+            or lasts(mandate, now, meeting)
+        )
         and _is_needed(tx, decision, mandate)
     ]
     if freed:

@@ -54,11 +54,13 @@ _PUBLIC_FIELDS = {
         terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
         asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
-        meeting_at
+        meeting_at dated_at
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
         referred_to proposed_by
     """,
-    "DecisionLine": "decision terms outcome dispute withheld meeting agreed again signature ratification",
+    "DecisionLine": """
+        decision terms outcome dispute withheld meeting agreed again signature ratification dated_at ratified_at
+    """,
     "ItemBrief": """
         item put about minutes_of minutes_approved open_corrections minutes_sent ratification answered dispute
         disputed_at invited declared recused quorum asks out_of_reach in_dispute unnamed chair possible_chairs

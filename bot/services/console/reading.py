@@ -110,7 +110,7 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
         entry = replace(
             entry,
             out_of_reach=out_of_reach(tx, meeting, entry.item),
-            budgets=budgets_now(tx, meeting.body),
+            budgets=budgets_now(tx, meeting.body, at=meeting.meeting.held_at),
             replaceable=tuple(decision_told(tx, earlier, reader) for earlier in list_replaceable(tx, entry.item)),
         )
         return replace(console, item=entry)

@@ -16,7 +16,6 @@ from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.people.at_meeting import open_at
 from bot.services.people.chair_order import rank_chairs
 from bot.services.people.item_rulings import asked_to_rule
-from bot.services.people.meeting_hours import long_past
 from bot.services.people.presiding import presider, presiding_over
 from bot.services.people.recusals import list_unanswered, list_unanswered_at
 from bot.services.record.dispute_stage import still_in_dispute
@@ -118,8 +117,7 @@ def _find_last_motion(tx: Transaction, item: AgendaItem) -> Decision | None:
 
 
 def _find_vote_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, vote: Decision) -> MeetingStep:
-    by_hands = item.progress == Stage.HANDS and long_past(meeting.terms, meeting.meeting, tx.now()) is None
-    if by_hands and list_outstanding_votes(tx.terms_on(vote), load_facts(tx, vote)):
+    if item.progress == Stage.HANDS and list_outstanding_votes(tx.terms_on(vote), load_facts(tx, vote)):
         step = MeetingStep(stage=Stage.HANDS)
     else:
         step = MeetingStep(stage=Stage.VOTE, actor=meeting.presider or "")

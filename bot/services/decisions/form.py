@@ -68,7 +68,7 @@ BESIDES = {
 
 
 def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -> Draft | FieldErrors:
-    """Validate the form for a new decision, and return the draft or all of its field errors."""
+    """Validate the form for a new decision, and return the draft or all of its field errors. `now` is its date."""
     terms = tx.terms(body.terms)
     errors: dict[str, Finding] = {}
     title, text = clean_text(form.title), clean_text(form.text, lines=True)
@@ -82,8 +82,8 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
     amount = _read_amount(tx, body, form, text, errors)
     under_item = form.channel is Channel.MEETING  # a different text under the same item is a new motion
     after = "" if under_item else form.after
-    _add_error(errors, "class", not_its_turn(tx, body, form.decision_class, text, after, matter=form.matter))
-    budget = budget_named(tx, body, form, amount)
+    _add_error(errors, "class", not_its_turn(tx, body, form.decision_class, text, after, matter=form.matter, at=now))
+    budget = budget_named(tx, body, form, amount, now)
     _add_error(errors, "budget", budget if isinstance(budget, Finding) else None)
     zone = form.zone or zone_of(tx, terms, form.act.person)
     deadline = _read_deadline(terms, form, zone, now, errors)

@@ -10,19 +10,23 @@ from bot.services.record.spending import NO_BUDGET
 from storage.facts import Funding
 
 if TYPE_CHECKING:
+    from datetime import datetime
+
     from bot.services.decisions.proposal import Draft, OpenDecision
     from storage.facts import Body, Decision
     from storage.transaction import Transaction
 
 
-def budget_named(tx: Transaction, body: Body, form: OpenDecision, amount: int | None) -> str | Finding:
-    """Return the ID of the budget that pays for a form's amount: the one named, or the only current one.
+def budget_named(
+    tx: Transaction, body: Body, form: OpenDecision, amount: int | None, at: datetime | None = None
+) -> str | Finding:
+    """Return the ID of the budget that pays for a form's amount: the one named, or the only one that runs at `at`.
 
     Return "" if there is no amount or no budget, and a finding if the form must name a current budget.
     """
     if not amount or form.budget == NO_BUDGET:
         return ""
-    running = [budget.id for budget in list_running_budgets(tx, body)]
+    running = [budget.id for budget in list_running_budgets(tx, body, at)]
     if form.budget in running or not running:
         return form.budget if running else ""
     if len(running) == 1 and not form.budget:

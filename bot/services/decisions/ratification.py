@@ -10,6 +10,7 @@ from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_card, refresh_result
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.presence_counted import tell_ratified
+from bot.services.people.held_meetings import is_held
 from bot.services.people.items_done import tick
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under, signing_under
@@ -109,7 +110,7 @@ def ask_to_record(tx: Transaction, decision: Decision, meeting: Meeting, *, anew
     if not anew and not is_meeting_over(tx, terms, meeting):
         about, data[STARTING] = f"{meeting.id}:{STARTING}", True  # One prompt covers all of the meeting's decisions.
         people = tuple(dict.fromkeys((*people, *tx.officers(decision.body, SECRETARIAT))))
-    elif (sitting is not None and sitting.began_at is not None) or tx.answered_by(meeting.id):
+    elif is_held(tx, meeting, sitting) or tx.answered_by(meeting.id):
         data["held"] = True
     for person in people:
         notify(tx, "ratification-prompt", decision, person, about, data=data)

@@ -20,7 +20,7 @@ from bot.services.meetings.standing_down import agreed_to_stand_down
 from bot.services.minutes.copies import copying_of
 from bot.services.people.at_meeting import days_off
 from bot.services.people.attendance import load_attendance_list
-from bot.services.people.meeting_hours import TAKEN_DOWN
+from bot.services.people.held_meetings import is_held
 from storage.facts import MinutesState, SittingState
 
 if TYPE_CHECKING:
@@ -39,6 +39,12 @@ ACCURACY = "accuracy"
 RELEASE = "minutes-release"
 HELD = "held"
 """The duty to confirm whether a meeting went ahead, if no one started it in Quorate."""
+MINUTES_ACTS = {
+    SittingState.CALLED: "meeting-begin",
+    SittingState.SITTING: "meeting-run",
+    SittingState.CLOSED: "meeting-minutes",
+}
+"""The next step towards the draft minutes of a meeting that was held."""
 
 
 def before(here: BodyThatDay, meeting: Meeting, dues: tuple[Due, ...]) -> Iterator[Duty]:
@@ -68,7 +74,7 @@ def _list_start_duty(here: BodyThatDay, facts: MeetingFacts, held_on: date) -> I
     """Yield the duty to start the meeting or, once its day has passed, to confirm that it was held."""
     meeting, is_past = facts.meeting, held_on < here.today
     key = f"begin:{meeting.id}"
-    if key in here.done or facts.there:  # Record outcome stored its attendance, so it went ahead.
+    if key in here.done or is_held(here.tx, meeting, facts.sitting):
         return
     kind = here.terms.meetings.kinds.get(meeting.kind)
     run: DutyFields = {
@@ -77,7 +83,7 @@ def _list_start_duty(here: BodyThatDay, facts: MeetingFacts, held_on: date) -> I
         "since": here.now,
         "helpers": here.running(facts),
     }
-    act = "meeting-begin" if not is_past else "meeting-held" if here.now <= meeting.held_at + TAKEN_DOWN else DUTY_DONE
+    act = "meeting-held" if is_past else "meeting-begin"
     pending = find_pending_ratifications(here.tx, here.body.id, here.now)
     if act == "meeting-held" and (waiting := [decision for decision, due_at in pending if due_at.id == meeting.id]):
         act, run["words"] = "meeting-outcome", {**here.terms.words, TO_RATIFY: str(len(waiting))}
@@ -97,7 +103,8 @@ def during(here: BodyThatDay, meeting: Meeting) -> Duty:
 def minutes_to_send(here: BodyThatDay, meeting: Meeting) -> Duty:
     """Return an undated duty to send the draft minutes, for terms that set no deadline."""
     fields: DutyFields = {"since": meeting.held_at, "helpers": here.running(here.house(meeting))}
-    return here.about(meeting, MINUTES, date.max, here.secretariat, "meeting-minutes", **fields)
+    act = MINUTES_ACTS[here.sittings[meeting.id].state]
+    return here.about(meeting, MINUTES, date.max, here.secretariat, act, **fields)
 
 
 def from_before(here: BodyThatDay, following: Meeting | None) -> Iterator[Duty]:

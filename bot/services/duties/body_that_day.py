@@ -15,6 +15,7 @@ from bot.services.duties.duty import NO_DAY, Duty
 from bot.services.duties.owners import BodyPeople
 from bot.services.duties.reading_ahead import meetings_that_matter
 from bot.services.people.confidence import to_everybody
+from bot.services.people.held_meetings import is_held
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.parents import goes_up
@@ -72,9 +73,9 @@ class BodyThatDay(BodyPeople):
 
     @property
     def held(self) -> tuple[Meeting, ...]:
-        """Return the meetings that have been held and closed."""
-        closed = {meeting_id for meeting_id, sitting in self.sittings.items() if sitting.state is SittingState.CLOSED}
-        return tuple(meeting for meeting in self.meetings if meeting.id in closed)
+        """Return the meetings that have been held, except one that is in progress, where people can still arrive."""
+        held = (meeting for meeting in self.meetings if is_held(self.tx, meeting, self.sittings.get(meeting.id)))
+        return tuple(meeting for meeting in held if self.sittings[meeting.id].state is not SittingState.SITTING)
 
     def can_skip(self, people: Iterable[str | None]) -> bool:
         """Return whether duties that can only concern these people may be left out."""

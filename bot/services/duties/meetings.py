@@ -9,6 +9,7 @@ from bot.rules.calendar.duties import from_meeting
 from bot.services.agenda.items import is_limited_to_notice
 from bot.services.common.cover import list_meeting_cover
 from bot.services.duties.around_meetings import (
+    MINUTES_ACTS,
     after,
     apologies_cover,
     before,
@@ -23,6 +24,7 @@ from bot.services.duties.calendar import dated
 from bot.services.duties.duty import NO_DAY
 from bot.services.duties.owners import MEMBERS
 from bot.services.people.at_meeting import days_off
+from bot.services.people.held_meetings import is_held
 from bot.services.people.recusals import list_declared_at
 from storage.facts import ItemKind, MandateKind, MinutesState, SittingState
 
@@ -63,8 +65,13 @@ def by_meetings(here: BodyThatDay) -> Iterator[Duty]:
             yield during(here, meeting)
         elif sitting.state is SittingState.CLOSED:
             yield from after(here, meeting, followers[index + 1])
-            if sitting.minutes is MinutesState.NONE and all(due.name != "minutes" for due in dues):
-                yield minutes_to_send(here, meeting)
+        is_running = sitting is not None and sitting.state is SittingState.SITTING  # That is a task already.
+        if not is_running and all(due.name != "minutes" for due in dues) and _needs_minutes(here, meeting, sitting):
+            yield minutes_to_send(here, meeting)
+
+
+def _needs_minutes(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None) -> bool:
+    return sitting is not None and sitting.minutes is MinutesState.NONE and is_held(here.tx, meeting, sitting)
 
 
 def _list_next_meetings(here: BodyThatDay) -> list[Meeting | None]:
@@ -130,11 +137,11 @@ def _build_log_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None
 
 
 def _build_minutes_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
-    """Return the duty to send the draft minutes of a started meeting, which must be closed first."""
-    if sitting is None or sitting.began_at is None or sitting.minutes is not MinutesState.NONE:
+    """Return the duty to send the draft minutes of a meeting that was held, which must be closed first."""
+    if sitting is None or not _needs_minutes(here, meeting, sitting):
         return None
     is_open = sitting.state is SittingState.SITTING
-    duty = _build_duty(here, meeting, due, here.who(due.owner), "meeting-run" if is_open else "meeting-minutes")
+    duty = _build_duty(here, meeting, due, here.who(due.owner), MINUTES_ACTS[sitting.state])
     return replace(duty, since=NO_DAY if is_open else meeting.held_at, helpers=here.running(here.house(meeting)))
 
 
@@ -155,7 +162,7 @@ def _own(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due)
     """Return a custom duty that the terms set for each meeting, which someone must mark as done."""
     form = here.form(due.name)
     follows = form is not None and form.due.is_after_meeting
-    if meeting.held_at <= here.now and (not follows or sitting is None or sitting.began_at is None):
+    if meeting.held_at <= here.now and not (follows and is_held(here.tx, meeting, sitting)):
         return None
     was_called_later = sitting is not None and sitting.called_by and here.end(due.on) <= sitting.called_at
     if was_called_later and form is not None and form.met_by is None:  # No one could have done it in time.

@@ -230,7 +230,7 @@ def _list_escalated_absences(here: BodyThatDay) -> Iterator[Duty]:
     rules = [candidate for candidate in here.terms.meetings.missed if candidate.then == "taken-up"]
     if not rules:
         return
-    last = here.held
+    last = [meeting for meeting in here.held if here.sittings[meeting.id].closed_at]  # As `missed_by` counts them.
     for seat, missed in missed_by(here.tx, here.body.id, here.terms, here.now).items():
         rule = next(
             (candidate for candidate in find_triggered_rules(here.terms, missed) if candidate.then == "taken-up"), None

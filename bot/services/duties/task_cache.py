@@ -13,7 +13,7 @@ from bot.services.common.batch_reads import read_bodies
 from bot.services.duties.lists import AT_HOME
 from bot.services.duties.owed import to_do
 from bot.services.duties.reading_ahead import read_ahead
-from bot.services.people.meeting_hours import TAKEN_DOWN, TOGETHER
+from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.parents import parent_here
 from bot.services.record.signatories import naming_body
 
@@ -77,8 +77,8 @@ def _list_changes(tx: Transaction, body: Body, duties: Collection[Duty]) -> Iter
     yield from (now + MAX_AGE, ends(day_of(now, zone), zone))
     for duty in duties:
         yield from (duty.due, duty.since)
-    for meeting in tx.meetings(body.id, after=now - TAKEN_DOWN - MAX_AGE):
-        for limit in (meeting.held_at, meeting.held_at + TOGETHER, meeting.held_at + TAKEN_DOWN):
+    for meeting in tx.meetings(body.id, after=now - TOGETHER - MAX_AGE):
+        for limit in (meeting.held_at, meeting.held_at + TOGETHER):
             yield from (limit, limit + timedelta.resolution)
     for decision in tx.unsettled(body.id):
         yield from (decision.votes_from, decision.closes_at, decision.casting_until, decision.veto_until)

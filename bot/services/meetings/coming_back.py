@@ -15,7 +15,7 @@ from bot.services.meetings.apologies import sent_apologies
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.seats import judged_as_of
+from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, Mandate, Nomination, OfferState, PresenceState, SittingState
@@ -123,7 +123,7 @@ def lock_running_meeting(tx: Transaction, body: str) -> MeetingFacts | None:
     """Return the meeting that is under way, unless it is only being written up afterwards."""
     meeting = load_meeting(tx, meeting_id) if (meeting_id := tx.sitting_now(body)) else None
     now = tx.now()
-    return meeting if meeting is not None and judged_as_of(meeting.meeting, now) == now else None
+    return meeting if meeting is not None and now <= meeting.meeting.held_at + TOGETHER else None
 
 
 def lock_meetings_ahead(tx: Transaction, body: str) -> list[MeetingFacts]:

@@ -48,8 +48,9 @@ from bot.services.people.at_meeting import (
     unfit_at,
 )
 from bot.services.people.confidence import item_told
+from bot.services.people.meeting_dates import date_at_meeting
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_hours import not_the_hour
+from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.dispute_stage import still_in_dispute
 from bot.services.record.matter_links import SAME, Links, NewBusiness, find_links
@@ -128,7 +129,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     roll = take_roll(tx, meeting, item)
     if (finding := finding or check_chair_is_free(roll)) is not None:
         return refuse_at(tx, "decision", finding, meeting)
-    draft = read_draft(tx, meeting.body, _build_open_decision(tx, meeting, item, command), tx.now())
+    draft = _read_motion(tx, meeting, item, command)
     sought = as_for(meeting.terms, command.decision_class).consensus
     if sought is not None and command.consensus not in (AGREED, VOTE):
         errors = draft.errors if isinstance(draft, FieldErrors) else {}
@@ -158,6 +159,12 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     motion = _put(tx, meeting.at_item(item.id), item, draft, agreed=agreed, form=command)
     _record_doubts(tx, meeting, item, links, tx.decision(motion.decision))
     return motion
+
+
+def _read_motion(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, command: PutDecision) -> Draft | FieldErrors:
+    """Validate a motion as of the day of its meeting, which decides the budgets that can pay for it."""
+    form = _build_open_decision(tx, meeting, item, command)
+    return read_draft(tx, meeting.body, form, date_at_meeting(meeting.meeting, tx.now()))
 
 
 def _refuse_motion(tx: Transaction, meeting: MeetingFacts, finding: Finding) -> Refusal | FieldErrors:
@@ -237,7 +244,9 @@ def _check_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Fin
         return not_met(meeting.terms, "presider-not-there", "meeting", seat=meeting.chair_seat)
     if (open_votes := open_at(tx, meeting.meeting.id)) != ():
         return not_met(meeting.terms, "vote-still-open", "meeting", ref=open_votes[0].ref)
-    return still_in_dispute(tx, put_before(tx, item)) or not_in_notice(meeting, item) or not_the_hour(meeting, tx.now())
+    return (
+        still_in_dispute(tx, put_before(tx, item)) or not_in_notice(meeting, item) or before_its_time(meeting, tx.now())
+    )
 
 
 def _check_not_ruled_out(tx: Transaction, roll: MeetingRoll, item: AgendaItem, draft: Draft) -> Finding | None:

@@ -13,8 +13,9 @@ from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.quorum import evaluate_quorum
 from bot.rules.facts.record import Alternate, Channel, Record
 from bot.rules.terms.by_class import as_for
+from bot.services.people.held_meetings import list_held
 from bot.services.people.stays import has_departures, load_attendance
-from storage.facts import AppointmentState, PlaceKind, PresenceState, SittingState
+from storage.facts import AppointmentState, PlaceKind, PresenceState
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -67,16 +68,10 @@ def sent_enough(tx: Transaction, terms: Terms, meeting: Meeting, seat: str) -> F
         return None
     zone = ZoneInfo(terms.time_zone)
     day, since = day_of(meeting.held_at, zone), seated_since(tx, meeting.body, zone).get(seat, date.min)
-    others = ((past, day_of(past.held_at, zone)) for past in held(tx, meeting.body) if past.id != meeting.id)
+    others = ((past, day_of(past.held_at, zone)) for past in list_held(tx, meeting.body) if past.id != meeting.id)
     sent = [past for past, on in others if on.year == day.year and on >= since]
     finding = may_send(terms, sent=sum(came(tx, past.id).get(seat) is Came.ALTERNATE for past in sent))
     return None if finding.met else finding
-
-
-def held(tx: Transaction, body: str) -> tuple[Meeting, ...]:
-    """Return a body's closed meetings, earliest first."""
-    closed = {row.meeting for row in tx.sittings(body) if row.state is SittingState.CLOSED}
-    return tuple(row for row in tx.meetings(body) if row.id in closed)
 
 
 def seated_since(tx: Transaction, body: str, zone: ZoneInfo) -> dict[str, date]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.services.common.cover import lasts, list_cover_ended_after
+from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.seats import judged_as_of
 from storage.facts import Mandate, Meeting, OfferState, Sitting
 from storage.transaction import Transaction
@@ -21,7 +22,7 @@ def list_ended_since(tx: Transaction, meeting: Meeting, sitting: Sitting | None)
     def was_ended_during(mandate: Mandate) -> bool:
         ended_at = mandate.ended_at or now
         is_open = began_at is not None and began_at <= ended_at <= (closed_at or now)
-        return is_open and judged_as_of(meeting, ended_at) == ended_at
+        return is_open and ended_at <= meeting.held_at + TOGETHER
 
     return [
         replace(mandate, state=OfferState.ACCEPTED)

@@ -1,4 +1,4 @@
-"""Limit how early or late, relative to its scheduled time, a meeting can be run or recorded."""
+"""Say when a meeting can be started, and for how long it can be in progress. It can be written up at any time."""
 
 from __future__ import annotations
 
@@ -13,27 +13,24 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Meeting
+    from storage.facts import Meeting, Sitting
 
 EARLY = timedelta(hours=1)
 """How early a meeting can start, for calendars that missed a clock change. No business is taken that early."""
 TOGETHER = timedelta(hours=18)
 """How long after its scheduled time a meeting may be in progress, as it can start late or pass midnight."""
-TAKEN_DOWN = timedelta(days=14)
-"""How long afterwards a meeting held outside Quorate can be entered. One not yet held must be moved."""
+PROMPT = timedelta(hours=2)
+"""A meeting that is started in Quorate more than this long after its scheduled time is being written up."""
+LONGEST = timedelta(hours=12)
+"""The longest that a meeting is taken to have lasted, if no one says when it ended."""
 
 
 def not_its_time(terms: Terms, meeting: Meeting, now: datetime) -> Finding | None:
-    """Return a finding if it is too early or too late to start a meeting, and otherwise None."""
+    """Return a finding if it is too early to start a meeting, and otherwise None."""
     if now < meeting.held_at - EARLY:
         facts = {"begins_at": (meeting.held_at - EARLY).isoformat()}
         return not_met(terms, "meeting-not-yet", "meeting", held_at=meeting.held_at.isoformat(), **facts)
-    return long_past(terms, meeting, now)
-
-
-def not_the_hour(house: MeetingFacts, now: datetime) -> Finding | None:
-    """Return a finding if it is too early or too late to take a decision at a meeting, and otherwise None."""
-    return before_its_time(house, now) or long_past(house.terms, house.meeting, now)
+    return None
 
 
 def before_its_time(house: MeetingFacts, now: datetime) -> Finding | None:
@@ -47,11 +44,10 @@ def before_its_time(house: MeetingFacts, now: datetime) -> Finding | None:
     return not_met(house.terms, "before-its-time", "meeting", held_at=held.isoformat())
 
 
-def long_past(terms: Terms, meeting: Meeting, now: datetime) -> Finding | None:
-    """Return a finding if a meeting was too long ago for decisions to be recorded, and otherwise None."""
-    if now <= meeting.held_at + TAKEN_DOWN:
-        return None
-    return not_met(terms, "meeting-long-past", "meeting", held_at=meeting.held_at.isoformat())
+def was_observed(meeting: Meeting, sitting: Sitting, entered_at: datetime) -> bool:
+    """Return whether something was entered while the meeting was run live, so that this is also when it happened."""
+    is_prompt = sitting.began_at is not None and sitting.began_at <= meeting.held_at + PROMPT
+    return is_prompt and entered_at < meeting.held_at + LONGEST
 
 
 def dispersed(terms: Terms, meeting: Meeting, now: datetime) -> Finding | None:

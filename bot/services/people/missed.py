@@ -11,7 +11,8 @@ from bot.rules.days.local_times import day_of
 from bot.rules.decision.missed import NO_LAPSES, Lapses, Missed, find_lapses, find_triggered_rules
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
-from bot.services.people.came import Came, came, held, seated_since
+from bot.services.people.came import Came, came, seated_since
+from bot.services.people.held_meetings import list_held
 from storage.facts import DecisionState
 from storage.facts.stating import CONSENSUS_ANSWERS
 
@@ -57,7 +58,7 @@ def missed_by(tx: Transaction, body: str, terms: Terms, until: datetime) -> dict
     rules = terms.meetings.missed
     most = max((rule.number for rule in rules if not rule.votes), default=0)
     over = {row.meeting: row.closed_at for row in tx.sittings(body) if row.closed_at and row.closed_at <= until}
-    past = [meeting for meeting in held(tx, body) if meeting.id in over]
+    past = [meeting for meeting in list_held(tx, body) if meeting.id in over]
     met = [(day_of(meeting.held_at, zone), who) for meeting, who in _list_attendance(tx, terms, past, most)]
     votes = _list_recent_votes(tx, body, max((rule.number for rule in rules if rule.votes), default=0), until)
     came_since = _find_last_attended(tx, {meeting.id: over[meeting.id] for meeting in past}, votes)

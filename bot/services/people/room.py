@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.services.common.permissions import not_met
 from bot.services.people.came import begun_for
-from bot.services.people.meeting_hours import dispersed, long_past
+from bot.services.people.meeting_hours import dispersed
 from storage.facts import PresenceState, StepKind, Tabled
 
 if TYPE_CHECKING:
@@ -102,16 +102,15 @@ def not_in_the_room(
 ) -> Finding | None:
     """Return a finding if a person cannot vote at a meeting: they are not present in that seat, or it has ended.
 
-    A vote `by_hands` was cast in the room, so it can be entered for as long as the meeting's decisions can.
+    A vote `by_hands` was cast in the room, so it can be entered at any time.
     """
     room = room_of(tx, decision)
     if room is None:
         return None
     if room.there.get(seat) != person:
         return not_met(terms, "not-at-the-meeting", "meeting", seat=seat)
-    meeting = tx.meeting(room.meeting) if room.has_dispersed else None
-    check_time = long_past if by_hands else dispersed
-    return None if meeting is None else check_time(terms, meeting, tx.now())
+    meeting = tx.meeting(room.meeting) if room.has_dispersed and not by_hands else None
+    return None if meeting is None else dispersed(terms, meeting, tx.now())
 
 
 def check_voter_present(

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import begins
+from bot.services.people.meeting_dates import date_at_meeting
 from bot.services.people.meeting_hours import TOGETHER
 from storage.facts import AppointmentState, PlaceKind
 
@@ -24,8 +25,10 @@ BY_TERMS = "terms"
 
 
 def judged_as_of(meeting: Meeting, at: datetime) -> datetime:
-    """Return the time whose terms and members apply to a meeting: `at`, or its start once it must have ended."""
-    return at if at <= meeting.held_at + TOGETHER else meeting.held_at
+    """Return the time whose terms and members apply to a meeting: `at`, or its start once its day is over."""
+    if at <= meeting.held_at:
+        return at
+    return date_at_meeting(meeting, at) if at <= meeting.held_at + TOGETHER else meeting.held_at
 
 
 def terms_on(tx: Transaction, body: str, at: datetime) -> str:

@@ -9,7 +9,8 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import day_of
 from bot.services.common.visibility import Shown, can_see
-from bot.services.people.came import Came, came, held, seated_since
+from bot.services.people.came import Came, came, seated_since
+from bot.services.people.held_meetings import list_held
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.places import roles_in
 from storage.facts import Act
@@ -63,7 +64,7 @@ def attendance(tx: Transaction, query: AttendanceQuery) -> AttendanceBrief | Non
     terms, person = tx.terms(body.terms), query.act.person
     everybody = can_see(Shown.ATTENDANCE, roles_in(tx, body.id, terms, person))
     begins = tx.now() - A_YEAR
-    meetings = tuple(meeting for meeting in held(tx, body.id) if meeting.held_at > begins)
+    meetings = tuple(meeting for meeting in list_held(tx, body.id) if meeting.held_at > begins)
     noted = {meeting.id: came(tx, meeting.id) for meeting in meetings}
     zone = ZoneInfo(terms.time_zone)
     since = seated_since(tx, body.id, zone)

@@ -238,6 +238,8 @@ class DecisionBrief:
     """For a chair's action: the reference of the decision in which members rejected the same matter."""
     signature_asked_at: datetime | None = None
     """When the signature that it waits for was first requested."""
+    dated_at: datetime | None = None
+    """For a motion: a time on the day of its meeting, to show in place of the times of entry."""
     ratified_at: datetime | None = None
     """The start of the meeting that ratified it or refused to."""
     ratified_by: Mapping[str, str] = field(default_factory=dict)
@@ -290,6 +292,7 @@ class RegisterLine:
     outcome: Outcome | None
     """The current outcome, or None until it is closed."""
     closed_at: datetime | None = None
+    """This and `opened_at` are for showing, so a motion's are on the day of its meeting."""
     dispute: Dispute | None = None
     corrected_as: str | None = None
     is_confidential: bool = False

@@ -14,6 +14,7 @@ from bot.services.decisions.chairs_action import find_rejection, list_denied_lin
 from bot.services.decisions.money import money_brief
 from bot.services.decisions.signature import signatories
 from bot.services.people.confidence import to_everybody
+from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import presider, presiding_over
 from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced, SeatBrief, Via
@@ -37,7 +38,7 @@ from bot.services.record.signatories import naming_of
 from bot.services.record.spending import find_spending_status, list_commitments, with_cost
 from bot.services.record.ties import find_casting_end, find_casting_voter, is_waiting_tie
 from bot.services.record.totals import EVERYONE
-from storage.facts import DecisionState, ItemState, OfferState
+from storage.facts import Budget, DecisionState, ItemState, OfferState
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -181,13 +182,15 @@ def _name_ratifiers(tx: Transaction, answer: Ratification) -> dict[str, str]:
 def _find_later_meetings(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None) -> dict[str, Any]:
     """Return when a closed decision was put to a meeting for ratification, or the meeting that it was referred to."""
     decision = facts.decision
-    if facts.ratification is not None and (meeting := tx.meeting(facts.ratification.meeting)) is not None:
-        return {"ratified_at": meeting.held_at}
+    if facts.ratification is not None:
+        return {"ratified_at": date_ratification(tx, facts.ratification)}
     if outcome is None or outcome.result not in (Result.REFERRED, Result.DEFERRED):
         return {}
     listed = {item.meeting for item in tx.matter_items(decision.matter) if item.state is not ItemState.NOT_TAKEN}
     origin = facts.room.meeting if facts.room else None
-    later = (meeting for meeting in tx.meetings(decision.body, after=decision.closed_at) if meeting.id != origin)
+    later = (
+        meeting for meeting in tx.meetings(decision.body, after=date_decision(tx, decision)) if meeting.id != origin
+    )
     return {"referred_to": next((meeting for meeting in later if meeting.id in listed), None)}
 
 
@@ -222,7 +225,7 @@ def _describe_opening(tx: Transaction, decision: Decision, terms: Terms) -> dict
         "spending": find_spending_status(tx, decision),
         "reason": decision.reason,
         "plan_line": decision.plan_line,
-        "budgets": list_running_budgets(tx, get_body(tx, decision)) if may_become_spending else (),
+        "budgets": _list_budgets_for(tx, decision) if may_become_spending else (),
         "confidential": decision.confidential,
         "consulted": decision.consulted,
         "papers": decision.papers,
@@ -234,12 +237,17 @@ def _describe_opening(tx: Transaction, decision: Decision, terms: Terms) -> dict
         "zone": decision.zone,
         "state": decision.state,
         "closed_at": decision.closed_at,
+        "dated_at": date_decision(tx, decision) if decision.channel is Channel.MEETING else None,
         "check": words_at_close(tx, decision.id) if decision.state is DecisionState.CLOSED else "",
         "terms": terms,
         "in_place_of": _describe_replaced(tx, decision),
         "rejected_as": find_rejection(tx, decision),
         "denied_links": list_denied_links(tx, decision),
     }
+
+
+def _list_budgets_for(tx: Transaction, decision: Decision) -> tuple[Budget, ...]:
+    return list_running_budgets(tx, get_body(tx, decision), date_decision(tx, decision, tx.now()))
 
 
 def _build_outlook(facts: DecisionFacts, terms: Terms, reader: str | None, now: datetime) -> Outlook:

@@ -313,7 +313,7 @@ def meeting_of_item(tx: Transaction, query: ItemQuery) -> tuple[MeetingBrief, It
     return brief, replace(
         entry,
         out_of_reach=out_of_reach(tx, facts, entry.item),
-        budgets=budgets_now(tx, facts.body, query.act.person),
+        budgets=budgets_now(tx, facts.body, query.act.person, facts.meeting.held_at),
         replaceable=replaceable,
     )
 

@@ -17,6 +17,7 @@ from bot.services.decisions.proposals import may_open_some
 from bot.services.decisions.vote_reminders import reminder_times
 from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_of, body_asked
+from bot.services.people.meeting_dates import date_decision
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.record.budgets import budgets_now
@@ -174,10 +175,10 @@ def _build_lines(tx: Transaction, bodies: Iterable[Body], chosen: tuple[Decision
             channel=decision.channel,
             amount_pence=with_cost(tx, decision).amount_pence,
             state=decision.state,
-            opened_at=decision.opened_at,
+            opened_at=date_decision(tx, decision, decision.opened_at),
             closes_at=decision.closes_at,
             outcome=outcome_of(tx, decision),
-            closed_at=decision.closed_at,
+            closed_at=decision.closed_at and date_decision(tx, decision),
             dispute=dispute_on(tx, decision),
             corrected_as=decision.corrected_as,
             is_confidential=decision.confidential is not None,

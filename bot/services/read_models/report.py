@@ -11,7 +11,7 @@ from bot.services.common.permissions import check_role
 from bot.services.common.visibility import Readers
 from bot.services.meetings.quorum import quorum_at
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.came import held
+from bot.services.people.held_meetings import list_held
 from bot.services.people.parents import above
 from bot.services.people.places import in_charge, roles_in
 from bot.services.read_models.meeting import as_held
@@ -144,7 +144,7 @@ def _sum_disputed(tx: Transaction, budgets: tuple[BudgetBrief, ...]) -> int:
 
 
 def _list_held(tx: Transaction, asked: Asked, since: datetime, until: datetime) -> tuple[HeldBrief, ...]:
-    meetings = [meeting for meeting in held(tx, asked.body.id) if since < meeting.held_at <= until]
+    meetings = [meeting for meeting in list_held(tx, asked.body.id) if since < meeting.held_at <= until]
     tx.together("meetings", [meeting.id for meeting in meetings])
     loaded = (load_meeting(tx, meeting.id, lock=False) for meeting in meetings)
     then = (as_held(tx, facts) for facts in loaded if facts is not None)

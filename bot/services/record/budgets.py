@@ -92,18 +92,20 @@ def budgets_of(
     return _add_unbudgeted(tx, briefs, until)
 
 
-def list_running_budgets(tx: Transaction, body: Body) -> tuple[Budget, ...]:
-    """Return the budgets that can be spent from today."""
+def list_running_budgets(tx: Transaction, body: Body, at: datetime | None = None) -> tuple[Budget, ...]:
+    """Return the budgets that can pay for a decision that is dated `at`, or today."""
     entries = tx.budgets(body.id)
     if not entries:
         return ()
-    today = tx.now().astimezone(ZoneInfo(tx.terms(body.terms).time_zone)).date()
-    return tuple(entry for entry in entries if entry.adds_to is None and entry.begins <= today <= entry.ends)
+    day = (at or tx.now()).astimezone(ZoneInfo(tx.terms(body.terms).time_zone)).date()
+    return tuple(entry for entry in entries if entry.adds_to is None and entry.begins <= day <= entry.ends)
 
 
-def budgets_now(tx: Transaction, body: Body, reader: str = EVERYONE) -> tuple[BudgetBrief, ...]:
-    """Return the budgets that can be spent from today, with their balances as `reader` may know them."""
-    return _add_unbudgeted(tx, load_briefs(tx, body.id, list_running_budgets(tx, body), None, reader), None)
+def budgets_now(
+    tx: Transaction, body: Body, reader: str = EVERYONE, at: datetime | None = None
+) -> tuple[BudgetBrief, ...]:
+    """Return the budgets that run on the day of `at`, or today, with their balances as `reader` may know them now."""
+    return _add_unbudgeted(tx, load_briefs(tx, body.id, list_running_budgets(tx, body, at), None, reader), None)
 
 
 def funding_of(

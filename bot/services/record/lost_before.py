@@ -8,10 +8,12 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.putting import Lost, out_of_turn
 from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import Result
+from bot.services.people.meeting_dates import date_decision
 from bot.services.record.outcomes import ended
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
+    from datetime import datetime
 
     from bot.rules.facts.findings import Finding
     from storage.facts import Body, Decision
@@ -22,11 +24,18 @@ LOOKED_THROUGH = 200
 
 
 def not_its_turn(
-    tx: Transaction, body: Body, decision_class: str, text: str, after: str, *, matter: str = ""
+    tx: Transaction,
+    body: Body,
+    decision_class: str,
+    text: str,
+    after: str,
+    *,
+    matter: str = "",
+    at: datetime | None = None,
 ) -> Finding | None:
     """Return a finding if the matter's earlier defeats, or lack of them, bar a proposal of this class now.
 
-    The proposal continues `matter`, or the decision `after`.
+    The proposal continues `matter`, or the decision `after`. It is dated `at`, or now.
     """
     terms = tx.terms(body.terms)
     kind = terms.classes.get(decision_class)
@@ -34,11 +43,11 @@ def not_its_turn(
         return None
     zone = ZoneInfo(terms.time_zone)
     lost = [
-        Lost(day_of(row.closed_at, zone), row.decision_class)
+        Lost(day_of(date_decision(tx, row), zone), row.decision_class)
         for row in _list_earlier(tx, body, text, after, matter)
         if row.closed_at and (outcome := ended(tx, row)) and outcome.result is Result.LOST
     ]
-    return out_of_turn(kind, lost, day_of(tx.now(), zone))
+    return out_of_turn(kind, lost, day_of(at or tx.now(), zone))
 
 
 def _list_earlier(tx: Transaction, body: Body, text: str, after: str, matter: str) -> Iterator[Decision]:

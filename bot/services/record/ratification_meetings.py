@@ -16,7 +16,6 @@ from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import days_off, load_meeting
 from bot.services.people.chair_order import find_absentees, list_expected_chairs
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_hours import long_past
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.people.presiding import in_the_chair
 from bot.services.people.seats import seated_under
@@ -53,7 +52,7 @@ def meeting_since(tx: Transaction, decision: Decision, now: datetime) -> Meeting
     held = [m for m in held if m.id not in in_vain or m.id == tx.sitting_now(decision.body)]
     terms = tx.terms_on(decision)
     held = [m for m in held if _is_in_time(terms, decision, m)] or held
-    earlier = (m for m in held[:-1] if long_past(terms, m, now) is None and _is_considering(tx, decision, m))
+    earlier = (m for m in held[:-1] if _is_considering(tx, decision, m))
     return next(earlier, held[-1] if held else None)
 
 

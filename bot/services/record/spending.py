@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.services.common.batch_reads import read_decisions
+from bot.services.people.meeting_dates import date_decision
 from bot.services.record.disputes import list_successors
 from bot.services.record.lost_before import bare
 from bot.services.record.outcomes import get_closing_order, list_replacements, list_versions, outcome_now
@@ -109,7 +110,7 @@ def find_budget(tx: Transaction, decision: Decision) -> str:
     word = find_spending_word(tx, decision)
     if word is None or not word.amount_pence or word.budget == NO_BUDGET:
         return ""
-    day = word.at.astimezone(ZoneInfo(tx.terms(decision.terms).time_zone)).date()
+    day = date_decision(tx, decision, word.at).astimezone(ZoneInfo(tx.terms(decision.terms).time_zone)).date()
     entered_by = max(word.at, decision.closed_at or tx.now())
     running = [
         budget.id

@@ -15,6 +15,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.facts.findings import Result
 from bot.services.common.batch_reads import read_decisions
 from bot.services.people.confidence import decision_told
+from bot.services.people.meeting_dates import date_decision
 from bot.services.record.outcomes import list_versions, outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import list_commitments
@@ -87,8 +88,8 @@ def could_draw_on(tx: Transaction, decision: Decision, budget: Budget) -> bool:
 
 def was_open_during(tx: Transaction, decision: Decision, budget: Budget) -> bool:
     """Return whether a decision was open on any of a budget's days."""
-    zone, closed_at = ZoneInfo(tx.terms(decision.terms).time_zone), decision.closed_at or tx.now()
-    first, last = decision.opened_at.astimezone(zone).date(), closed_at.astimezone(zone).date()
+    zone, entered = ZoneInfo(tx.terms(decision.terms).time_zone), (decision.opened_at, decision.closed_at or tx.now())
+    first, last = (date_decision(tx, decision, moment).astimezone(zone).date() for moment in entered)
     return budget.begins <= last and first <= budget.ends
 
 

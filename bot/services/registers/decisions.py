@@ -9,9 +9,10 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.services.common.batch_reads import read_decisions
 from bot.services.common.redaction import redact
 from bot.services.people.confidence import decision_told
+from bot.services.people.meeting_dates import date_decision, date_ratification, read_dates
 from bot.services.people.room import is_agreed
 from bot.services.record.disputes import dispute_on, list_successors
-from bot.services.record.outcomes import outcome_now
+from bot.services.record.outcomes import get_closing_order, outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import with_cost
 from storage.facts import DecisionState
@@ -49,11 +50,13 @@ class DecisionLine:
     again: str = ""
     signature: Signature | None = None
     ratification: Ratification | None = None
+    dated_at: datetime | None = None
+    ratified_at: datetime | None = None
 
     @property
     def at(self) -> datetime:
-        """When it closed or, if it has not, when it was opened."""
-        return self.decision.closed_at or self.decision.opened_at
+        """When it closed or, if it has not, when it was opened. A motion is dated at its meeting."""
+        return self.dated_at or self.decision.closed_at or self.decision.opened_at
 
     @property
     def carried(self) -> bool:
@@ -81,10 +84,11 @@ class DecisionLine:
 def decision_lines(tx: Transaction, asked: Asked) -> tuple[DecisionLine, ...]:
     """List the body's decisions in the requested period, newest first."""
     known = tx.decisions(body=asked.body.id, limit=MAX_DECISIONS)
-    decisions = [row for row in known if asked.holds(row.closed_at or row.opened_at)]
+    read_dates(tx, known)
+    decisions = [row for row in known if asked.holds(date_decision(tx, row))]
     read_decisions(tx, decisions)
     lines = [_build_line(tx, row, asked) for row in decisions]
-    return tuple(sorted(lines, key=lambda line: (line.at, line.decision.opened_at, line.decision.ref), reverse=True))
+    return tuple(sorted(lines, key=lambda line: (asked.day(line.at), get_closing_order(line.decision)), reverse=True))
 
 
 def _build_line(tx: Transaction, decision: Decision, asked: Asked) -> DecisionLine:
@@ -95,8 +99,9 @@ def _build_line(tx: Transaction, decision: Decision, asked: Asked) -> DecisionLi
 def _build_full_line(tx: Transaction, decision: Decision) -> DecisionLine:
     terms = tx.terms_on(decision)
     if decision.state is not DecisionState.CLOSED:
-        return DecisionLine(decision=decision, terms=terms, outcome=None)
+        return DecisionLine(decision=decision, terms=terms, outcome=None, dated_at=date_decision(tx, decision))
     tabled, again = tx.tabled(decision.id), list_successors(tx, decision)
+    answer = tx.ratification(decision.id)
     return DecisionLine(
         decision=with_cost(tx, decision),
         terms=terms,
@@ -106,7 +111,9 @@ def _build_full_line(tx: Transaction, decision: Decision) -> DecisionLine:
         agreed=tabled is not None and is_agreed(tx, decision, tabled),
         again=again[0].ref if again else "",
         signature=tx.signature(decision.id),
-        ratification=tx.ratification(decision.id),
+        ratification=answer,
+        dated_at=date_decision(tx, decision),
+        ratified_at=date_ratification(tx, answer) if answer is not None else None,
     )
 
 

@@ -9,12 +9,14 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.services.people.confidence import item_told
+from bot.services.people.held_meetings import list_held
+from bot.services.people.meeting_dates import date_decision
 from bot.services.record.budgets import BudgetBrief, load_briefs
 from bot.services.record.spending import find_spending_status, is_spending
 from bot.services.record.totals import count_for
 from bot.services.registers.decisions import decision_lines, reveals_confidential
 from bot.services.registers.people import names_told
-from storage.facts import ItemKind, ItemState, SittingState
+from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -134,7 +136,7 @@ def _list_budgets(
     budgets = [entry for entry in entries if entry.adds_to is None and entry.begins <= last and entry.ends >= first]
 
     def drop_later(decisions: Iterable[Decision]) -> tuple[Decision, ...]:
-        return tuple(decision for decision in decisions if asked.day(decision.closed_at or asked.now) <= last)
+        return tuple(decision for decision in decisions if asked.day(date_decision(tx, decision)) <= last)
 
     return tuple(
         replace(
@@ -164,21 +166,17 @@ def _build_line(tx: Transaction, line: DecisionLine, commitment: Commitment, bud
 def _summarise_meetings(
     tx: Transaction, asked: Asked, lines: Iterable[LogLine], withheld: Iterable[DecisionLine]
 ) -> tuple[MeetingLog, ...]:
-    """Total the spending for each closed meeting of the year, with nil returns, then any that went to none."""
-    held = {meeting.id: meeting for meeting in tx.meetings(asked.body.id) if asked.holds(meeting.held_at)}
-    closed = [
-        sitting
-        for sitting in tx.sittings(asked.body.id)
-        if sitting.meeting in held and sitting.state is SittingState.CLOSED
-    ]
-    closed.sort(key=lambda sitting: held[sitting.meeting].held_at)
-    ids = [sitting.meeting for sitting in closed]
+    """Total the spending for each meeting held in the year, with nil returns, then any that went to none."""
+    held = {meeting.id: meeting for meeting in list_held(tx, asked.body.id) if asked.holds(meeting.held_at)}
+    sittings = [sitting for sitting in tx.sittings(asked.body.id) if sitting.meeting in held]
+    sittings.sort(key=lambda sitting: held[sitting.meeting].held_at)
+    ids = [sitting.meeting for sitting in sittings]
     tx.together("meetings", ids)
     reported, hidden = (
         _group_by_meeting(tx, ids, lines),
         _group_by_meeting(tx, ids, (LogLine(line=line) for line in withheld)),
     )
-    by = _find_confirmers(tx, asked) if closed else {}
+    by = _find_confirmers(tx, asked) if sittings else {}
     logs = [
         MeetingLog(
             day=asked.day(held[sitting.meeting].held_at),
@@ -192,7 +190,7 @@ def _summarise_meetings(
             added=sitting.financial_log and _read_note(tx, asked, sitting),
             withheld=len(hidden.get(sitting.meeting, ())),
         )
-        for sitting in closed
+        for sitting in sittings
     ]
     if "" in reported or "" in hidden:
         rest = reported.get("", [])

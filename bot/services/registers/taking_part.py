@@ -10,7 +10,8 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.record import Channel
 from bot.services.common.visibility import Shown
-from bot.services.people.came import Came, came, held, seated_since
+from bot.services.people.came import Came, came, seated_since
+from bot.services.people.held_meetings import list_held
 from storage.facts import AppointmentState, DecisionState, OfferState, PlaceKind
 
 if TYPE_CHECKING:
@@ -59,7 +60,7 @@ def part_lines(tx: Transaction, asked: Asked, decided: tuple[DecisionLine, ...])
     }
     if not shown:
         return None
-    meetings = [meeting for meeting in held(tx, asked.body.id) if asked.holds(meeting.held_at)]
+    meetings = [meeting for meeting in list_held(tx, asked.body.id) if asked.holds(meeting.held_at)]
     tx.together("meetings", [meeting.id for meeting in meetings])
     noted = [
         (asked.day(meeting.held_at), came(tx, meeting.id), _find_past_holders(tx, asked, meeting))

@@ -6,11 +6,13 @@ from collections import defaultdict
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.yearly import duty_of
 from bot.rules.days.dates import DAY
-from bot.rules.days.hours import morning, next_morning
+from bot.rules.days.hours import morning, next_morning, working_day
 from bot.rules.days.ladder import RungKind, rungs
+from bot.rules.days.local_times import day_of
 from bot.rules.terms.interests import Confirms
 from bot.services.duties.around_meetings import HELD
 from bot.services.duties.duty import line_of
@@ -21,14 +23,13 @@ from bot.services.people.clocks import clocks_of
 from bot.services.people.in_body import bodies_of, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.reminders.own_messages import just_asked
-from bot.services.reminders.schedule import CHASED, WEEK, find_week_start, list_reminder_days
+from bot.services.reminders.schedule import CHASED, WEEK, find_week_start, list_chasing_days, list_reminder_days
 from storage.facts import Act, PersonKind
 from storage.facts.digests import Reminder
 
 if TYPE_CHECKING:
     from collections.abc import Container, Iterable, Iterator, Sequence
     from datetime import date, datetime
-    from zoneinfo import ZoneInfo
 
     from bot.rules.days.ladder import Rung
     from bot.rules.terms.parts import Terms
@@ -41,7 +42,7 @@ LEAD = timedelta(minutes=30)
 SETTLING = timedelta(minutes=1)
 """How long late reminders are collected before sending, if the morning passed during downtime."""
 VOTES = frozenset({"vote", "consent", "consent-or-block", "vote-proxy"})
-ASKED_ONCE = frozenset({"begin", "held", "no-meeting"})
+ASKED_ONCE = frozenset({"begin", "no-meeting"})
 """Questions for the Chair alone, which are never escalated to the secretaries."""
 ITEMS, ASKED_APART = "items-asked", frozenset({"declarations", "accuracy"})
 """Duties that members are asked for elsewhere: in the notice, before the meeting, or with the draft minutes."""
@@ -241,11 +242,28 @@ def _list_reminders(
     first, last = since.date() - DAY, now.date() + AHEAD
     officers = {*those_presiding(tx, body), *tx.officers(body.id, SECRETARIAT)}
     for duty in duties:
+        if duty.name == HELD:
+            yield from _list_chasers(tx, body, duty, zones, (first, last))
+            continue
         for is_officer in (False, True):
             for day, rung in list_reminder_days(duty, off, first, last, is_officer=is_officer):
                 for person in () if _is_redundant(tx, duty, rung) else recipients(tx, body, duty, rung.kind):
                     if (person in officers) is is_officer and (zone := zones[person]) is not None:
                         yield Call(owed=duty, kind=rung.kind, rung_on=rung.on, person=person, zone=zone, day=day)
+
+
+def _list_chasers(tx: Transaction, body: Body, duty: Duty, zones: _Zones, period: tuple[date, date]) -> Iterator[Call]:
+    """Yield the reminders to the Chair and the secretaries about a meeting that has no record."""
+    terms, upgraded_at = tx.terms(body.terms), tx.upgraded_at(body.id)
+    off, upgraded_on = days_off(terms, tx.now()), upgraded_at and day_of(upgraded_at, ZoneInfo(terms.time_zone))
+    kinds = dict.fromkeys(recipients(tx, body, duty, RungKind.SECRETARIAT), RungKind.SECRETARIAT)
+    kinds |= dict.fromkeys(duty.owners, RungKind.OWNER)
+    for day in list_chasing_days(duty.on, off, *period, upgraded_on=upgraded_on):
+        # If a ratification waits, its own prompt asks the Chair the same question on the first morning.
+        is_prompted = duty.act == "meeting-outcome" and day == working_day(duty.on + DAY, off, back=False)
+        for person, kind in kinds.items():
+            if (zone := zones[person]) is not None and not (is_prompted and kind is RungKind.OWNER):
+                yield Call(owed=duty, kind=kind, rung_on=day, person=person, zone=zone, day=day)
 
 
 def _awaits_ratifying_meeting(duty: Duty, day: date) -> bool:
@@ -258,8 +276,6 @@ def _is_redundant(tx: Transaction, owed: Duty, rung: Rung) -> bool:
     if owed.act in VOTES and rung.kind is RungKind.OWNER:
         decision = tx.decision(owed.decision)
         return decision is not None and bool(tx.terms_on(decision).channels[decision.channel].reminders)
-    if owed.name == HELD:  # No reminder is about a meeting that is over. The question stays on Home.
-        return True
     if owed.name in ASKED_ONCE and rung.kind is RungKind.SECRETARIAT:
         return True
     if _awaits_ratifying_meeting(owed, rung.on):
@@ -289,7 +305,7 @@ def _is_needless_repeat(tx: Transaction, call: Call) -> bool:
     """Return whether this repeats an overdue task to an officer whose recent weekly list already showed it."""
     duty, ladder = call.owed, call.owed.ladder
     escalated_on = duty.on + max(ladder.chair_after, ladder.secretariat_after) * DAY
-    if duty.name == CHASED or call.rung_on <= escalated_on:
+    if duty.name in (CHASED, HELD) or call.rung_on <= escalated_on:
         return False
     # Once a task is long overdue, the previous repeat counts as recent too, which halves how often it is raised.
     gap = ladder.again if call.day > duty.on + LONG_OVERDUE else ladder.again - 1

@@ -40,6 +40,22 @@ def list_reminder_days(
     return sorted((step for step in (*early, *late) if first <= step[0] <= last), key=lambda step: step[0])
 
 
+def list_chasing_days(
+    held_on: date, days_off: Container[date], first: date, last: date, *, upgraded_on: date | None
+) -> list[date]:
+    """Return the days from `first` to `last` on which officers are asked about a meeting that has no record.
+
+    These are the next working day and then the start of each week. A meeting that was already past at the upgrade is
+    raised once, at the start of the next week.
+    """
+    if upgraded_on is not None and held_on < upgraded_on:
+        days = {find_week_start(upgraded_on + WEEK, days_off)}
+    else:
+        weeks = (find_week_start(first + number * WEEK, days_off) for number in range((last - first) // WEEK + 2))
+        days = {working_day(held_on + DAY, days_off, back=False), *(day for day in weeks if day > held_on)}
+    return sorted(day for day in days if first <= day <= last)
+
+
 def _list_days_before(duty: Duty, days_off: Container[date], *, is_officer: bool) -> set[date]:
     """Return the days on which to remind someone of a task before it is due.
 

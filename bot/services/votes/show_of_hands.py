@@ -24,7 +24,6 @@ from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.people.meeting_hours import long_past
 from bot.services.record.owing_votes import list_outstanding_votes, list_uncast_proxies
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import build_record, load_facts
@@ -237,7 +236,6 @@ def check_hands(tx: Transaction, command: RecordHands) -> CheckedHands | Refusal
 def _build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> ShowOfHands | Finding:
     terms = tx.terms_on(decision)
     finding = unfit_at(tx, "show-of-hands", meeting, tx.act.person) or check_timing("ballot", decision, tx.now())
-    finding = finding or long_past(terms, meeting.meeting, tx.now())
     if (finding := finding or _check_terms(terms) or _check_recorder(tx, meeting, decision)) is not None:
         return finding
     facts = load_facts(tx, decision)

@@ -13,6 +13,7 @@ cut-agenda = Nid oes lle i’r gweddill yma.
 meetings-none = Nid oes cyfarfod wedi’i alw. I alw un, teipiwch /quorate new.
     .away = Nid oes cyfarfod wedi’i alw.
 which-meeting = Pa gyfarfod?
+meetings-to-write-up = Cyfarfodydd eraill i’w cofnodi
 button-choose-meeting = Dewis
 
 ## Notice

@@ -55,10 +55,15 @@ minute-missed-items = { $count ->
 }
 minute-from-item = o eitem { $number }
 minute-from = o { $time }
+    .untimed = cyrhaeddodd yn hwyr
 minute-left = gadawodd am { $time }
+    .untimed = gadawodd yn gynnar
 minute-left-after = gadawodd am { $time }, ar ôl eitem { $number }
+    .untimed = gadawodd ar ôl eitem { $number }
 minute-until = tan { $time }
+    .untimed = am ran o’r cyfarfod
 minute-until-after = tan { $time }, ar ôl eitem { $number }
+    .untimed = tan ddiwedd eitem { $number }
 minute-quorum = { $met ->
     [yes] Roedd cworwm yn y cyfarfod ({ $counted } yn bresennol, angen { $needed }).
    *[no] Nid oedd cworwm yn y cyfarfod ({ $counted } yn bresennol, angen { $needed }).

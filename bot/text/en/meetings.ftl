@@ -13,6 +13,7 @@ cut-agenda = The rest doesn’t fit here.
 meetings-none = No meetings have been called. To call one, type /quorate new.
     .away = No meetings have been called.
 which-meeting = Which meeting?
+meetings-to-write-up = Other meetings to write up
 button-choose-meeting = Choose
 
 ## Notice

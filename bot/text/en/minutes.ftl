@@ -60,10 +60,15 @@ minute-missed-items = { $count ->
 }
 minute-from-item = from item { $number }
 minute-from = from { $time }
+    .untimed = arrived late
 minute-left = left at { $time }
+    .untimed = left early
 minute-left-after = left at { $time }, after item { $number }
+    .untimed = left after item { $number }
 minute-until = until { $time }
+    .untimed = for part of the meeting
 minute-until-after = until { $time }, after item { $number }
+    .untimed = until the end of item { $number }
 minute-quorum = { $met ->
     [yes] The meeting was quorate ({ $counted } present, { $needed } required).
    *[no] The meeting was not quorate ({ $counted } present, { $needed } required).

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from bot.services.console.steps import Stage
+from bot.services.people.meeting_hours import was_observed
 from bot.text import holder_of, own, strong
 from bot.views.components import form
 from bot.views.components.blocks import (
@@ -154,7 +155,8 @@ def _render_top(console: Console, words: Words) -> Iterator[Block]:
         return
     motion = next(iter(brief.open_votes), None)
     quorum = (motion and motion.quorum) or (item and item.quorum) or brief.quorum
-    facts = [own(brief.body.name, MAX_NAME)]
+    is_write_up = not was_observed(brief.meeting, brief.sitting, brief.now)
+    facts = [heading(brief, words) if is_write_up else own(brief.body.name, MAX_NAME)]
     facts += [] if stage is Stage.NOT_QUORATE else [strong(describe_quorum(quorum, words))]
     facts += [words.say("console-part-two")] if item is not None and item.item.confidential is not None else []
     yield context(" · ".join(facts), marked=True)

@@ -45,7 +45,9 @@ def card(brief: DecisionBrief, words: Words) -> Message:
         return _render_ended(brief, words, withdrawn(brief, words), "")
     if brief.outcome is None:
         return _render_open(brief, words)
-    closed = words.say("event-closed", date=words.past(brief.closed_at or brief.opened_at, brief.zone))
+    closed = words.say(
+        "event-closed", date=words.past(brief.dated_at or brief.closed_at or brief.opened_at, brief.zone)
+    )
     return _render_ended(brief, words, closed, get_headline(brief, brief.outcome, words).text)
 
 
@@ -190,6 +192,6 @@ def history(brief: DecisionBrief, words: Words) -> list[str]:
         lines.append(words.say("card-unopposed"))
     if brief.ratification is not None:
         key = "card-ratified" if brief.ratification.ratified else "card-not-ratified"
-        when = words.say(key, date=words.date(brief.ratification.at, brief.zone))
+        when = words.say(key, date=words.date(brief.ratified_at or brief.ratification.at, brief.zone))
         lines.append(f"{when} {ratified_how(brief.ratification, brief.terms, words)}".strip())
     return lines

@@ -20,7 +20,8 @@ _STEP_KEYS = {"casting": "event-casting", "casting-declined": "event-casting-dec
 
 def list_events(brief: DecisionBrief, words: Words) -> list[str]:
     """List everything from the opening to the ratification, earliest first."""
-    events = [(brief.opened_at, words.say("event-opened", date=words.past(brief.opened_at, brief.zone)))]
+    opened = words.past(brief.dated_at or brief.opened_at, brief.zone)
+    events = [(brief.opened_at, words.say("event-opened", date=opened))]
     if brief.closed_at is not None:
         events.append((brief.closed_at, _describe_close(brief, brief.closed_at, words)))
     for step in brief.steps:
@@ -39,7 +40,7 @@ def list_completed_steps(brief: DecisionBrief, words: Words) -> list[str]:
 
 
 def _describe_close(brief: DecisionBrief, closed_at: datetime, words: Words) -> str:
-    day, rule = words.past(closed_at, brief.zone), brief.terms.channels[brief.channel].early_close
+    day, rule = words.past(brief.dated_at or closed_at, brief.zone), brief.terms.channels[brief.channel].early_close
     if rule is None or brief.closes_at is None or closed_at >= brief.closes_at:
         return words.say("event-closed", date=day)
     return words.say("event-closed-early", date=day, why=rule.when) + words.cited(rule.clause)

@@ -12,6 +12,8 @@ from bot.views.decisions.prospects import needs_in_person
 from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
+    from datetime import datetime
+
     from bot.rules.facts.record import Choice
     from bot.services.read_models.decision import DecisionBrief, SeatBrief
 
@@ -55,11 +57,18 @@ def when_closed(brief: DecisionBrief, words: Words) -> str:
     """Say when the vote closed and, if it closed early, which rule allowed that. Return "" if it is open."""
     if brief.closed_at is None:
         return ""
-    moment = words.date_and_clock(brief.closed_at, brief.zone)
+    moment = describe_decision_time(brief, brief.closed_at, words)
     rule = brief.terms.channels[brief.channel].early_close
     if rule is None or brief.closes_at is None or brief.closed_at >= brief.closes_at:
         return words.say("card-closed", moment=moment)
     return words.say("card-closed-early", moment=moment, why=rule.when, cited=words.cited(rule.clause))
+
+
+def describe_decision_time(brief: DecisionBrief, closed_at: datetime, words: Words) -> str:
+    """Give the date and time of the close. A motion entered on a later day has only the date of its meeting."""
+    if brief.dated_at is None or brief.dated_at == closed_at:
+        return words.date_and_clock(closed_at, brief.zone)
+    return words.date(brief.dated_at, brief.zone)
 
 
 def may_change(brief: DecisionBrief) -> str:

@@ -182,14 +182,14 @@ def _list_meeting_buttons(brief: MeetingBrief, words: Words, *, is_ahead: bool) 
     return [*buttons, *(coming(brief, words)[1] if is_ahead else [])]
 
 
-def meant(briefs: tuple[MeetingBrief, ...], action: str, words: Words) -> Message:
+def meant(briefs: tuple[MeetingBrief, ...], action: str, words: Words, lead: str = "which-meeting") -> Message:
     """Ask which meeting a command refers to. Each row's button carries out the command."""
     label, rows = words.say("button-choose-meeting"), []
     for index, brief in enumerate(briefs[:MAX_MEETINGS]):
         title = heading(brief, words)
         choose = button(action, label, brief.meeting.id, words.say("colon", label=label, said=title))
         rows.append({**section(title, accessory=choose), "block_id": f"meant.{index}"})
-    return note([words.say("which-meeting")], *rows)
+    return note([words.say(lead)], *rows)
 
 
 def _render_page(name: str, title: str, blocks: list[Block], brief: MeetingBrief, words: Words) -> Block:

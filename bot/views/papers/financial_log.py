@@ -105,7 +105,7 @@ def _make_row(entry: LogLine, total: int, log: FinancialLog, words: Words) -> tu
         _describe_method(entry, words),
         own(log.names.get(signed.person, ""), NAME) or words.say("log-signatory") if signed else None,
         query.day(signed.at) if signed else None,
-        query.day(ratified.at) if ratified else None,
+        query.day(line.ratified_at or ratified.at) if ratified else None,
         status_text,
     )
 

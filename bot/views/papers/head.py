@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.papers import Paper, Para
 from bot.rules.parsing.links import PLACE_LIMIT
+from bot.services.people.meeting_hours import was_observed
 from bot.text import body_words, kind_of_meeting, linked, own, title_of, words
 from bot.views.papers.corrected import list_redrafts
 from bot.views.papers.runs import NAME, labelled, runs
@@ -73,6 +75,9 @@ def describe_moment(moment: datetime, zone: str, words: Words) -> str:
 
 def list_time_and_venue(brief: MeetingBrief, words: Words) -> list[Part]:
     start = describe_moment(brief.meeting.held_at, brief.meeting.zone, words)
+    closed_at = brief.sitting.closed_at
+    if closed_at is not None and not was_observed(brief.meeting, brief.sitting, closed_at):
+        brief = replace(brief, sitting=replace(brief.sitting, closed_at=None))
     return _list_time_and_venue(brief, start, words.clock, words)
 
 

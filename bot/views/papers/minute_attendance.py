@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.papers import Para
+from bot.services.people.meeting_hours import was_observed
 from bot.text import body_words, person, title_of
 from bot.views.meetings.who_is_there import doubts, quorum_line
 from bot.views.papers.minute_names import find_occupant, is_named, is_own_chair, name_member, name_person
@@ -12,6 +13,7 @@ from bot.views.papers.runs import labelled, runs
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
+    from datetime import datetime
 
     from bot.papers.paper import Part
     from bot.services.people.stays import Stay
@@ -101,15 +103,16 @@ def _add_details(name: str, details: Sequence[str], words: Words) -> str:
 
 def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> list[str]:
     """Say from which item someone was present, which items they missed, and when they left."""
-    began, zone = brief.sitting.began_at or brief.meeting.held_at, brief.meeting.zone
+    began = brief.sitting.began_at or brief.meeting.held_at
     moments = ((entry.item.settled_at, number) for number, entry in brief.agenda)
     finished = sorted((moment, number) for moment, number in moments if moment is not None and moment >= began)
     since, until = stays[0].since, stays[-1].until
     details = []
     if since is not None and any(moment < since for moment, _ in finished):
         first = next((number for moment, number in finished if moment >= since), None)
-        time = words.clock(since, zone)
-        details.append(words.say("minute-from-item", number=first) if first else words.say("minute-from", time=time))
+        details.append(
+            words.say("minute-from-item", number=first) if first else _say_with_time("minute-from", since, brief, words)
+        )
     between = [
         (moment, number)
         for moment, number in finished
@@ -118,11 +121,20 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
     if missed := [str(number) for moment, number in between if not any(stay.covers(moment) for stay in stays)]:
         details.append(words.say("minute-missed-items", count=len(missed), numbers=words.listing(missed)))
     if until is not None:
-        key, time = "minute-until" if stays[-1].handed_over else "minute-left", words.clock(until, zone)
+        key = "minute-until" if stays[-1].handed_over else "minute-left"
         details.append(
-            words.say(f"{key}-after", time=time, number=between[-1][1]) if between else words.say(key, time=time)
+            _say_with_time(f"{key}-after", until, brief, words, number=between[-1][1])
+            if between
+            else _say_with_time(key, until, brief, words)
         )
     return details
+
+
+def _say_with_time(key: str, entered_at: datetime, brief: MeetingBrief, words: Words, **facts: int) -> str:
+    """Give the time of an arrival or departure only if it was entered as it happened."""
+    if was_observed(brief.meeting, brief.sitting, entered_at):
+        return words.say(key, time=words.clock(entered_at, brief.meeting.zone), **facts)
+    return words.say(f"{key}.untimed", **facts)
 
 
 def _list_apologies(brief: MeetingBrief, words: Words) -> list[str]:

@@ -19,7 +19,7 @@ from bot.views.decisions.hindrances import in_dispute, short_ending, way_out
 from bot.views.decisions.presence import silent
 from bot.views.decisions.result import reasons
 from bot.views.decisions.tallies import describe_show_of_hands, tally
-from bot.views.decisions.wording import following, when_closed, withdrawn
+from bot.views.decisions.wording import describe_decision_time, following, when_closed, withdrawn
 from bot.views.papers.head import also_here
 from bot.views.papers.minute_interests import describe_nature
 from bot.views.papers.runs import NAME, labelled, runs, typed
@@ -102,7 +102,7 @@ def _describe_closing(brief: DecisionBrief, words: Words) -> str:
     was_voted = brief.outcome is None or (brief.outcome.present is not None and not (brief.room and brief.room.agreed))
     if was_voted or brief.closed_at is None:
         return when_closed(brief, words)
-    return words.say("decision-notice-decided-at", moment=words.date_and_clock(brief.closed_at, brief.zone))
+    return words.say("decision-notice-decided-at", moment=describe_decision_time(brief, brief.closed_at, words))
 
 
 def _build_outcome(notice_brief: NoticeBrief, outcome: Outcome, words: Words) -> list[Part]:

@@ -127,7 +127,7 @@ def _make_decision_row(line: DecisionLine, data: Registers, words: Words) -> tup
     votes = (outcome.votes_for, outcome.votes_against, outcome.abstentions) if counted and outcome else (None,) * 3
     return (
         decision.ref,
-        data.asked.day(decision.closed_at) if decision.closed_at is not None else None,
+        data.asked.day(line.at) if decision.closed_at is not None else None,
         title_of_line(line, words),
         own(words.called(line.terms.classes[decision.judged_as].title), NAME),
         _describe_method(line, words),

@@ -34,7 +34,9 @@ def render_expired_notice(brief: DecisionBrief, data: Data, words: Words) -> Mes
 def render_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the Chair, a few days ahead, that a decision is on the agenda for ratification."""
     held_at, meeting = _read_meeting_time(brief, data), text_of(data, "meeting")
-    history = words.say("ratification-carried", date=words.past(brief.closed_at or brief.opened_at, brief.zone))
+    history = words.say(
+        "ratification-carried", date=words.past(brief.dated_at or brief.closed_at or brief.opened_at, brief.zone)
+    )
     if brief.signature is not None and brief.signature.signed:
         history = words.say("ratification-signed", carried=history, date=words.past(brief.signature.at, brief.zone))
     agenda = button("agenda.show", words.say("button-view-agenda"), meeting or "-")

@@ -23,7 +23,20 @@ from tests.databases import postgres_url, sqlite_url
 from tests.services.conflicts.test_conflicts import declare
 from tests.services.deciding import adopt
 from tests.services.duties.owing import owed
-from tests.services.reminded import A_SECOND, acted, day, digests, done, entered, give, goes_to, jumps_to, london, told
+from tests.services.reminded import (
+    A_SECOND,
+    acted,
+    cancel_first_meeting,
+    day,
+    digests,
+    done,
+    entered,
+    give,
+    goes_to,
+    jumps_to,
+    london,
+    told,
+)
 from tests.services.world import DEADLINE, FILL, PEOPLE, SECRETARY, TEAM, World, terms_data
 
 GP, LEADING = PEOPLE["gp"], PEOPLE["lead"]
@@ -55,6 +68,7 @@ async def test_a_digest_also_lists_what_is_due_within_a_week(world):
 
 async def test_an_officer_gets_this_weeks_tasks_on_monday_and_each_again_the_day_before(world):
     keys = [await give(world, SECRETARY, ident=f"A{due}", due=day(due)) for due in (17, 22)]
+    await cancel_first_meeting(world)
     await goes_to(world, london(12, 16, 9))
     assert [[on for _, _, on in await entered(world, key)] for key in keys] == [[day(14), day(16)], [day(16)]]
     weekly = [

@@ -34,10 +34,11 @@ async def extraordinary(world):
         (timedelta(minutes=-60), ""),
         (timedelta(hours=11), ""),
         (timedelta(days=13, hours=23), ""),
-        (timedelta(days=14, minutes=1), "meeting-long-past"),
+        (timedelta(days=14, minutes=1), ""),
+        (timedelta(days=400), ""),
     ],
 )
-async def test_a_meeting_begins_a_little_early_or_late_and_what_it_did_is_entered_for_a_fortnight(world, later, code):
+async def test_a_meeting_begins_a_little_early_or_late_and_what_it_did_is_entered_at_any_time(world, later, code):
     meeting = await called(world)
     world.now = HELD + later
     answer = await world.do(begin, Begin, LEAD, meeting=meeting)
@@ -74,10 +75,10 @@ async def test_votes_of_a_meeting_that_was_not_begun_here_are_taken_down_on_the_
     assert (await close(world, decision)).result == "carried"
 
 
-async def test_nothing_is_put_to_a_meeting_that_was_forgotten_open(world):
+async def test_a_write_up_can_be_continued_weeks_later(world):
     meeting = await gathered(world)
     world.now += timedelta(days=15)
-    refused(await put(world, meeting, consensus="agreed"), "meeting-long-past")
+    assert (await put(world, meeting, consensus="agreed")).result == "carried"
 
 
 async def test_an_extraordinary_meeting_discusses_what_was_not_in_its_notice_and_does_not_decide_it(either):

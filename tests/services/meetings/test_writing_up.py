@@ -16,22 +16,20 @@ from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from tests.services.alternates.naming import answer, lodge
 from tests.services.meeting_world import HELD, SEVEN, called, gathered, put
 from tests.services.meetings.test_everybody_heard import sits
-from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.services.world import PEOPLE, SECRETARY
 
 SECOND = timedelta(seconds=1)
 
 
-async def test_members_are_asked_for_18_hours_and_hands_are_listed_for_14_days(world):
+async def test_members_are_asked_for_18_hours_and_hands_are_listed_at_any_time(world):
     decision = (await put(world, await gathered(world))).decision
-    online, recorded = HELD + timedelta(hours=18), HELD + timedelta(days=14)
-    for moment in (online - SECOND, online, online + SECOND, recorded - SECOND, recorded):
+    online, recorded = HELD + timedelta(hours=18), HELD + timedelta(days=60)
+    for moment in (online - SECOND, online, online + SECOND, recorded):
         world.now = moment
         listed = await world.ask(find_show_of_hands, HandsQuery, SECRETARY, decision=decision)
         assert {hand.key for hand in listed.hands} == {"lead", *SEVEN}
         asked = await world.look(lambda tx: owing(tx.terms_on(vote := tx.decision(decision)), load_facts(tx, vote)))
         assert bool(asked) == (moment <= online)
-    world.now += SECOND
-    refused(await world.ask(find_show_of_hands, HandsQuery, SECRETARY, decision=decision), "meeting-long-past")
 
 
 @pytest.mark.parametrize(("days_after", "counted"), [(0, ["medicines"]), (2, [])])

@@ -39,6 +39,19 @@ async def test_the_notice_reaches_everyone_and_opens_the_away_form(workspace):
     assert "Additional meeting" in workspace.slack.messages(CHANNEL, "U0FINANCE")[-1]["text"]
 
 
+async def test_run_opens_the_latest_meeting_to_write_up_and_lists_the_others(workspace):
+    await called(workspace)
+    await workspace.move(to=f"{day(workspace, 60)}T14:00:00+00:00")
+    assert "If so, start it now" in await console(workspace).open()
+    latest = workspace.slack.view(LEAD)["private_metadata"]
+    others = await workspace.shown_privately(LEAD, "Other meetings to write up")
+    await workspace.slack.close(LEAD)
+    await workspace.slack.press(LEAD, CHANNEL, others["ts"], "meeting.run")
+    assert workspace.slack.view(LEAD)["private_metadata"] != latest
+    await console(workspace).start("lead", "gp")
+    assert await read_store(workspace, lambda tx: any(tx.sitting_now(body.id) for body in tx.bodies()))
+
+
 async def test_the_form_of_a_meeting_stays_about_the_channels_body_and_knows_bank_holidays(workspace):
     """The Lead belongs to another body too."""
     await workspace.slack.command(LEAD, CHANNEL, "/quorate meeting new")

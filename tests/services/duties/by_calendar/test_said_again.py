@@ -8,7 +8,16 @@ from datetime import date
 import pytest
 
 from tests.databases import sqlite_url
-from tests.services.reminded import done, entered, give, goes_to, list_digests_only_about, london, told
+from tests.services.reminded import (
+    cancel_first_meeting,
+    done,
+    entered,
+    give,
+    goes_to,
+    list_digests_only_about,
+    london,
+    told,
+)
 from tests.services.world import PEOPLE, SECRETARY, World, terms_data
 
 pytestmark = pytest.mark.e2e
@@ -23,6 +32,7 @@ def since(found, year=2027):
 async def test_whoever_owes_it_and_whoever_presides_hear_again_until_it_is_done(either):
     """Due on 16 December; the secretariat heard by the 19th. Two weeks later is a Saturday after New Year."""
     key = await give(either, GP)
+    await cancel_first_meeting(either)
     await goes_to(either, london(1, 10, year=2027))
     assert since(await entered(either, key)) == [(LEADING, "chair", "2027-01-04"), (GP, "owner", "2027-01-04")]
     (line,) = await told(either, GP, date(2027, 1, 4), key)

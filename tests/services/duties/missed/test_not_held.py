@@ -1,4 +1,4 @@
-"""A meeting that nobody began is asked about, not chased; and a body that never meets hears of it once."""
+"""A meeting that nobody began is chased; and a body that never meets hears of it once."""
 
 from __future__ import annotations
 
@@ -6,14 +6,13 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.services.duties.settled import SayDutyDone, say_duty_done
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.people.meeting_hours import TAKEN_DOWN
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, called
-from tests.services.reminded import entered, goes_to, list_digests_only_about, london
+from tests.services.reminded import day, entered, goes_to, list_digests_only_about, london, told
+from tests.services.upgraded import mark_upgraded
 from tests.services.world import MEETING, PEOPLE, SECRETARY
 
 LEAD = PEOPLE["lead"]
@@ -37,14 +36,29 @@ async def test_after_its_day_only_one_thing_is_owed_the_answer_whether_it_was_he
 
 
 @pytest.mark.e2e
-async def test_no_one_is_reminded_of_a_meeting_that_is_over_and_home_asks_the_chair(world):
+async def test_a_meeting_with_no_record_is_chased_the_next_working_day_and_then_weekly(world):
+    """It was on Thursday 3 December. Monday the 28th is a bank holiday."""
     meeting = await called(world)
-    await goes_to(world, london(3, 1, year=2027))
+    await goes_to(world, london(12, 30))
     assert LEAD in {message["to"] for message in await world.parcels("meeting-tomorrow")}
-    assert await entered(world, f"begin:{meeting}") == []
+    days = [day(number) for number in (4, 7, 14, 21, 29)]
+    chased = await entered(world, f"begin:{meeting}")
+    assert sorted((who, on) for who, _, on in chased) == [(who, on) for who in (LEAD, SECRETARY) for on in days]
+    assert [line.owed.name for line in await told(world, SECRETARY, day(29), f"begin:{meeting}")] == ["held"]
     assert await entered(world, f"minutes:{meeting}") == []
-    held = (await about(world, meeting))["held"]
-    assert held.owners == (LEAD,)
+    await world.do(stand_down, StandDown, LEAD, meeting=meeting, reason="Snow")
+    await goes_to(world, london(1, 6, year=2027))
+    assert await entered(world, f"begin:{meeting}") == chased
+
+
+@pytest.mark.e2e
+async def test_a_meeting_that_was_past_at_the_upgrade_is_in_one_digest(world):
+    meeting = await called(world)
+    world.now = london(12, 9, 12)
+    await mark_upgraded(world)
+    await goes_to(world, london(12, 30))
+    chased = await entered(world, f"begin:{meeting}")
+    assert sorted((who, on) for who, _, on in chased) == [(LEAD, day(14)), (SECRETARY, day(14))]
 
 
 async def test_a_meeting_of_which_only_the_day_was_known_is_begun_or_asked_about_too(world):
@@ -71,17 +85,10 @@ async def test_if_it_was_not_held_nothing_is(world):
     assert await about(world, meeting) == {}
 
 
-@pytest.mark.parametrize(
-    ("after", "act"), [(-A_SECOND, "meeting-held"), (timedelta(), "meeting-held"), (A_SECOND, "duty-done")]
-)
-async def test_once_it_is_too_late_to_note_it_here_somebody_says_what_became_of_it(world, after, act):
+async def test_a_meeting_can_still_be_recorded_months_later(world):
     meeting = await called(world)
-    world.now = HELD + TAKEN_DOWN + after
-    assert (await about(world, meeting))["held"].act == act
-    if act == "duty-done":
-        said = {"body": world.body, "duty": f"begin:{meeting}", "note": "Held; the minutes are on paper"}
-        await world.do(say_duty_done, SayDutyDone, LEAD, **said)
-        assert await about(world, meeting) == {}
+    world.now = HELD + timedelta(days=90)
+    assert (await about(world, meeting))["held"].act == "meeting-held"
 
 
 async def test_the_task_of_sending_papers_ends_with_its_meeting(world):
@@ -119,7 +126,7 @@ async def test_that_is_said_once_and_not_while_another_is_planned(world):
 async def test_a_gap_that_the_terms_do_not_allow_is_said_to_whoever_presides_once(planning):
     await goes_to(planning, london(12, 1, year=2027))
     (key,) = [one.key for one in named(await owed(planning), "meeting-gap")]
-    heard = [(who, day) for who, kind, day in await entered(planning, key) if kind == "chair"]
+    heard = [(who, on) for who, kind, on in await entered(planning, key) if kind == "chair"]
     assert {who for who, _ in heard} == {"U01"}
     # After the first time it is only an overdue row in weekly lists that are sent anyway.
     assert set(heard[1:]).isdisjoint(await list_digests_only_about(planning, key))

@@ -1,0 +1,17 @@
+"""Make a world look as if an earlier release had recorded everything so far."""
+
+from __future__ import annotations
+
+from sqlalchemy import bindparam, update
+
+from storage import tables as t
+from storage.database.connection import Prepared
+from tests.services.reminded import acted
+from tests.services.world import TEAM
+
+_heads = t.table_of(t.Heads)
+_MARK = Prepared(update(_heads).where(_heads.c.team == TEAM).values(upgraded_at=bindparam("moment")))
+
+
+async def mark_upgraded(world) -> None:
+    await acted(world, lambda tx: tx._link.change(_MARK, moment=world.now))
