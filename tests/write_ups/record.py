@@ -1,0 +1,86 @@
+"""Read what the documents say about an entered meeting, without references or times of entry."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+from typing import Any
+
+from bot.exports import for_export
+from bot.services.people.came import came
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import meeting_brief
+from bot.services.read_models.register import BriefQuery, brief, register_lines
+from bot.services.record.budgets import budgets_of
+from bot.services.registers.asked import Asked
+from bot.services.registers.financial_log import financial_log
+from bot.services.registers.registers import Register, registers
+from bot.text import words
+from bot.views.decisions.card import card
+from bot.views.decisions.register import state
+from bot.views.decisions.timeline import list_events
+from bot.views.papers import financial_log as log_paper
+from bot.views.papers import registers as register_paper
+from bot.views.papers.minute_attendance import list_attendance
+from storage.facts import DecisionState
+from tests.model.reference import SECRETARY
+from tests.write_ups.description import Gap, Meeting
+from tests.write_ups.entering import Entry, enter_meeting
+
+YEARS = (date(2026, 4, 1), date(2027, 4, 1))
+READ_ON = date(2027, 5, 20)
+"""Both records are read on the same day, which is after the latest write-up."""
+_CLOCK = r"(?:\d+(?::\d\d)?[ap]m|midday|midnight)"
+_DAY = re.compile(r"\d+ (?:Feb|Mar|Apr|May)")
+
+
+def read_record(entry: Entry) -> dict[str, Any]:
+    database, english = entry.database, words("en")
+    database.now = database.now.replace(month=READ_ON.month, day=READ_ON.day)
+    tx, exported = database.read(SECRETARY), for_export(english)
+    body = tx.body(entry.body)
+    about = {"body": body, "terms": tx.terms(body.terms), "now": database.now}
+    register = registers(tx, Asked(**about), [Register.DECISIONS])
+    briefs = [brief(tx, BriefQuery(act=tx.act, decision=line.decision.id)) for line in register.decisions]
+    logs = {year.year: financial_log(tx, Asked(**about, since=year)) for year in YEARS}
+    return {
+        "refusals": entry.refusals,
+        "results": {line.decision.title: line.outcome for line in register.decisions},
+        "register": [register_paper._make_decision_row(line, register, exported)[1:] for line in register.decisions],
+        "decision log": {
+            line.title: _DAY.findall(state(line, english))
+            for line in register_lines(tx, [body], DecisionState.CLOSED, 10)
+        },
+        "cards": {shown.title: _DAY.findall(str(card(shown, english).blocks)) for shown in briefs},
+        "timelines": {shown.title: list_events(shown, english) for shown in briefs},
+        "attendance": came(tx, entry.meeting),
+        "minutes": [_drop_observed_times(line) for line in read_attendance_lines(entry)],
+        "budgets": {budget.budget.name: budget.left for budget in budgets_of(tx, body)},
+        "financial logs": {
+            year: [row[1:] for row in log_paper.financial_log(log, english).sheets[0].rows]
+            for year, log in logs.items()
+        },
+        "returns": {year: [(row.day, row.decisions, row.pence) for row in log.meetings] for year, log in logs.items()},
+    }
+
+
+def read_attendance_lines(entry: Entry) -> list[str]:
+    """Return the paragraphs on attendance in the meeting's minutes."""
+    tx = entry.database.read(SECRETARY)
+    shown = meeting_brief(tx, MeetingQuery(act=tx.act, meeting=entry.meeting, reader=SECRETARY))
+    return ["".join(run.words for run in part.runs) for part in list_attendance(shown, words("en"))]
+
+
+def _drop_observed_times(line: str) -> str:
+    """Only a live meeting knows the times at which people came and went."""
+    line = re.sub(rf"left at {_CLOCK}, after", "left after", line)
+    line = re.sub(rf"left at {_CLOCK}", "left early", line)
+    return re.sub(rf"from {_CLOCK}", "arrived late", line)
+
+
+def compare_late_with_live(meeting: Meeting, gap: Gap) -> dict[str, tuple[Any, Any]]:
+    """Return the live and late versions of each part of the record in which they differ."""
+    live = read_record(enter_meeting(meeting))
+    entry = enter_meeting(meeting, gap)
+    late = read_record(entry) | {"minutes": read_attendance_lines(entry)}
+    return {part: (live[part], late[part]) for part in live if live[part] != late[part]}

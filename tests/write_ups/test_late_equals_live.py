@@ -1,0 +1,65 @@
+"""A meeting that is written up later has the record that it would have had live."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+
+import pytest
+
+from tests.model.counting import CLUSTER
+from tests.write_ups.description import ZONE, Gap, Meeting, Motion, Proxy, Ratification, make_gap, make_meeting
+from tests.write_ups.entering import enter_meeting
+from tests.write_ups.record import compare_late_with_live, read_attendance_lines, read_record
+
+LAST_DAY = date(2027, 3, 31)
+YEAR_END = Meeting(
+    committee=CLUSTER,
+    starts=datetime(2027, 3, 31, 19, 0, tzinfo=ZONE),
+    present=CLUSTER.seats[:9],
+    deputised=("medicines",),
+    proxies=(Proxy(giver="senior-manager", holder="gp", instruction="for"),),
+    ratification=Ratification(pounds=1000, ratified=True),
+    motions=(
+        Motion(subject="Flu clinics", pounds=8000, hands=None, arrivals=(), leavers=()),
+        Motion(
+            subject="Car parking", pounds=0, hands=dict.fromkeys(CLUSTER.seats, "for"), arrivals=(), leavers=("ahp",)
+        ),
+    ),
+)
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_late_equals_live(seed):
+    meeting = make_meeting(seed)
+    assert compare_late_with_live(meeting, make_gap(seed, meeting)) == {}
+
+
+@pytest.mark.parametrize(
+    "gap",
+    [
+        None,
+        Gap(delay=timedelta(hours=15), replaced="dental"),
+        Gap(delay=timedelta(days=40), replaced="medicines", has_new_terms=True),
+    ],
+)
+def test_spending_agreed_on_31_march_belongs_to_that_year(gap):
+    record = read_record(enter_meeting(YEAR_END, gap))
+    assert record["refusals"] == []
+    assert record["budgets"] == {"Old year": 41_000_00, "New year": 50_000_00}
+    assert record["returns"] == {2026: [(LAST_DAY, 2, 9_000_00)], 2027: []}
+    locum, clinics = record["financial logs"][2026][:2]
+    assert (locum[0], locum[-2], clinics[0]) == (date(2027, 2, 15), LAST_DAY, LAST_DAY)
+    assert [row[0] for row in record["register"]] == [LAST_DAY, LAST_DAY, date(2027, 2, 15)]
+    assert record["cards"]["Flu clinics"] == record["decision log"]["Flu clinics"] == ["31 Mar"]
+    assert record["results"]["Car parking"].votes_for == 10  # Eight members, a deputy and a proxy.
+    assert "dental" in record["minutes"][0]
+
+
+@pytest.mark.parametrize(
+    ("delay", "left"),
+    [(None, "left at 7:40pm, after"), (timedelta(hours=3), "left after"), (timedelta(days=2), "left after")],
+)
+def test_minutes_give_a_time_only_if_it_was_observed(delay, left):
+    entry = enter_meeting(replace(YEAR_END, ratification=None), delay and Gap(delay=delay))
+    assert f"ahp ({left} item " in read_attendance_lines(entry)[0]
