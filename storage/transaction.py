@@ -11,6 +11,7 @@ from storage.facts import OutboxMessage
 from storage.proof.comparing import ComparisonQueries
 from storage.proof.erasing import ErasureQueries
 from storage.queries import claiming, inbox, outbox
+from storage.queries.absences import AbsenceQueries
 from storage.queries.addresses import AddressQueries
 from storage.queries.budgets import BudgetQueries
 from storage.queries.channels import ChannelQueries
@@ -48,6 +49,7 @@ class Transaction(
     RestoreQueries,
     UploadQueries,
     AddressQueries,
+    AbsenceQueries,
 ):
     """One service call's access to the database.
 

@@ -51,7 +51,7 @@ IN_FULL = frozenset({
     "proxy-offer", "proxy-answered", "proxy-void", "proxy-ballot", "proxy-reminder", "cover-requested",
     "proxy-holder-away", "deputy-away", "proxy-at-risk", "proxy-period-at-risk",
     "quorum-warning",
-    "deputy-voted", "absence-recorded", "cover-ended-by-officer", "standing-question",
+    "deputy-voted", "absence-recorded", "absence-ended", "cover-ended-by-officer", "standing-question",
     "mandate-offer", "mandate-answered", "mandate-ended", "return-asked", "return-noted", "return-answered",
     "alternate-noted", "alternate-confirmed", "meeting-notice", "meeting-moved", "meeting-stood-down",
     "meeting-tomorrow", "meeting-over", "stand-down-asked", "stand-in-named", "chair-absent", "chair-handed",

@@ -204,6 +204,7 @@ RENDER: Mapping[str, Render] = {
     "standing-question": mandates.standing_question,
     "deputy-voted": _require_decision(receipts.deputy_voted),
     "absence-recorded": officer_cover.absence_recorded,
+    "absence-ended": officer_cover.absence_ended,
     "cover-ended-by-officer": officer_cover.cover_ended,
     "return-asked": mandates.return_asked,
     "return-noted": mandates.return_noted,

@@ -19,6 +19,7 @@ from storage.queries.addresses import DELETE_OF_PERSON
 from storage.tables.base import METADATA
 
 TYPED = {
+    "absences": ("reason",),
     "actionpoints": ("words",),
     "addresschanges": ("email", "successor"),
     "agendaitems": (

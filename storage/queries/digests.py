@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date, datetime
-from typing import Any
 
 from sqlalchemy import bindparam, or_, select, text
 
@@ -79,11 +78,6 @@ _SELECT_RULING_REQUESTS = Prepared(
         _outbox.team == bindparam("team"), _outbox.body == bindparam("body"), text(RULING_REQUESTS)
     )
 )
-_SELECT_ABSENCE_REPORTS = Prepared(
-    select(_outbox.data)
-    .where(_outbox.team == bindparam("team"), _outbox.to == bindparam("person"), text("kind = 'absence-recorded'"))
-    .order_by(_outbox.id)
-)
 _SELECT_SENT_REQUESTS = Prepared(
     select(_outbox.key, _outbox.sent_ts)
     .where(_outbox.team == bindparam("team"), _outbox.decision == bindparam("decision"), text(ASKING))
@@ -124,10 +118,6 @@ class DigestQueries(NextCheckQueries):
     def ruling_requests(self, body: str) -> dict[str, Mapping[str, object]]:
         """Return the data of each request for a ruling in a body, including reminders, by message key."""
         return {row[0]: row[1] for row in self._link.rows(_SELECT_RULING_REQUESTS, team=self.team, body=body)}
-
-    def absence_reports(self, person: str) -> list[Mapping[str, Any]]:
-        """Return the data of each message that told a person of an absence recorded by an officer."""
-        return [row[0] for row in self._link.rows(_SELECT_ABSENCE_REPORTS, team=self.team, person=person)]
 
     def sent_requests(self, decision: str, person: str) -> dict[str, str]:
         """Return Slack's timestamp of each request about a decision that a person has been sent, by message key."""

@@ -4,6 +4,7 @@ They describe the schema only: queries use SQLAlchemy Core, not the ORM. A chang
 `storage.migrations`.
 """
 
+from storage.tables.absences import Absences
 from storage.tables.acting import Mandates, ProxyVotes
 from storage.tables.addresses import AccountLinks, AddressChanges, Addresses, Browsers, Codes
 from storage.tables.around import (
@@ -74,6 +75,7 @@ from storage.tables.uploads import UploadFiles, Uploads
 
 __all__ = [
     "METADATA",
+    "Absences",
     "AccountLinks",
     "ActionPoints",
     "AddressChanges",

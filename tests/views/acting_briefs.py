@@ -95,6 +95,7 @@ def data(own: str):
         "standing-question": told(own, state="accepted"),
         "deputy-voted": {"vote": "7Q3F-2K", "person": "U0ALTERNATE1"},
         "absence-recorded": told(own, **by_officer, begins_at=b.OPENED.isoformat()),
+        "absence-ended": told(own),
         "cover-ended-by-officer": told(own, **by_officer),
         "proxy-at-risk": {"proxy": "P000000001"},
         "proxy-period-at-risk": told(own, begins_at=b.OPENED.isoformat()),

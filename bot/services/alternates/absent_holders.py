@@ -15,9 +15,10 @@ from storage.facts import Body, Decision, LodgedProxy, Mandate, MandateKind, Off
 from storage.transaction import Transaction
 
 
-def has_proxies_at_risk(tx: Transaction, body: Body, holder: str, absence: Span) -> bool:
-    votes = _list_missed_votes(tx, body, absence)
-    return bool(_list_periods(tx, body, holder, absence)) or any(_list_uncast(tx, vote, holder) for vote in votes)
+def find_givers_at_risk(tx: Transaction, body: Body, holder: str, absence: Span) -> set[str]:
+    """Return the members whose free proxy the holder has yet to cast, and could miss in this absence."""
+    uncast = (proxy for vote in _list_missed_votes(tx, body, absence) for proxy in _list_uncast(tx, vote, holder))
+    return {proxy.lodged_by for proxy in uncast} | {m.given_by for m in _list_periods(tx, body, holder, absence)}
 
 
 def warn_of_absence(tx: Transaction, body: Body, holder: str, absence: Span) -> bool:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import LIMIT, join_open_votes
+from bot.services.alternates.ending_absences import end_absence_with_cover, mark_report_ended
 from bot.services.alternates.mandate_messages import offer_change, refresh_mandate_messages, tell_mandate
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.alternates.mandates import cannot_act, cannot_carry, put_into_effect
@@ -15,7 +16,7 @@ from bot.services.alternates.nominations import answer_with_naming
 from bot.services.alternates.offers import end_nomination, end_proxy
 from bot.services.common.cover import ENDED_ON_REQUEST, has_expired, is_in_force, list_current_cover, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify_about_body, refresh_card, refresh_receipt
+from bot.services.common.messages import refresh_card, refresh_receipt
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
@@ -139,6 +140,8 @@ def end_mandate(tx: Transaction, command: EndMandate) -> MandateEnded | Refusal:
         return refuse_in(tx, "mandate-end", finding, body=body.id)
     for cover in list_ending_with(tx, mandate):
         end(tx, body, cover, ENDED_ON_REQUEST)
+    if person == mandate.given_by:
+        end_absence_with_cover(tx, body, mandate)
     return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat)
 
 
@@ -211,9 +214,8 @@ def end_for_later(
     tell_mandate(tx, "mandate-offer", body, ended, mandate.person, anew=True)
     if mandate.state is OfferState.ACCEPTED and mandate.recorded_by is None:
         tell_mandate(tx, "mandate-answered", body, ended, mandate.given_by, anew=True)
-    if mandate.recorded_by and (report := tx.parcel(f"absence-recorded:{mandate.id}:{mandate.given_by}")):
-        facts = {**report.data, "has_ended": True}
-        notify_about_body(tx, "absence-recorded", body, mandate.given_by, mandate.id, data=facts, anew=True)
+    if mandate.recorded_by:
+        mark_report_ended(tx, body, mandate.given_by, mandate.id)
     if mandate.change_offered:
         tell_mandate(tx, "standing-question", body, ended, mandate.given_by, anew=True)
 

@@ -15,9 +15,10 @@ from bot.services.common.looking import LIVE_OFFER_STATES, can_see_in_body
 from bot.services.common.permissions import check_role, check_timing, not_met
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown
+from bot.services.people.away import find_uncovered_absence
 from bot.services.people.in_body import bodies_of, roles_in
-from bot.services.people.uncovered_absences import UncoveredAbsence, list_uncovered_absences
 from storage.facts import Act, MandateKind, OfferState
+from storage.facts.absences import Absence
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -114,8 +115,8 @@ class ActingBrief:
     """Other members' cover, if the reader is an officer."""
     committees: tuple[tuple[str, str], ...] = ()
     """The ID and name of each other committee in which the reader has a role."""
-    absences: tuple[UncoveredAbsence, ...] = ()
-    """The reader's present absences that an officer recorded, and that no deputy covers."""
+    absences: tuple[Absence, ...] = ()
+    """The reader's present absences that no one covers, at most one for each body."""
 
 
 def acting_in(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
@@ -173,9 +174,7 @@ def read_cover_list(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
         endable=(*(_build_line(tx, replace(m, instruction=None)) for m in mandates), *deputies),
         names={**brief.names, **dict(brief.members), **{who: user.name for who, user in people.items()}},
         committees=tuple((body.id, body.name) for body in bodies_of(tx, person) if body.id != brief.body.id),
-        absences=tuple(
-            away for away in list_uncovered_absences(tx, person) if brief.seats and away.body == brief.body.id
-        ),
+        absences=tuple(filter(None, [find_uncovered_absence(tx, brief.body.id, person)])) if brief.seats else (),
     )
 
 

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import begins
 from bot.rules.facts.record import Channel
+from bot.services.alternates.ending_absences import end_leavers_absences
 from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.bodies.handover_requests import refresh_handover_requests
 from bot.services.bodies.leavers import end_earlier_cover, end_leavers_cover
@@ -129,6 +130,8 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
     match appointment.kind:
         case PlaceKind.SEAT:
             tx.appoint(appointment.body, appointment.place, None)
+            if why != BY_TERMS:
+                end_leavers_absences(tx, appointment.body, appointment.person)
             _leave_meeting(tx, appointment)
             _refresh_open_votes(tx, appointment)
         case PlaceKind.ATTENDEE:

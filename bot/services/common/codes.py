@@ -417,7 +417,7 @@ CODES: Mapping[str, str] = {
     "absent-not-a-member": "The absent person is not another member of the body.",
     "absent-already-covered": "The absent member already has cover in that period.",
     "absent-own-cover": "The officer is the absent member's deputy.",
-    "absent-no-deputy": "The absent member has no named deputy, and no apologies would be sent.",
+    "absence-over": "The absence has already ended.",
     "cover-not-started": "The person is a deputy for a period or meeting that has not started. Facts: seat, day.",
     "cover-period-over": "The period of a deputy or proxy is over. Facts: seat, day (its last).",
     "seat-left": "The person has left the seat that they held when the vote started. Facts: seat.",

@@ -104,13 +104,14 @@ def list_failed_cover(tx: Transaction, body: str, seat: str) -> list[Mandate]:
 
 
 def list_cover_moments(tx: Transaction, body: str) -> list[datetime]:
-    """Return when each period was accepted and begins, and when cover in any state expires."""
+    """Return when each period was accepted and begins, when cover in any state expires, and the bounds of absences."""
     mandates = tx.mandates_ever(body)
     covered = {mandate.meeting for mandate in mandates if mandate.meeting}
     meetings = tx.meetings_ever(body) if covered else ()
     periods = [mandate for mandate in mandates if mandate.begins_at and mandate.state is OfferState.ACCEPTED]
     return [
         *(moment for mandate in periods for moment in (mandate.begins_at, mandate.answered_at) if moment),
+        *(moment for absence in tx.absences(body) for moment in (absence.begins_at, absence.ends_at) if moment),
         *(mandate.ends_at for mandate in mandates if mandate.ends_at),
         *(meeting.held_at + MEETING_LENGTH for meeting in meetings if meeting.id in covered),
     ]

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
-from bot.services.common.cover import list_cover_at
 from bot.services.common.fields import (
     REASON_LIMIT,
     TEXT_LIMIT,
@@ -22,10 +21,9 @@ from bot.services.common.fields import (
 from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.people.away import find_away
 from bot.services.people.in_body import roles_in
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
-from bot.services.people.presiding import find_away
-from bot.services.people.uncovered_absences import list_uncovered_absences
 from storage.facts import Act
 from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE, Proposal
 from storage.queries.inbox import service_result
@@ -87,11 +85,6 @@ def openers(tx: Transaction, body: Body) -> tuple[str, ...]:
     return tuple(dict.fromkeys((*people, *secretaries)))
 
 
-def _is_away(tx: Transaction, body: Body, person: str) -> bool:
-    is_covered = person in find_away(list_cover_at(tx, body.id, tx.now()))
-    return is_covered or any(absence.body == body.id for absence in list_uncovered_absences(tx, person))
-
-
 def may_open_some(terms: Terms, by: str | None, way: Channel = Channel.REMOTE) -> Finding:
     """Check whether a seat (or the secretariat, if `by` is None) may open any decision in the channel `way`."""
     kind = max(terms.classes, key=lambda name: terms.classes[name].taken_in(way))
@@ -135,7 +128,7 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
     tx.add_proposal(proposal)
     tx.log(body.id, "slack:decision:proposed", {"proposal": proposal.id, "text": tx.text(f"{title}\n{text}")})
     _notify_openers(tx, body, proposal)
-    _send_receipt(tx, body, proposal, recipients, are_away=all(_is_away(tx, body, person) for person in recipients))
+    _send_receipt(tx, body, proposal, recipients, are_away=find_away(tx, body.id).issuperset(recipients))
     return Proposed(proposal=proposal.id, asked=recipients)
 
 
@@ -146,16 +139,16 @@ def _send_receipt(tx: Transaction, body: Body, proposal: Proposal, asked: Sequen
     notify_about_body(tx, "proposal-sent", body, proposal.proposed_by, about, data=receipt)
 
 
-def warn_proposers(tx: Transaction, body_id: str, *, absent: str = "") -> None:
+def warn_proposers(tx: Transaction, body_id: str) -> None:
     """Tell those with an unanswered proposal if everyone who could start its vote is now away.
 
-    The power to start a vote does not pass to a deputy. `absent` is someone whose absence is not stored yet.
+    The power to start a vote does not pass to a deputy.
     """
     proposals = [proposal for proposal in tx.proposals_open(body_id) if proposal.route != BY_MEETING]
     if not proposals or (body := tx.body(body_id)) is None:
         return
     asked = openers(tx, body)
-    if asked and all(person == absent or _is_away(tx, body, person) for person in asked):
+    if asked and find_away(tx, body.id).issuperset(asked):
         for proposal in proposals:
             _send_receipt(tx, body, proposal, asked, are_away=True)
 

@@ -15,12 +15,13 @@ from bot.services.duties.home_sections import HomeMeeting, HomeRole, list_meetin
 from bot.services.duties.lists import build_lines, list_task_bodies, load_names, merge_owners, select_for_home
 from bot.services.duties.owners import is_chair_or_secretary
 from bot.services.duties.task_cache import load_tasks
+from bot.services.people.away import find_uncovered_absence
 from bot.services.people.in_body import acting_in, bodies_for, bodies_of, members
-from bot.services.people.uncovered_absences import UncoveredAbsence, list_uncovered_absences
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.register import LIMIT, may_open_in, register_lines
 from storage.facts import Act, DecisionState, InterestEnd, MandateKind, OfferState
+from storage.facts.absences import Absence
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -57,8 +58,8 @@ class HomeBrief:
     open_votes: tuple[DecisionBrief, ...] = ()
     meetings: tuple[HomeMeeting, ...] = ()
     names: Mapping[str, str] = field(default_factory=dict)
-    absences: tuple[UncoveredAbsence, ...] = ()
-    """The reader's present absences that an officer recorded, and that no deputy covers."""
+    absences: tuple[Absence, ...] = ()
+    """The reader's present absences that no one covers, at most one for each body."""
 
     @property
     def waits(self) -> tuple[Duty, ...]:
@@ -199,6 +200,14 @@ def _is_live_vote(tx: Transaction, line: DutyLine) -> bool:
     return decision is not None and decision.channel is Channel.MEETING
 
 
+def _has_absences(tx: Transaction, body: str, person: str) -> bool:
+    """Return whether a member has any absence that is not over. Caching this saves most visits a statement."""
+    if (absent := tx.cached_for(body, "absent")) is None:
+        absent = frozenset(absence.person for absence in tx.absences(body) if not absence.is_over(tx.now()))
+        tx.cache_for(body, absent, "absent")
+    return person in absent
+
+
 def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     bodies, own = list_task_bodies(tx, person), bodies_of(tx, person)
     roles = list_roles(tx, bodies, person)
@@ -227,7 +236,8 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     people += covering
     meetings = list_meetings(tx, roles, tasks)
     people += [mandate.person for meeting in meetings for mandate in meeting.cover]
-    is_excused = any(meeting.is_excused_by_another for meeting in meetings)  # Most visits save a statement.
+    absent_in = [role.body.id for role in roles if role.seats and _has_absences(tx, role.body.id, person)]
+    absences = (find_uncovered_absence(tx, body, person) for body in absent_in)
     return HomeBrief(
         person=tx.person(person),
         open=(),
@@ -241,5 +251,5 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
         open_votes=briefs,
         meetings=meetings,
         names=load_names(tx, people),
-        absences=tuple(list_uncovered_absences(tx, person)) if is_excused else (),
+        absences=tuple(filter(None, absences)),
     )

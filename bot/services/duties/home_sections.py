@@ -97,8 +97,6 @@ class HomeMeeting:
     is_present: bool = False
     is_away: bool = False
     """The reader has sent apologies."""
-    is_excused_by_another: bool = False
-    """Someone else entered those apologies."""
     cover: tuple[Mandate, ...] = ()
     """The reader's deputies and proxies for it."""
     absent_deputies: frozenset[str] = frozenset()
@@ -110,11 +108,16 @@ class HomeMeeting:
 def list_roles(tx: Transaction, bodies: Iterable[Body], person: str) -> tuple[HomeRole, ...]:
     """Return the person's roles in those of these bodies in which they have any."""
     cover: dict[str, dict[str, Deputising]] = {}
+    current = [mandate for mandate in tx.mandates_of(person) if mandate.person == person and is_current(tx, mandate)]
+    named = {(mandate.body, mandate.seat) for mandate in current if mandate.only_when_away}
     for nomination in tx.open_nominations_of(person):
+        is_over = nomination.mandate is not None and all(mandate.id != nomination.mandate for mandate in current)
+        if is_over and (nomination.body, nomination.seat) in named:
+            continue  # Their vote stands, but they are now only named.
         member = tx.holders(nomination.body).get(nomination.seat) or nomination.nominated_by
         cover.setdefault(nomination.body, {})[member] = Deputising(member=member, is_for_one_vote=True)
-    for mandate in tx.mandates_of(person):
-        if mandate.person == person and mandate.kind is MandateKind.ALTERNATE and is_current(tx, mandate):
+    for mandate in current:
+        if mandate.kind is MandateKind.ALTERNATE:
             member = tx.holders(mandate.body).get(mandate.seat) or mandate.given_by
             meeting = tx.meeting(mandate.meeting) if mandate.meeting else None
             begins_at = mandate.begins_at if mandate.begins_at and mandate.begins_at > tx.now() else None
@@ -178,7 +181,6 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
                 can_run=can_run,
                 is_present=tx.act.person in attendance.present.values(),
                 is_away=is_away,
-                is_excused_by_another=is_away and tx.act.person not in attendance.self_recorded,
                 cover=tuple(cover),
                 absent_deputies=frozenset(m.id for m in deputies if m.person in attendance.apologies.values()),
                 apologies=len(attendance.apologies),

@@ -27,12 +27,16 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
 from bot.services.common.refusals import refuse_unknown
+from bot.services.decisions.proposals import warn_proposers
 from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.away import list_absences
+from bot.services.record.awaited_rulings import forward_all_requests
 from bot.services.votes.proxies import GiveProxy, ProxyGiven, give_proxy
 from bot.services.votes.statements import ShareViews, Stated, share_views
 from storage.facts import Act, MandateKind, OfferState, PresenceState, SittingState
+from storage.facts.absences import Absence
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -50,7 +54,8 @@ class ReportAbsence:
     """`target` is `vote:ID`, `meeting:ID` or `period`. `person` is the deputy or the proxy holder.
 
     A deputy for a period without a `last` day is a standing deputy or, with `until_back`, covers until the member
-    is back. `chair` is the member who will take the chair.
+    is back. With no cover, such a period always lasts until then.
+    `chair` is the member who will take the chair.
     """
 
     act: Act
@@ -93,6 +98,8 @@ class AbsenceRecorded:
     """No cover was chosen, but a deputy or proxy was already in place for the meeting."""
     has_warned_givers: bool = False
     """Members whose free proxy this person holds between meetings were told of the absence."""
+    is_period: bool = False
+    """An absence for a period was stored."""
 
 
 class LaterStepRefusedError(Exception):
@@ -110,6 +117,7 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
         return refuse_unknown("no-such-body")
     kind, _, target_id = command.target.partition(":")
     zone = tx.terms(body.terms).time_zone
+    absence = None
     if kind == VOTE:
         outcome = AbsenceRecorded(zone=zone)
         deputy: Nomination | Mandate | None = _find_deputy_for_vote(tx, command, target_id)
@@ -124,6 +132,7 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
         outcome = AbsenceRecorded(zone=zone, apologies=apologies, is_standing=request.scope == STANDING)
         outcome = replace(outcome, has_message=any(_will_confirm(tx, meeting) for meeting in meetings))
         deputy = _find_deputy_for_span(tx, command, span)
+        absence = build_absence(tx, body, command.act.person, span, meetings)
         steps = _run_meeting_steps(tx, command, request, meetings, is_new=deputy is None)
     if deputy is not None:
         outcome = replace(outcome, asked=deputy.person, is_covered=deputy.state is OfferState.ACCEPTED)
@@ -136,10 +145,45 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
         outcome = replace(outcome, is_covered=confirm_request(tx, body, result) or outcome.is_covered)
     if kind == MEETING:
         outcome = replace(outcome, keeps_cover=_replace_earlier_cover(tx, body, command, outcome.request))
+    if absence is not None:
+        store_absence(tx, replace(absence, cover=deputy.id if deputy else outcome.request.partition(":")[2] or None))
+        outcome = replace(outcome, is_period=True)
     outcome = replace(outcome, has_warned_givers=_warn_proxy_givers(tx, body, command))
     names = {person: user.name for person, user in tx.people([outcome.asked, outcome.chair]).items()}
     outcome = replace(outcome, has_message=outcome.has_message or bool(outcome.request))
     return replace(outcome, asked_name=names.get(outcome.asked, ""), chair_name=names.get(outcome.chair, ""))
+
+
+def build_absence(tx: Transaction, body: Body, member: str, span: Span, meetings: list[MeetingFacts]) -> Absence | None:
+    """Describe a member's absence for a period, before its apologies are sent. Return None for any other span."""
+    if span.begins_at is None or member not in tx.holders(body.id).values():
+        return None
+    earlier = {ident for absence in list_absences(tx, body.id, member) for ident in absence.meeting_ids}
+    excused = (m.meeting.id for m in meetings if m.meeting.id in earlier or not sent_apologies(tx, m, member))
+    return Absence(
+        team=body.team,
+        id=tx.new_id(),
+        body=body.id,
+        person=member,
+        begins_at=span.begins_at,
+        ends_at=span.ends_at,
+        recorded_by=tx.act.person,
+        meetings=",".join(excused),
+    )
+
+
+def store_absence(tx: Transaction, absence: Absence) -> None:
+    """Store an absence, pass on the rulings that wait for the member, and warn those whose proposals must wait."""
+    tx.lock_mandates(absence.body)
+    tx.add_absence(absence)
+    facts = {"absence": absence.id, "given_by": absence.person, **describe_period(absence)}
+    tx.log(absence.body, "slack:absence:stored", facts)
+    forward_all_requests(tx, absence.body)
+    warn_proposers(tx, absence.body)
+
+
+def describe_period(absence: Absence) -> dict[str, str]:
+    return {name: at.isoformat() for name, at in (("begins_at", absence.begins_at), ("ends_at", absence.ends_at)) if at}
 
 
 def _warn_proxy_givers(tx: Transaction, body: Body, command: ReportAbsence) -> bool:
@@ -241,6 +285,8 @@ def _build_deputy_request(tx: Transaction, body: Body, command: ReportAbsence) -
     scope = MEETING if meeting else PERIOD
     if scope == PERIOD and command.cover == DEPUTY and not command.last:
         scope = UNTIL_BACK if command.until_back else STANDING if command.first <= today else PERIOD
+    if scope == PERIOD and command.cover == NO_ONE and not command.last:
+        scope = UNTIL_BACK
     return NameAlternate(
         act=command.act,
         body=command.body,

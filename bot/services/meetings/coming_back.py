@@ -2,23 +2,27 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Refusal
+from bot.services.alternates.ending_absences import end_absences, mark_report_ended
 from bot.services.alternates.mandate_answers import MandateEnded, end, found_mandate
 from bot.services.alternates.returns import AskToReturn, ReturnAsked, ask_to_return
 from bot.services.common.cover import ENDED_ON_REQUEST, is_current, is_in_force, list_cover_at, list_meeting_cover
-from bot.services.common.messages import notify, notify_about_body
+from bot.services.common.messages import notify
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.meetings.apologies import sent_apologies
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.away import list_absences
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.seats import judged_as_of
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, Mandate, Nomination, OfferState, PresenceState, SittingState
+from storage.facts.absences import Absence
 from storage.transaction import Transaction
 
 
@@ -32,7 +36,7 @@ class ComeBack:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EndUncoveredAbsence:
-    """`report` identifies the message about the absence, and `meetings` are those for which it sent apologies."""
+    """`report` is the ID of the absence. A button from before absences were stored has only its `meetings` to go by."""
 
     act: Act
     body: str
@@ -40,21 +44,47 @@ class EndUncoveredAbsence:
     meetings: tuple[str, ...]
 
 
-def end_uncovered_absence(tx: Transaction, command: EndUncoveredAbsence) -> Refusal | None:
-    """End an absence that an officer recorded with no deputy, by withdrawing the apologies that it sent.
+def end_uncovered_absence(tx: Transaction, command: EndUncoveredAbsence) -> MandateEnded | ReturnAsked | Refusal | None:
+    """End an absence that has no cover of its own, and withdraw the apologies that it sent.
 
-    Apologies stay for any meeting for which the member has arranged cover.
+    Apologies stay for any meeting for which the member has arranged other cover.
     """
     body, member = tx.body(command.body), command.act.person
     if body is None:
         return refuse_unknown("no-such-body")
-    for meeting in lock_meetings_ahead(tx, body.id):
-        if meeting.meeting.id in command.meetings and _is_away_uncovered(tx, meeting):
-            note_self(tx, NoteSelf(act=command.act, meeting=meeting.meeting.id, state=PresenceState.EXPECTED))
-    if (report := tx.parcel(f"absence-recorded:{command.report}:{member}")) is not None and report.data:
-        facts = {**report.data, "has_ended": True}
-        notify_about_body(tx, "absence-recorded", body, member, command.report, data=facts, anew=True)
+    lock_running_meeting(tx, body.id)
+    meetings = lock_meetings_ahead(tx, body.id)
+    tx.lock_mandates(body.id)
+    if (absence := tx.absence(command.report)) is None:
+        _withdraw_apologies(tx, meetings, command.meetings)
+        mark_report_ended(tx, body, member, command.report)
+        return None
+    if (absence.body, absence.person) != (body.id, member):
+        return refuse_unknown("no-such-offer")
+    if absence.is_over(tx.now()):
+        return refuse_in(tx, "mandate-end", not_met(tx.terms(body.terms), "absence-over", "alternates"), body=body.id)
+    is_present = absence.includes(tx.now())
+    if is_present and (in_force := _list_cover_now(tx, body.id, member)):
+        return come_back(tx, ComeBack(act=command.act, mandate=in_force[0].id))
+    absences = _list_present_absences(tx, body.id, member) if is_present else [absence]
+    end_absences(tx, body, absences)
+    _withdraw_apologies(tx, meetings, [ident for away in absences for ident in away.meeting_ids])
     return None
+
+
+def _list_cover_now(tx: Transaction, body: str, member: str) -> list[Mandate]:
+    return [cover for cover in list_cover_at(tx, body, tx.now()) if cover.given_by == member and cover.is_for_absence]
+
+
+def _list_present_absences(tx: Transaction, body: str, member: str) -> list[Absence]:
+    """The member and an officer may each have recorded the same absence."""
+    return [absence for absence in list_absences(tx, body, member) if absence.includes(tx.now())]
+
+
+def _withdraw_apologies(tx: Transaction, meetings: list[MeetingFacts], sent_for: Collection[str]) -> None:
+    for meeting in meetings:
+        if meeting.meeting.id in sent_for and _is_away_uncovered(tx, meeting):
+            note_self(tx, NoteSelf(act=tx.act, meeting=meeting.meeting.id, state=PresenceState.EXPECTED))
 
 
 def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked | Refusal:
@@ -72,16 +102,21 @@ def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked 
     mandate, body = locked
     if not is_current(tx, mandate):
         return refuse_in(tx, "mandate-end", not_met(tx.terms(body.terms), "cover-over", "alternates"), body=body.id)
-    in_force = [m for m in list_cover_at(tx, body.id, tx.now()) if m.given_by == mandate.given_by and m.is_for_absence]
+    in_force = _list_cover_now(tx, body.id, mandate.given_by)
     ending = in_force if mandate in in_force else [mandate]
     for cover in ending:
         if running is not None and cover in in_force and running.there.get(cover.seat) == cover.person:
             return ask_to_return(tx, AskToReturn(act=command.act, mandate=cover.id))
     for cover in ending:
         end(tx, body, cover, ENDED_ON_REQUEST, keeps_votes=True)
-    for meeting in meetings:
-        if _were_apologies_for(tx, meeting, ending):
-            note_self(tx, NoteSelf(act=command.act, meeting=meeting.meeting.id, state=PresenceState.EXPECTED))
+    absences = [
+        absence
+        for absence in list_absences(tx, body.id, mandate.given_by)
+        if absence.cover == mandate.id or (mandate in in_force and absence.includes(tx.now()))
+    ]
+    end_absences(tx, body, absences)
+    sent_for = [meeting.meeting.id for meeting in meetings if _is_in_periods(meeting, ending)]
+    _withdraw_apologies(tx, meetings, [*sent_for, *(ident for away in absences for ident in away.meeting_ids)])
     ask_for_returned_votes(tx, body.id, mandate.given_by, mandate.id)
     return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat)
 
@@ -106,10 +141,9 @@ def _has_ended_since(offer: Nomination, mandate: Mandate) -> bool:
     return is_since and (offer.seat, offer.state) == (mandate.seat, OfferState.ENDED)
 
 
-def _were_apologies_for(tx: Transaction, meeting: MeetingFacts, ended: list[Mandate]) -> bool:
-    """Return whether the member has sent apologies for a meeting in these periods, and has no other cover for it."""
-    is_in_period = any(cover.ends_at and is_in_force(cover, meeting.meeting.held_at) for cover in ended)
-    return is_in_period and _is_away_uncovered(tx, meeting)
+def _is_in_periods(meeting: MeetingFacts, ended: list[Mandate]) -> bool:
+    """Only a period with a last day sends apologies."""
+    return any(cover.ends_at and is_in_force(cover, meeting.meeting.held_at) for cover in ended)
 
 
 def _is_away_uncovered(tx: Transaction, meeting: MeetingFacts) -> bool:

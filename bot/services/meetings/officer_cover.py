@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.alternates.absent_holders import has_proxies_at_risk, warn_of_absence
+from bot.services.alternates.absent_holders import warn_of_absence
 from bot.services.alternates.mandate_answers import MandateEnded, end, list_ending_with
 from bot.services.alternates.mandate_spans import PERIOD, UNTIL_BACK, Span, meet, read_span, span_of
 from bot.services.alternates.mandates import cannot_act, seat_in, start_cover
@@ -17,8 +17,7 @@ from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify_about_body, refresh_card, refresh_receipt
 from bot.services.common.permissions import check_role, check_timing, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.decisions.proposals import warn_proposers
-from bot.services.meetings.absences import AbsenceRecorded
+from bot.services.meetings.absences import AbsenceRecorded, build_absence, describe_period, store_absence
 from bot.services.meetings.apologies import ask_absent, sent_apologies
 from bot.services.meetings.attendance import note, noted
 from bot.services.meetings.coming_back import ask_for_returned_votes, lock_meetings_ahead, lock_running_meeting
@@ -70,7 +69,7 @@ class EndCoverAsOfficer:
 
 
 def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded | Refusal | FieldErrors:
-    """Record that a member is away: their own deputy covers, and their apologies are sent.
+    """Record that a member is away: their own deputy covers, if they have one, and their apologies are sent.
 
     The officer never chooses the deputy, because that would let them give away the member's vote.
     """
@@ -91,21 +90,22 @@ def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded |
     if isinstance(reason, FieldErrors):
         return reason
     meetings = [meeting for meeting in ahead if span.ends_at and meet(tx, span, Span(meeting=meeting.meeting.id))]
-    affects_others = bool(meetings) or has_proxies_at_risk(tx, body, command.member, span)
-    deputy = _choose_deputy(tx, body, seat, span, affects_others=affects_others)
+    deputy = _choose_deputy(tx, body, seat, span)
     if isinstance(deputy, Finding):
         return FieldErrors(errors={"member": deputy})
 
+    if (absence := build_absence(tx, body, command.member, span, meetings)) is None:
+        raise ValueError("an officer's form always gives a member and a period")
+
     cover = start_cover(tx, body, _build_cover(tx, deputy, span)).mandate if deputy else ""
-    excused = [meeting.meeting.id for meeting in meetings if not sent_apologies(tx, meeting, command.member)]
     for meeting in meetings:
         _send_apologies(tx, meeting, seat, command.member)
+    store_absence(tx, replace(absence, reason=reason, cover=cover or None))
     has_warned = warn_of_absence(tx, body, command.member, span)
-    period = {name: at.isoformat() for name, at in (("begins_at", span.begins_at), ("ends_at", span.ends_at)) if at}
-    facts = {"given_by": command.member, "person": deputy.person if deputy else "", "mandate": cover, **period}
+    facts = {"given_by": command.member, "person": deputy.person if deputy else "", "mandate": cover}
+    facts |= describe_period(absence)
     tx.log(body.id, "slack:absence:recorded", {**facts, "of_seat": seat, "reason": tx.text(reason)})
-    _tell(tx, "absence-recorded", body, {**facts, "reason": reason, "meetings": ",".join(excused)})
-    warn_proposers(tx, body.id, absent=command.member if (span.begins_at or tx.now()) <= tx.now() else "")
+    _tell(tx, "absence-recorded", body, cover or absence.id, {**facts, "reason": reason, "meetings": absence.meetings})
     apologies = tuple(meeting.meeting.held_at for meeting in meetings)
     return AbsenceRecorded(
         zone=terms.time_zone,
@@ -122,20 +122,15 @@ def _read_reason(typed: str) -> str | FieldErrors:
     return reason if error is None else FieldErrors(errors={"reason": error})
 
 
-def _choose_deputy(
-    tx: Transaction, body: Body, seat: str, span: Span, *, affects_others: bool
-) -> Mandate | Finding | None:
-    """Return the member's first deputy who is free, None if others only need telling, or why there is nothing to do."""
+def _choose_deputy(tx: Transaction, body: Body, seat: str, span: Span) -> Mandate | Finding | None:
+    """Return the member's first deputy who is free, None if there is none, or why the absence can't be recorded."""
     own = [mandate for mandate in list_current_cover(tx, body.id) if mandate.seat == seat]
     if any(mandate.begins_at and meet(tx, span_of(mandate), span) for mandate in own):
         return Finding(code="absent-already-covered", met=False, reading="entry")
     named = [mandate for mandate in own if not mandate.is_for_absence]
-    obstacles = [cannot_act(tx, body, seat, mandate.person, span, but=mandate.id) for mandate in named]
-    deputy = next((mandate for mandate, obstacle in zip(named, obstacles, strict=True) if obstacle is None), None)
+    deputy = next((m for m in named if cannot_act(tx, body, seat, m.person, span, but=m.id) is None), None)
     if deputy is not None and deputy.person == tx.act.person:
         return Finding(code="absent-own-cover", met=False, reading="entry")
-    if deputy is None and not affects_others:
-        return next(iter(obstacles), Finding(code="absent-no-deputy", met=False, reading="entry"))
     return deputy
 
 
@@ -184,7 +179,7 @@ def end_cover_as_officer(tx: Transaction, command: EndCoverAsOfficer) -> Mandate
         return refuse_in(tx, "cover-ending", finding, body=body.id)
     facts = {"cover": cover.id, "given_by": member, "person": cover.person}
     tx.log(body.id, "slack:cover:ended-by-officer", {**facts, "of_seat": cover.seat, "reason": tx.text(reason)})
-    _tell(tx, "cover-ended-by-officer", body, {**facts, "reason": reason})
+    _tell(tx, "cover-ended-by-officer", body, tx.new_id(), {**facts, "reason": reason})
     ask_for_returned_votes(tx, body.id, member, cover.id)
     return MandateEnded(mandate=cover.id, body=body.id, kind=kind, seat=cover.seat)
 
@@ -261,14 +256,17 @@ def _applies_to(tx: Transaction, decision: Decision, cover: Mandate) -> bool:
     return cover.id in applied or starts_in_time
 
 
-def _tell(tx: Transaction, kind: str, body: Body, facts: dict[str, str]) -> None:
-    """Tell the member and a second officer: a secretary or, failing that, the first who may take the chair."""
+def _tell(tx: Transaction, kind: str, body: Body, about: str, facts: dict[str, str]) -> None:
+    """Tell the member and a second officer: a secretary or, failing that, the first who may take the chair.
+
+    The deputy is the second officer only if there is no other.
+    """
     terms, holders = tx.terms(body.terms), tx.holders(body.id)
     people = {"member": facts["given_by"], "name": facts["person"], "officer": tx.act.person}
     officers = (*sorted(in_charge(tx, body.id, terms)[1]), *map(holders.get, terms.may_preside))
-    second = next((officer for officer in officers if officer and officer not in people.values()), "")
+    others = [officer for officer in officers if officer and officer not in (facts["given_by"], tx.act.person)]
+    second = min(others, key=lambda officer: officer == facts["person"], default="")
     names = {key: user.name if (user := tx.person(person)) else "" for key, person in people.items()}
     data = {**facts, **names, "by": tx.act.person, "body": body.name, "body_id": body.id, "zone": terms.time_zone}
-    about = facts.get("mandate") or tx.new_id()
     for person in filter(None, (facts["given_by"], second)):
         notify_about_body(tx, kind, body, person, about, data={**data, "to": person, "report": about})

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from bot.services.common.cover import list_current_cover, list_meeting_cover
+from bot.services.common.cover import list_current_cover
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.away import find_away
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.occasion import list_named_deputies
-from bot.services.people.presiding import find_away, rank_officers
+from bot.services.people.presiding import rank_officers
 from storage.transaction import Transaction
 
 
@@ -20,9 +21,9 @@ def rank_chairs(meeting: MeetingFacts, people: Iterable[tuple[str, str]]) -> lis
 
 
 def find_absentees(tx: Transaction, meeting: MeetingFacts) -> set[str]:
-    """Return the people who have sent apologies for a meeting, or arranged cover for it."""
+    """Return the people who have sent apologies for a meeting, or are away for it."""
     apologies = set(load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies.values())
-    return apologies | find_away(list_meeting_cover(tx, meeting.meeting))
+    return apologies | find_away(tx, meeting.body.id, meeting.meeting)
 
 
 def list_expected_chairs(tx: Transaction, meeting: MeetingFacts) -> list[tuple[str, str]]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
-from bot.services.common.cover import list_cover_at
+from bot.services.people.away import find_away
 from bot.services.people.occasion import Occasion
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.recusals import Recusals, find_recusal_range
@@ -14,11 +14,11 @@ from bot.services.people.seats import seated_under
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
+    from collections.abc import Collection, Mapping
 
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Conflict, Decision, ItemConflict, Mandate
+    from storage.facts import Conflict, Decision, ItemConflict
     from storage.transaction import Transaction
 
 
@@ -146,14 +146,9 @@ def list_rulers(tx: Transaction, occasion: Occasion, interest: Conflict | ItemCo
         return ()
     if occasion.present is not None or interest.raised_by is not None:
         return (first,)
-    away = find_away(list_cover_at(tx, occasion.body, tx.now()))
+    away = find_away(tx, occasion.body)
     second = next((ruler.person for ruler in _list_eligible(occasion, interest) if ruler.person not in away), None)
     return (first, second) if first in away and second and interest.ruled_by in (None, second) else (first,)
-
-
-def find_away(cover: Iterable[Mandate]) -> set[str]:
-    """Return the members who gave this cover for a period or a meeting. A standing deputy implies no absence."""
-    return {mandate.given_by for mandate in cover if mandate.is_for_absence}
 
 
 def presiding_over(tx: Transaction, decision: Decision, terms: Terms, conflict: Conflict) -> Presiding:
@@ -171,7 +166,7 @@ def list_vote_chairs(tx: Transaction, decision: Decision) -> tuple[str, ...]:
     """Return who is prompted about a vote between meetings: the first in order, and the first who is not away."""
     occasion = Occasion.for_vote(tx, decision, tx.terms_on(decision), None)
     people = [ruler.person for ruler in _list_eligible(occasion) if ruler.person]
-    away = find_away(list_cover_at(tx, occasion.body, tx.now()))
+    away = find_away(tx, occasion.body)
     available = [person for person in people if person not in away]
     return tuple(dict.fromkeys((*people[:1], *available[:1])))
 

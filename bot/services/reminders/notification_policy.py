@@ -67,7 +67,7 @@ TABLE: tuple[Told, ...] = (
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=(
-            *("deputy-voted", "absence-recorded", "cover-ended-by-officer", "standing-question"),
+            *("deputy-voted", "absence-recorded", "absence-ended", "cover-ended-by-officer", "standing-question"),
             *("ballot-void", "proxy-void", "alternate-ended", "mandate-ended", "conflict-ruled", "ruled-after-close"),
             *("item-ruled", "counted", "appointed", "body-joined", "appointment-over", "handover-answered"),
             *("invitation-ended", "earlier-ruling", "rules-left", "proxy-at-risk", "proxy-period-at-risk"),

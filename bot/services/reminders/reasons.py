@@ -54,7 +54,8 @@ KINDS: Mapping[str, tuple[str, str]] = {
     **dict.fromkeys(("alternate-offer", "mandate-offer", "return-asked", "alternate-noted"), (OWED, "alternates")),
     **dict.fromkeys(("alternate-answered", "alternate-ended", "mandate-answered"), (ACTED, "alternates")),
     **dict.fromkeys(
-        ("deputy-voted", "absence-recorded", "cover-ended-by-officer", "standing-question"), (ACTED, "alternates")
+        ("deputy-voted", "absence-recorded", "absence-ended", "cover-ended-by-officer", "standing-question"),
+        (ACTED, "alternates"),
     ),
     **dict.fromkeys(("mandate-ended", "return-noted", "return-answered"), (ACTED, "alternates")),
     **dict.fromkeys(("alternate-confirmed", "cover-requested"), (ACTED, "alternates")),

@@ -29,6 +29,7 @@ home-secretary = Ysgrifennydd: { $committees }
 home-cover = Pwy sydd yn eich lle
 home-covered = Mae { $who } yn eich lle
 home-covered-until = Mae { $who } yn eich lle tan { $day }
+home-away = Cofnodwyd eich bod i ffwrdd
 home-away-until = Cofnodwyd eich bod i ffwrdd tan { $day }
 home-deputy-named = Wedi eich enwi’n { MEDDAL($alternate) } ar ran { $who }
 home-deputy-from = { CAP($alternate) } ar ran { $who } o { $day }

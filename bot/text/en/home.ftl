@@ -44,6 +44,7 @@ home-secretary = Secretary: { $committees }
 home-cover = Your cover
 home-covered = { $who } is covering for you
 home-covered-until = { $who } is covering for you until { $day }
+home-away = You’re recorded as away
 home-away-until = You’re recorded as away until { $day }
 home-deputy-named = Named { $alternate } for { $who }
 home-deputy-from = { CAP($alternate) } for { $who } from { $day }

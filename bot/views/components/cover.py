@@ -46,9 +46,9 @@ def back_button(mandate: str, words: Words) -> Block:
     return button("away.back", words.say("button-back-again"), mandate)
 
 
-def identify_absence(body: str, report: str, *meetings: str) -> str:
+def identify_absence(body: str, absence: str, meetings: str) -> str:
     """Return the value of I'm back for an absence that has no cover."""
-    return ",".join((body, report, *meetings))
+    return ",".join(filter(None, (body, absence, meetings)))
 
 
 def remove_button(mandate: str, words: Words) -> Block:

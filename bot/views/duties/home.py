@@ -36,9 +36,9 @@ if TYPE_CHECKING:
     from bot.services.duties.home import HomeBrief
     from bot.services.duties.home_sections import Deputising, HomeMeeting, HomeRole
     from bot.services.duties.lists import DutyLine
-    from bot.services.people.uncovered_absences import UncoveredAbsence
     from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Mandate
+    from storage.facts.absences import Absence
 
 ANY = "any"
 GO = "home.go"
@@ -135,12 +135,14 @@ def _render_cover(mandate: Mandate, role: HomeRole, names: Mapping[str, str], wo
     )
 
 
-def _render_absence(absence: UncoveredAbsence, role: HomeRole, words: Words, *, several: bool) -> Block:
-    day = words.past(absence.ends_at - absence.ends_at.resolution, role.terms.time_zone)
+def _render_absence(absence: Absence, role: HomeRole, words: Words, *, several: bool) -> Block:
+    lead = words.say("home-away")
+    if (ends := absence.ends_at) is not None:
+        lead = words.say("home-away-until", day=words.past(ends - ends.resolution, role.terms.time_zone))
     committee = own(role.body.name, MAX_COMMITTEE_LENGTH)
-    value = identify_absence(absence.body, absence.report, *absence.meetings)
+    value = identify_absence(absence.body, absence.id, absence.meetings)
     back = row_button("away.back", "button-back-again", value, committee, words)
-    return render_row([words.say("home-away-until", day=day), committee if several else ""], back)
+    return render_row([lead, committee if several else ""], back)
 
 
 def _render_task(line: DutyLine, words: Words, *, several: bool) -> Block:

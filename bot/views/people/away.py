@@ -67,6 +67,8 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
     sends_views = away.can_share_views and (away.chosen.kind == VOTE or away.chosen.is_settled)
     action = chosen if chosen != NO_ONE else "views" if sends_views and not away.stand_ins else "apologies"
     submit = words.say(f"away-submit-{action}", **body_words(away.terms))
+    if chosen == NO_ONE and away.chosen.kind == PERIOD:
+        submit = words.say("button-record-absence")
     about = f"{away.body.id} {away.chosen.target} {chosen}"
     return form.modal(FORM, words.say("button-away"), blocks, submit=submit, close=words.say("close-form"), about=about)
 
@@ -142,8 +144,8 @@ def _describe_vote_cover(away: AwayBrief, words: Words) -> list[Block]:
 def _ask_dates(away: AwayBrief, cover: str, words: Words, entered: Mapping[str, str]) -> list[Block]:
     if away.chosen.kind != PERIOD:
         return []
-    hint = words.say("away-to.standing" if cover == DEPUTY else "away-to.hint", **body_words(away.terms))
-    last = Field(name="last", label=words.say("away-to"), hint=hint, optional=cover == DEPUTY, action=UNTIL_BACK)
+    hint = words.say("away-to.standing" if cover != PROXY else "away-to.hint", **body_words(away.terms))
+    last = Field(name="last", label=words.say("away-to"), hint=hint, optional=cover != PROXY, action=UNTIL_BACK)
     first = question("first", "away-from", words, optional=True)
     return [form.day(field, entered=entered.get(field.name, "")) for field in (first, last)]
 
@@ -255,6 +257,8 @@ def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
     if outcome.chair:
         lines.append(words.say("away-chair-named", who=name_both_ways(outcome.chair, outcome.chair_name)[0]))
     lines += [words.say("away-views-sent")] if outcome.shared_views else []
+    if outcome.is_period and not outcome.asked:
+        lines.insert(0, words.say("absence-done"))
     lines = lines or [words.say("away-nothing-to-miss")]
     lines += [words.say("away-givers-warned")] if outcome.has_warned_givers else []
     lines[0] = strong(lines[0])

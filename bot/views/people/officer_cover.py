@@ -80,11 +80,20 @@ def absence_recorded(_brief: DecisionBrief | None, data: Data, words: Words) -> 
         _describe_deputy(_read_names(data)["who"] if mandate else "", words),
     ]
     if data.get("has_ended"):
-        ended = words.say("absence-cover-ended" if mandate else "absence-ended")
+        ended = words.say(
+            "absence-left" if data.get("has_left") else "absence-cover-ended" if mandate else "absence-ended"
+        )
         return _render_report("absence-recorded", data, words, [notes[0], ended], None)
-    uncovered = [text_of(data, key) for key in ("body_id", "report", "meetings")]
-    absence = mandate or (identify_absence(*uncovered) if all(uncovered) else "")
+    body, report, meetings = (text_of(data, key) for key in ("body_id", "report", "meetings"))
+    absence = mandate or (identify_absence(body, report, meetings) if body and report else "")
     return _render_report("absence-recorded", data, words, notes, back_button(absence, words) if absence else None)
+
+
+def absence_ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
+    """Tell the officer who recorded an absence, or someone whose proxy the member holds, that it is over."""
+    lead = words.say("absence-over", member=_read_names(data)["member"])
+    committee = own(text_of(data, "body"), MAX_COMMITTEE)
+    return message([lead, committee], [section(strong(lead), committee)])
 
 
 def cover_ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:

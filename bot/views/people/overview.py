@@ -72,7 +72,7 @@ def _render_buttons(brief: ActingBrief, words: Words) -> list[Block]:
     own_words = body_words(brief.terms)
     row = [button(action, words.say(key, **own_words), brief.body.id) for action, key, applies in offered if applies]
     absences = [line.mandate.id for line in brief.given if line.own and line.is_away_now]
-    absences += [identify_absence(away.body, away.report, *away.meetings) for away in brief.absences]
+    absences += [identify_absence(away.body, away.id, away.meetings) for away in brief.absences]
     row = [*(back_button(absence, words) for absence in absences[:1]), *row]
     if others := [button("acting.show", words.called(own(name, 60)), ident) for ident, name in brief.committees]:
         row.append(select_menu(words.say("acting-other-committee"), *others[:MAX_COMMITTEES]))

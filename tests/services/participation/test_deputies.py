@@ -10,13 +10,12 @@ from bot.jobs import ask_about_standing_deputies, sweep
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.nominations import AnswerNomination, answer_nomination
 from bot.services.alternates.standing_deputies import AnswerStanding, answer_standing
-from bot.services.common.cover import list_cover_at
 from bot.services.console.starting import StartMeeting, list_expected, start_meeting
 from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.meetings.coming_back import ComeBack, come_back
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.presiding import find_away
+from bot.services.people.away import find_away
 from bot.services.read_models.typed_cover import TypedCover, TypedCoverQuery, read_typed_cover
 from bot.services.record.roll import list_mandates
 from bot.text import words
@@ -119,7 +118,7 @@ async def test_an_absence_needs_no_acceptance_or_last_day_and_ends_when_the_memb
     await register(world)
     voted, waiting = await world.opened(), await world.opened()
     cover = await go_away(world)
-    assert await world.look(lambda tx: find_away(list_cover_at(tx, world.body, tx.now()))) == {MEMBER}
+    assert await world.look(lambda tx: find_away(tx, world.body)) == {MEMBER}
     assert not (await world.brief(waiting, MEMBER)).reader.owes
     await world.vote(voted, COLLEAGUE)
     refused(await world.do(come_back, ComeBack, COLLEAGUE, mandate=cover), "no-such-offer")
@@ -211,7 +210,7 @@ async def test_if_votes_are_final_a_member_replaces_one_only_if_an_officer_start
 
 
 async def test_an_officer_needs_a_reason_and_cannot_give_themselves_the_vote(world):
-    assert (await record(world)).errors["member"].code == "absent-no-deputy"
+    assert not (await record(world)).apologies
     assert len((await record(world, last="2026-12-10")).apologies) == 1
     await register(world, SECRETARY)
     refused(await record(world, PEOPLE["gp"]), "not-recording-absence")
