@@ -106,12 +106,11 @@ def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded |
     facts |= describe_period(absence)
     tx.log(body.id, "slack:absence:recorded", {**facts, "of_seat": seat, "reason": tx.text(reason)})
     _tell(tx, "absence-recorded", body, cover or absence.id, {**facts, "reason": reason, "meetings": absence.meetings})
-    apologies = tuple(meeting.meeting.held_at for meeting in meetings)
     return AbsenceRecorded(
         zone=terms.time_zone,
         asked=facts["person"],
         is_covered=bool(cover),
-        apologies=apologies,
+        apologies=tuple(meeting.meeting.held_at for meeting in meetings),
         has_warned_givers=has_warned,
     )
 
