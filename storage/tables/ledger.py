@@ -46,7 +46,7 @@ class Heads(Row, table=True):
     look_at: datetime | None = column(Instant(), nullable=True)
     lost_since: datetime | None = column(Instant(), nullable=True)
     upgraded_at: datetime | None = Field(default=None, sa_column=Column(Instant(), nullable=True))
-    """When the body was last seen before revision 0094. None if it was set up since."""
+    """When the body was last seen before revision 0095. None if it was set up since."""
     __table_args__ = (
         owned("bodies", "body"),
         where("body IS NOT NULL", "ix_heads_look_at", "look_at"),

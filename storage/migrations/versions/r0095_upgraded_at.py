@@ -7,8 +7,8 @@ from alembic import op
 
 from storage.migrations.first.columns import MOMENT
 
-revision = "0094"
-down_revision = "0093"
+revision = "0095"
+down_revision = "0094"
 branch_labels = None
 depends_on = None
 
