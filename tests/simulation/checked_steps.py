@@ -53,8 +53,6 @@ OPTIONAL = {
     *("alternate.send", "away.open", "mandate.end", "away.cancel", "away.back", "proxy.revoke"),
 }
 """Buttons that undo something, chase someone else or offer a deputy. No one is waiting for them to be pressed."""
-CONSEQUENCES = ("clock:", "system:record:name-erased")
-"""Events that are not the person's own act. A name that one committee erases is also logged as erased in the others."""
 BY_THE_PARENT = ("report:answered", "handover:", "appointment:")
 """The planning group answers the cluster's reports, and appoints its signatory."""
 ROUTINE_REFUSALS = {"hash_conflict", "already_in_channel"}
@@ -252,29 +250,37 @@ class CheckedSteps:
                 self.report(f"Slack refused: {refusal.method}, {refusal.code}", str(refusal.detail or ""))
 
     def _check_changes(self, person: str, participants: dict[str, set[tuple[str, str]]]) -> None:
+        """Check the first event in each committee. Later ones are consequences, such as a vote that closes.
+
+        One act can be logged in several committees, in any order, so a part in any of them is enough.
+        """
         query = "SELECT rowid, * FROM events WHERE rowid > ? ORDER BY rowid"
-        events = self.database.execute(query, (self._last_event,)).fetchall()
-        for event in events:
+        first: dict[str, tuple[str, str]] = {}
+        for event in self.database.execute(query, (self._last_event,)).fetchall():
             self._last_event = event["rowid"]
             kind, body = event["type"].removeprefix("slack:"), event["origin"].rpartition("/")[2]
             actor = (json.loads(event["bytes"]).get("actor") or {}).get("user")
-            if (
-                not person
-                or actor != person
-                or kind.startswith(CONSEQUENCES)
-                or kind.endswith((":refused", ":remembered"))
-            ):
+            if not person or actor != person or kind.startswith("clock:") or kind.endswith((":refused", ":remembered")):
                 continue
             self.effects.events.append(kind)
-            # Later events are consequences of the first, such as a vote that closes.
-            if len(self.effects.events) == 1 and body in participants and not kind.startswith(OPEN_TO_ANYONE):
-                if kind == "alternate:ended" and self.parts.has_just_declined(person):
-                    continue
-                if body == self.parts.bodies["cluster"] and self._is_act_of_parent(kind, person, participants):
-                    continue
-                votes = {vote for participant, vote in participants[body] if participant == person}
-                if not (votes & {"", event["decision"]} if event["decision"] else votes):
-                    self.report(f"changed without a part: {kind}", f"{person} {self.parts.list_kinds(person)}")
+            if self.database.execute("SELECT 1 FROM bodies WHERE id = ?", (body,)).fetchone():
+                first.setdefault(body, (kind, event["decision"]))
+        if first and not any(self._may_change(person, body, *first[body], participants) for body in first):
+            self.report(
+                f"changed without a part: {self.effects.events[0]}", f"{person} {self.parts.list_kinds(person)}"
+            )
+
+    def _may_change(
+        self, person: str, body: str, kind: str, decision: str, participants: dict[str, set[tuple[str, str]]]
+    ) -> bool:
+        if body not in participants or kind.startswith(OPEN_TO_ANYONE):
+            return True
+        if kind == "alternate:ended" and self.parts.has_just_declined(person):
+            return True
+        if body == self.parts.bodies["cluster"] and self._is_act_of_parent(kind, person, participants):
+            return True
+        votes = {vote for participant, vote in participants[body] if participant == person}
+        return bool(votes & {"", decision} if decision else votes)
 
     def _is_act_of_parent(self, kind: str, person: str, participants: dict[str, set[tuple[str, str]]]) -> bool:
         return kind.startswith(BY_THE_PARENT) and (person, "") in participants[self.parts.bodies["pcpg"]]

@@ -325,7 +325,7 @@ class Parts:
 
     def _record_words(self, name: str, command: Any, reply: Any) -> None:
         person, now = command.act.person, self._now()
-        about = self.business.get(getattr(command, "item", "") or getattr(command, "decision", ""))
+        about = self._find_business(name, command)
         match name:
             case "CorrectDecision":
                 self.record(command.form, reply)
@@ -351,6 +351,13 @@ class Parts:
                 about.ends = now
         if name == "PutDecision" and about and hasattr(reply, "decision"):
             self.business[reply.decision] = about
+
+    def _find_business(self, name: str, command: Any) -> Business | None:
+        about = self.business.get(getattr(command, "item", "") or getattr(command, "decision", ""))
+        if about is not None or name != "PutDecision":
+            return about
+        markers = set(MARKER.findall(command.title))  # Quorate added this item, for business that was not finished.
+        return next((business for business in self.business.values() if business.markers & markers), None)
 
     def _add_words(self, business: Business, *texts: str | None) -> None:
         if business.body in self.bodies.values():
