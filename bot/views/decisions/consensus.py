@@ -35,8 +35,14 @@ def answering(brief: DecisionBrief, words: Words, *others: Block) -> Block:
 
 
 def to_answer(brief: DecisionBrief, words: Words) -> list[Block]:
-    """Render an open vote's two rows of buttons. The first is left out until voting opens."""
-    options = [buttons.needed(brief, words)]
+    """Render an open vote's two rows of buttons. The first is left out until voting opens.
+
+    A private copy offers only what its reader can do. A deputy who can't vote yet keeps the buttons, which say why.
+    """
+    reader, options = brief.reader, [buttons.needed(brief, words)]
+    seats = {*reader.seats, *reader.acting_for} if reader is not None and reader.not_yet is None else None
+    if seats is not None and brief.terms.voters.isdisjoint(seats):
+        return [actions("besides", buttons.declare(brief, words) if seats else None, *options)]
     if not brief.needs_no_vote and not brief.periods.discussed_until:
         options.append(buttons.about(brief, "vote.check", words.say("option-check-vote"), words))
     if not brief.withheld and not isinstance(by_money(brief), Finding):
