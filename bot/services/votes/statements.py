@@ -8,13 +8,14 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice
 from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.looking import get_viewer_roles
 from bot.services.common.messages import notify, refresh_card
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.on_decision import Right, check_alternate_confirmed, right_to_vote
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import is_barred_from_speaking, recusals_on
-from storage.facts import Act, Said, Statement
+from storage.facts import Act, DecisionState, Said, Statement
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -131,6 +132,8 @@ def speaker(tx: Transaction, ident: str, act: str) -> tuple[Decision, Terms, Rig
         return refuse(tx, act, right, decision)
     if (late := check_timing(act, decision, now)) is not None:
         return refuse(tx, act, late, decision)
+    if decision.state is not DecisionState.OPEN and not get_viewer_roles(tx, decision.body, tx.act.person):
+        return refuse(tx, act, not_met(terms, "not-with-this-body", "membership"), decision)
     if is_barred_from_speaking(tx, decision.id, right.seat, tx.act.person, acting=right.capacity is Capacity.ALTERNATE):
         return refuse(tx, act, not_met(terms, "ruled-to-leave", "conflicts", seat=right.seat), decision)
     return decision, terms, right

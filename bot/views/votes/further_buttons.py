@@ -72,7 +72,7 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
     if brief.presiding == reader.person.id and awaits_confirmation(brief) and not is_confirmed:
         controls.append(_make_button(brief, "result.confirm", "title-confirm-result", words))
     if brief.outcome is not None and brief.outcome.result is Result.CARRIED and brief.channel == "meeting":
-        seats = {*reader.seats, *reader.acting_for}
+        seats = set() if reader.has_no_role else {*reader.seats, *reader.acting_for}
         controls += [_make_button(brief, action, key, words) for action, key in may_need_approval(brief, seats)]
     if any(vote.person == reader.person.id and withdrawable(brief, vote) for vote in brief.recorded):
         controls.append(stand_by(brief, words))

@@ -13,10 +13,12 @@ from bot.services.votes.statements import LackAuthority, lack_authority
 from bot.text import words
 from bot.views.decisions import wording
 from bot.views.decisions.result import result
+from bot.views.votes.further_buttons import acts_after
 from tests.services.alternates.naming import appoint
 from tests.services.duties.conftest import PMG_FILL, PMG_SEATS
 from tests.services.duties.owing import CCG, COUNCIL
 from tests.services.meeting_world import HELD, called, close, matters, put
+from tests.services.participation.routes import end_role
 from tests.services.planning import CHAIR, PCPG, planning_group
 from tests.services.world import COLLEAGUE, SECRETARY, refused, terms_data
 
@@ -99,3 +101,11 @@ async def test_the_approval_is_owed_by_the_successor_of_the_member_who_said_it_w
     await world.do(need_approval, NeedApproval, COUNTY, decision=decision)
     await appoint(world, "county-director", COLLEAGUE)
     assert await owed(world) == [(f"approval:{decision}:county-director", (COLLEAGUE,), "4")]
+
+
+async def test_a_member_who_has_left_cannot_hold_up_a_decision(world):
+    _, decision = await agreed(world)
+    assert "approval.need" in str(acts_after(await world.brief(decision, COUNTY), words()))
+    await end_role(world, COUNTY)
+    assert "approval.need" not in str(acts_after(await world.brief(decision, COUNTY), words()))
+    refused(await world.do(need_approval, NeedApproval, COUNTY, decision=decision), "not-with-this-body")
