@@ -114,6 +114,7 @@ ACTS = {
     "nothing-declared": "say that they have nothing to declare",
     "view-shared": "send their views",
     "short-notice": "give or withdraw consent to short notice",
+    "venue": "change the venue",
     "standing-in": "name a member to take the chair",
     "beginning": "start the meeting",
     "presiding": "record who is in the chair",

@@ -46,6 +46,7 @@ BEFORE_MEETING = frozenset(
     {
         "meeting-notice",
         "meeting-moved",
+        "venue-changed",
         "meeting-tomorrow",
         "agenda",
         "absent-asked",

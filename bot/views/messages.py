@@ -102,6 +102,7 @@ AT_MEETINGS: Mapping[str, Render] = {
     "invitation-ended": _require_meeting(invitations.ended),
     "guest-by-hand": _require_meeting(invitations.by_hand),
     "meeting-moved": _require_meeting(moving.moved),
+    "venue-changed": _require_meeting(moving.render_venue_change),
     "meeting-tomorrow": _require_meeting(tomorrow.tomorrow),
     "declare-asked": _require_meeting(declarations.declare_asked),
     "absent-asked": _require_meeting(apologies.absent_asked),

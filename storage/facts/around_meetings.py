@@ -40,7 +40,7 @@ class CopyWay(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Moving:
-    """A change to the date of a meeting. Append-only."""
+    """A change to the date of a meeting or, if `was` equals `held`, only to its venue. Append-only."""
 
     team: str
     id: str
@@ -50,6 +50,10 @@ class Moving:
     moved_by: str
     reason: str
     at: datetime
+
+    @property
+    def is_new_date(self) -> bool:
+        return self.was != self.held
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -60,6 +60,10 @@ class MeetingDetailQueries(MeetingQueries):
 
     def movings(self, meeting: str) -> tuple[Moving, ...]:
         """Return a meeting's changes of date, oldest first."""
+        return tuple(move for move in self.date_and_venue_changes(meeting) if move.is_new_date)
+
+    def date_and_venue_changes(self, meeting: str) -> tuple[Moving, ...]:
+        """Return a meeting's changes of date or venue, oldest first."""
         return self._all(MOVINGS, _SELECT_MOVINGS, meeting=meeting)
 
     def add_sending(self, sending: Sending) -> None:

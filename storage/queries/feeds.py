@@ -117,7 +117,7 @@ class FeedQueries(MeetingDetailQueries):
 
     def rescheduled(self, body: str) -> tuple[datetime, ...]:
         """Return the times at which a body's meetings were moved or cancelled, which can shift other deadlines."""
-        moved = [moving.at for moving in self._all(MOVINGS, _SELECT_MOVINGS, body=body)]
+        moved = [moving.at for moving in self._all(MOVINGS, _SELECT_MOVINGS, body=body) if moving.is_new_date]
         cancelled = [
             consent.at
             for consent in self._all(AGREEMENTS, _SELECT_AGREEMENTS, body=body)

@@ -45,6 +45,7 @@ from tests.outside.post_room import NIA, SENDER, SITE, open_post_room, text_of
 from tests.services.alternates import naming
 from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called
 from tests.services.meetings.test_moving import move
+from tests.services.meetings.test_venue import change_venue
 from tests.services.minutes.smtp_server import HANG_UP
 from tests.services.secrecy import months
 from tests.services.secrecy.test_played_twice import ZEBRA
@@ -212,9 +213,13 @@ async def test_a_meeting_brings_an_invitation_that_follows_it_and_its_agenda(roo
         room, lambda tx: tx.post("meeting-tomorrow", body=world.body, to=NIA, key="eve", data={"meeting": meeting})
     )
     assert await read_invitation() == ("REQUEST", 1, 8)
+    await change_venue(world, meeting)
+    assert await read_invitation() == ("REQUEST", 2, 8)
+    assert room.box.letters[-1]["Subject"].startswith("Venue changed: ")
+    assert "LOCATION:Library" in room.box.letters[-1].get_body(("calendar",)).get_content()
     for person in (LEAD, DEVELOPMENT_MANAGER):
         await world.do(stand_down, StandDown, person, meeting=meeting, reason="Snow")
-    assert await read_invitation() == ("CANCEL", 2, 8)
+    assert await read_invitation() == ("CANCEL", 3, 8)
 
 
 async def test_each_real_change_of_vote_is_emailed_once(room):

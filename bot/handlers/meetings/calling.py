@@ -22,6 +22,7 @@ from bot.services.meetings.dates import DatesQuery, where_to_call
 from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.meetings.venue import VenueChanged
 from bot.services.petitions.meeting_requests import AskingQuery, where_to_ask
 from bot.services.read_models.meeting import MeetingBrief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
@@ -211,12 +212,15 @@ async def redraw_move(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def move(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Reschedule a meeting, from the submitted form."""
+    """Reschedule a meeting or change its venue, from the submitted form."""
     facts = {name: tap.entered(name) for name in ("date", "time", "which", "place", "reason")}
     result = await desk.run(
         move_meeting, MoveMeeting(act=tap.act, meeting=tap.value, consent=_get_consent(tap), **facts)
     )
-    return await respond_to_meeting_form(desk, tap, result, "meeting-moved-done")
+    done = "meeting-moved-done"
+    if isinstance(result, VenueChanged):
+        done = "venue-changed-done" if result.is_announced else "venue-corrected-done"
+    return await respond_to_meeting_form(desk, tap, result, done)
 
 
 ACTIONS = {

@@ -469,6 +469,7 @@ CODES: Mapping[str, str] = {
     "due-unreadable": "The due date cannot be read.",
     "owner-missing": "The action needs an owner.",
     # --- around a meeting -------------------------------------------------------------------------------
+    "venue-unchanged": "The venue is empty, or the meeting is already there.",
     "moved-nowhere": "The meeting is already at that date and time. Facts: held_at (ISO instant).",
     "not-invited-now": "The invitation has already been cancelled. Facts: person.",
     "declared-something": "An interest has already been declared for the seat. Facts: seat.",

@@ -17,6 +17,7 @@ COPIED = frozenset(
         *("withdrawn", "petition", "practice-card", "practice-result", "terms-coming", "terms-in-force", "duty-said"),
         *("members-changed", "restore-notice", "meeting-notice", "meeting-moved", "meeting-stood-down", "agenda"),
         *("meeting-over", "minutes-draft", "minutes-approved", "minutes-released", "address-changed"),
+        "venue-changed",
     }
 )
 """The kinds of channel message that are copied. The others are on a vote's page, or repeat a private message."""

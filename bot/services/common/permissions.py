@@ -172,6 +172,7 @@ PERMISSIONS: Mapping[str, Authority] = {
     ),
     "view-shared": _permit_at_meeting(Phase.OPEN, "no-seat-here", Role.HOLDER, rule="alternates"),
     "short-notice": _permit_at_meeting(Phase.AHEAD, "no-seat-here", Role.HOLDER),
+    "venue": _permit_at_meeting(Phase.AHEAD, "not-running-it", *_MEETING_RUNNERS),
     "standing-in": _permit_at_meeting(Phase.OPEN, "not-naming-a-stand-in", Role.CHAIR, rule="stand-in"),
     "beginning": _permit_at_meeting(Phase.AHEAD, "not-running-it", *_MEETING_RUNNERS, Role.CHAIRS_ALTERNATE),
     "presiding": _permit_at_meeting(Phase.DURING, "not-running-it", *_MEETING_RUNNERS),

@@ -1,4 +1,4 @@
-"""Move a called meeting to another date or time, check its notice period again, and notify everyone."""
+"""The form that changes a meeting's date, time or venue. A new date or time has its notice period checked again."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.invitations import retell_invited
 from bot.services.alternates.mandate_messages import restore_cover_messages
-from bot.services.common.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text
+from bot.services.common.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
@@ -23,6 +23,7 @@ from bot.services.meetings.consent import (
     list_who_can_consent,
     refresh_consent_messages,
 )
+from bot.services.meetings.venue import VenueChanged, change_venue, check_may_change_venue
 from bot.services.people.at_meeting import (
     announce_at,
     change,
@@ -33,7 +34,7 @@ from bot.services.people.at_meeting import (
     tell_at,
 )
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_notices import noticed, take_back_notice
+from bot.services.people.meeting_notices import list_told_of_changes, redraw_notices, take_back_notice
 from bot.services.people.short_notice import map_members, read_short_notice
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
 from storage.facts import Act
@@ -51,6 +52,8 @@ if TYPE_CHECKING:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MoveMeeting:
     """The form for moving a meeting, as submitted. An empty `place` keeps the current one.
+
+    If `date` and `time` are both empty or both unchanged, only the venue changes.
 
     `date` and `time` are in the committee's time zone. `which` is `first` or `second`, for a time that occurs twice
     when the clocks go back.
@@ -103,6 +106,8 @@ class MovingBrief:
     """Set if a clock change skips or repeats the chosen time."""
     can_consent: tuple[tuple[str, str], ...] = ()
     """The members' IDs and names, if the notice is short and their consent could allow that."""
+    is_venue_only: bool = False
+    """Whether the user can change the venue but not the date."""
 
 
 def moving(tx: Transaction, query: MovingQuery) -> MovingBrief | None:
@@ -114,8 +119,10 @@ def moving(tx: Transaction, query: MovingQuery) -> MovingBrief | None:
     chosen = chosen_moment(meeting.terms, query.date, query.time or "12:00")
     holidays = days_off(meeting.terms, now)
     kind = meeting.meeting.kind
-    notice = None
-    if query.date and isinstance(chosen, Deadline):
+    notice, refusal = None, why_not_move(tx, meeting)
+    is_venue_only = refusal is not None and check_may_change_venue(tx, meeting) is None
+    keeps_date = _keeps_date(meeting, query.date, query.time)
+    if query.date and isinstance(chosen, Deadline) and not keeps_date:
         notice_at = _get_notice_time(tx, meeting, chosen)
         notice = check_notice(meeting.terms, kind=kind, given=notice_at, held=chosen.instant, holidays=holidays)
         notice = _find_standing_consent(tx, meeting, chosen) or notice
@@ -124,7 +131,8 @@ def moving(tx: Transaction, query: MovingQuery) -> MovingBrief | None:
         body=meeting.body,
         terms=meeting.terms,
         place=meeting.sitting.place,
-        refusal=why_not_move(tx, meeting),
+        refusal=None if is_venue_only else refusal,
+        is_venue_only=is_venue_only,
         notice=notice,
         earliest=earliest(meeting.terms, kind=kind, given=now, holidays=holidays),
         clock=changed_clock(chosen) if query.time else None,
@@ -142,6 +150,15 @@ def why_not_move(tx: Transaction, house: MeetingFacts) -> Finding | None:
         return finding
     settled = out_of_phase(house, Phase.AHEAD) or has_answered(tx, house.terms, house.meeting)
     return settled or _check_is_caller(house, tx.act.person)
+
+
+def _keeps_date(meeting: MeetingFacts, day: str, time: str, which: str = "") -> bool:
+    """Return whether a form gives no date and time, or the meeting's own."""
+    held_at, chosen = meeting.meeting.held_at, chosen_moment(meeting.terms, day, time, which)
+    if isinstance(chosen, Deadline):
+        return chosen.instant == held_at
+    local = held_at.astimezone(ZoneInfo(meeting.terms.time_zone))  # The clocks may repeat the meeting's own time.
+    return (day, time) in {("", ""), (f"{local:%Y-%m-%d}", f"{local:%H:%M}")}
 
 
 def _check_is_caller(meeting: MeetingFacts, person: str) -> Finding | None:
@@ -167,21 +184,23 @@ def _is_later_that_day(meeting: MeetingFacts, chosen: Deadline | Finding, now: d
     return chosen.instant.astimezone(zone).date() == was.astimezone(zone).date()
 
 
-def move_meeting(tx: Transaction, command: MoveMeeting) -> MeetingMoved | Refusal | FieldErrors:
-    """Move a meeting and give fresh notice. It keeps its agenda, apologies, guests and declarations."""
+def move_meeting(tx: Transaction, command: MoveMeeting) -> MeetingMoved | VenueChanged | Refusal | FieldErrors:
+    """Move a meeting and give fresh notice, or change only its venue.
+
+    It keeps its agenda, apologies, guests and declarations.
+    """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = why_not_move(tx, meeting)
+    if _keeps_date(meeting, command.date, command.time, command.which):
+        return _change_only_venue(tx, meeting, command, may_move=finding is None)
     if finding is not None:
         return refuse_at(tx, "meeting-moving", finding, meeting)
     chosen = chosen_moment(meeting.terms, command.date, command.time, command.which)
     place, reason = clean_text(links_typed(command.place)), clean_text(command.reason, lines=True)
     notice_at = _get_notice_time(tx, meeting, chosen)
     errors, consent = _check_new_date(tx, meeting, chosen, notice_at, command.consent)
-    if isinstance(chosen, Deadline) and chosen.instant == meeting.meeting.held_at:
-        unchanged = not_met(meeting.terms, "moved-nowhere", "meeting", held_at=meeting.meeting.held_at.isoformat())
-        errors = {"date": unchanged}
     for name, error in (
         ("place", check_words(place, name="note", limit=PLACE_LIMIT, required=False)),
         ("reason", check_words(reason, name="reason", limit=REASON_LIMIT)),
@@ -198,6 +217,24 @@ def move_meeting(tx: Transaction, command: MoveMeeting) -> MeetingMoved | Refusa
     if command.consent:
         announce_consent(tx, meeting)
     return MeetingMoved(meeting=meeting.meeting.id, was=was.isoformat(), held_at=chosen.instant.isoformat())
+
+
+def _change_only_venue(
+    tx: Transaction, meeting: MeetingFacts, command: MoveMeeting, *, may_move: bool
+) -> VenueChanged | Refusal | FieldErrors:
+    if not may_move and (finding := check_may_change_venue(tx, meeting)) is not None:
+        return refuse_at(tx, "venue", finding, meeting)
+    place, reason = clean_text(links_typed(command.place)), clean_text(command.reason, lines=True)
+    if place in ("", meeting.sitting.place):
+        if may_move:
+            held_at = meeting.meeting.held_at.isoformat()
+            return FieldErrors(errors={"date": not_met(meeting.terms, "moved-nowhere", "meeting", held_at=held_at)})
+        return FieldErrors(errors={"place": Finding(code="venue-unchanged", met=False, reading="entry")})
+    errors = {
+        "place": check_words(place, name="note", limit=PLACE_LIMIT),
+        "reason": check_words(reason, name="reason", limit=REASON_LIMIT, required=False),
+    }
+    return wrong_fields(errors) or change_venue(tx, meeting, place, reason)
 
 
 def _find_standing_consent(tx: Transaction, meeting: MeetingFacts, chosen: Deadline | Finding) -> Finding | None:
@@ -233,6 +270,8 @@ def _apply_move(  # noqa: PLR0917 - the fields of one form
         at=tx.now(),
     )
     had_notice = bool(meeting.sitting.called_by)
+    if place != meeting.sitting.place:
+        redraw_notices(tx, meeting)
     tx.move_meeting(meeting.meeting.id, held_at)
     tx.add_moving(moved)
     meeting = change(
@@ -245,8 +284,7 @@ def _apply_move(  # noqa: PLR0917 - the fields of one form
         take_back_notice(tx, meeting)
     restore_cover_messages(tx, meeting.body, meeting.meeting.id)
     announce_at(tx, "meeting-moved", meeting, move_id, moving=move_id)
-    guests = [invitation.person for invitation in tx.invitations(meeting.meeting.id)]
-    for person in dict.fromkeys((*noticed(tx, meeting), *guests)):
+    for person in list_told_of_changes(tx, meeting):
         tell_at(tx, "meeting-moved", meeting, person, move_id, moving=move_id)
     for item in {invitation.item for invitation in tx.invitations(meeting.meeting.id)}:
         retell_invited(tx, meeting, item)

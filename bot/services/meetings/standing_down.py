@@ -24,7 +24,7 @@ from bot.services.people.at_meeting import (
     retell_at,
     tell_at,
 )
-from bot.services.people.meeting_notices import noticed, show_as_over
+from bot.services.people.meeting_notices import list_told_of_changes, show_as_over
 from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
 from storage.facts import Act, Agreement, Consent, SittingState
@@ -95,8 +95,7 @@ def _cancel_meeting(tx: Transaction, meeting: MeetingFacts, required: tuple[str,
     redraw_questions(tx, meeting)
     retire_past_cover(tx, meeting.body.id, meeting=meeting.meeting.id)
     redraw_item_requests(tx, meeting)
-    guests = (invitation.person for invitation in tx.invitations(meeting.meeting.id))
-    for person in dict.fromkeys((*noticed(tx, meeting), *guests)):
+    for person in list_told_of_changes(tx, meeting):
         tell_at(tx, "meeting-stood-down", meeting, person)
     for seat in required if len(required) > 1 else ():
         if (holder := meeting.holders.get(seat)) is not None:

@@ -18,7 +18,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.short_notice import list_consent_keys
-from storage.facts import SittingState
+from storage.facts import ItemState, SittingState
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
@@ -33,6 +33,23 @@ ASKING = ("meeting-notice", "declare-asked", "invited-to-all")
 def noticed(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
     """Return who gets the notice of a meeting: members, their deputies and the secretariat."""
     return tuple(dict.fromkeys((*list_members_and_deputies(tx, house), *tx.officers(house.body.id, SECRETARIAT))))
+
+
+def list_guests(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return the guests who can be messaged: those for the whole meeting, and those for an item still on its agenda."""
+    invited = [
+        invitation.person
+        for invitation in tx.invitations(meeting.meeting.id)
+        if (item := tx.item(invitation.item)) is not None and item.state is not ItemState.NOT_TAKEN
+    ]
+    guests = dict.fromkeys((*invited, *tx.guests(meeting.meeting.id)))
+    known = tx.people(guests) if guests else {}
+    return tuple(guest for guest in guests if guest in known)
+
+
+def list_told_of_changes(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return who gets a direct message if a meeting's date or venue changes, or it is cancelled."""
+    return tuple(dict.fromkeys((*noticed(tx, meeting), *list_guests(tx, meeting))))
 
 
 def list_members_and_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
@@ -67,17 +84,34 @@ def take_back_notice(tx: Transaction, house: MeetingFacts) -> None:
         retell_at(tx, "meeting-notice", house, person)
 
 
+def redraw_notices(tx: Transaction, meeting: MeetingFacts) -> None:
+    """Refresh every message that says when and where a meeting is."""
+    ident, people = meeting.meeting.id, noticed(tx, meeting)
+    guests, changes = list_guests(tx, meeting), _list_change_keys(tx, meeting)
+    for key in (f"meeting-notice:{ident}", day_before(tx, meeting), *changes):
+        tx.redraw(key=key)
+        for person in dict.fromkeys((*people, *(guests if key in changes else ()))):
+            tx.redraw(key=f"{key}:{person}")
+    for guest in guests:
+        tx.redraw(key=f"invited-to-all:{ident}:{guest}")
+    for invitation in tx.invitations(ident):
+        tx.redraw(key=f"invited:{invitation.item}:{invitation.person}")
+
+
+def _list_change_keys(tx: Transaction, meeting: MeetingFacts) -> list[str]:
+    changes = tx.date_and_venue_changes(meeting.meeting.id)
+    return [f"{'meeting-moved' if move.is_new_date else 'venue-changed'}:{move.id}" for move in changes]
+
+
 def show_as_over(tx: Transaction, house: MeetingFacts) -> None:
     """Refresh the messages that were sent before a meeting, to remove actions that are no longer possible."""
+    redraw_notices(tx, house)
     invited = [
-        f"meeting-notice:{house.meeting.id}",
         f"declare-asked:{house.meeting.id}",
         f"absent-asked:{house.meeting.id}",
         f"chair-absent:{house.meeting.id}",
         f"stand-in-named:{house.meeting.id}",
-        day_before(tx, house),
         *list_consent_keys(tx, house),
-        *(f"meeting-moved:{move.id}" for move in tx.movings(house.meeting.id)),
     ]
     for key in invited:
         tx.redraw(key=key)

@@ -13,6 +13,7 @@ from bot.services.agenda.papers import Papers, papers_of
 from bot.services.meetings.apologies import Absent, arranged, chair_is_covered
 from bot.services.meetings.missing_reports import MissingReport, missing_reports
 from bot.services.meetings.moving import why_not_move
+from bot.services.meetings.venue import check_may_change_venue
 from bot.services.minutes.copies import Copying, copying_of
 from bot.services.minutes.witnessing import CheckWords, check_words
 from bot.services.people.absent_partners import absent_partners
@@ -68,6 +69,8 @@ class Around:
     chair_covered: bool = True
     copying: Copying | None = None
     may_move: bool = False
+    may_change_venue: bool = False
+    venue_changes: tuple[Moving, ...] = ()
     sendings: tuple[Sending, ...] = ()
     """Members' answers on whether they sent the deputies who attended without being named in advance."""
     papers: Papers = field(default_factory=Papers)
@@ -106,8 +109,13 @@ def around(tx: Transaction, house: MeetingFacts, reader: str | None, then: Meeti
     attendance = load_attendance_list(tx, house.meeting.id, house.holders)
     apologies = [seat for seat in attendance.apologies if seat in house.holders]
     coming = mine.intersection(attendance.find_people(PresenceState.EXPECTED))
+    changes = tx.date_and_venue_changes(house.meeting.id)
+    is_own = bool(reader) and tx.act.person == reader
+    may_move = is_own and why_not_move(tx, house) is None
+    is_ahead = house.sitting.state is SittingState.CALLED
     return Around(
-        moved=tx.movings(house.meeting.id),
+        moved=tuple(move for move in changes if move.is_new_date),
+        venue_changes=tuple(move for move in changes if not move.is_new_date),
         silent=silent,
         undeclared=undeclared(tx, house) if house.sitting.state is SittingState.SITTING else (),
         nothing=tuple(dict.fromkeys(entry.seat for entry in tx.nothing_declared(house.meeting.id))),
@@ -126,7 +134,8 @@ def around(tx: Transaction, house: MeetingFacts, reader: str | None, then: Meeti
         partners_away=absent_partners(tx, house),
         check=check_words(tx, house, reader),
         hanging=hanging_on(tx, house.meeting.id, reader) if reader else (),
-        may_move=bool(reader) and tx.act.person == reader and why_not_move(tx, house) is None,
+        may_move=may_move,
+        may_change_venue=may_move or (is_own and is_ahead and check_may_change_venue(tx, house) is None),
     )
 
 

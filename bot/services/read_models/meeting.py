@@ -363,6 +363,7 @@ def named_there(
     yield from (who for row in items for who in (*row.invited, row.item.proposed_by, row.item.left_off_by) if who)
     yield from (entry.report.sent_by for entry in items if entry.report and entry.report.sent_by)
     yield from (entry.item.presenter for entry in items if entry.item.presenter)
+    yield from (change.moved_by for change in beside.venue_changes)
     yield from (interest.declared_by for item in items for interest in item.declared)
     yield from (mandate.person for absent in beside.absent.values() for mandate in absent.mandates)
 

@@ -109,7 +109,7 @@ def build_meeting_entry(tx: Transaction, body: Body, meeting: Meeting) -> Entry:
 def _build_meeting_entries(tx: Transaction, body: Body, meeting: Meeting) -> Iterator[Entry]:
     """Yield the entries for a meeting and its related deadlines. All are cancelled if the meeting is."""
     terms, sitting = tx.terms(body.terms), tx.sitting(meeting.id)
-    movings, versions = tx.movings(meeting.id), tx.versions(body.id)
+    movings, versions = tx.date_and_venue_changes(meeting.id), tx.versions(body.id)
     off = sitting is not None and sitting.state is SittingState.STOOD_DOWN
     changed = [move.at for move in movings]
     changed += [consent.at for consent in tx.agreements(meeting.id) if off and consent.about is Consent.STAND_DOWN]

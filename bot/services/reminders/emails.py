@@ -28,7 +28,10 @@ WELCOME = "welcome"
 TO_OLD_ADDRESS = "address-ended"
 """The one kind that goes to an address that has ended, even if its owner is now in Slack."""
 INVITING = frozenset(
-    {"meeting-notice", "meeting-moved", "meeting-stood-down", "invited-to-all", "agenda", "meeting-tomorrow"}
+    {
+        *("meeting-notice", "meeting-moved", "venue-changed", "meeting-stood-down", "invited-to-all", "agenda"),
+        "meeting-tomorrow",
+    }
 )
 """The kinds that bring a calendar invitation."""
 
@@ -160,7 +163,7 @@ def _find_concerned(tx: Transaction, body: Body, command: ReportTrouble) -> tupl
         case Trouble.NEVER_SIGNED_IN:
             return vote, [p for p in everyone if (address := tx.address_of(p)) and address.proven_at is None]
         case Trouble.NO_SERVER:
-            is_change = message.kind in {"meeting-moved", "meeting-stood-down", "not-ratified"}
+            is_change = message.kind in {"meeting-moved", "venue-changed", "meeting-stood-down", "not-ratified"}
             matter = message.decision or str(message.data.get("meeting", ""))
             return message.key.removesuffix(message.to) if is_change else matter, everyone
 

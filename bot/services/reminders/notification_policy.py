@@ -162,11 +162,14 @@ TABLE: tuple[Told, ...] = (
         ),
     ),
     Told(
-        what="A meeting is called, moved or cancelled",
+        what="A meeting is called, moved or cancelled, or its venue changes",
         who="the channel, members, the secretary and guests",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
-        kinds=("meeting-notice", "meeting-moved", "meeting-stood-down", "invited", "invited-to-all", "short-notice"),
+        kinds=(
+            *("meeting-notice", "meeting-moved", "venue-changed", "meeting-stood-down", "invited", "invited-to-all"),
+            "short-notice",
+        ),
     ),
     Told(
         what="An agenda is sent or updated",

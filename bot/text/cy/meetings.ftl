@@ -83,7 +83,17 @@ dates-late = Yn hwyrach nag y mae eich rheolau’n ei ganiatáu: rhaid cynnal y 
 
 ## Move or cancel a meeting
 
-move-meeting-place = Newidiwch hwn dim ond os yw’r lleoliad wedi newid.
+button-move-meeting = Newid dyddiad neu le
+title-change-venue = Newid y lleoliad
+move-place = Lleoliad
+    .hint = Ystafell neu ddolen ymuno. I newid hwn yn unig, cadwch y dyddiad a’r amser.
+move-reason = Rheswm
+    .hint = Mae ei angen ar gyfer dyddiad neu amser newydd. Bydd pob aelod yn gweld hwn.
+venue-changed-done = Mae’r lleoliad wedi’i newid. Mae’r sianel, yr aelodau ac unrhyw westeion yn cael gwybod.
+    .away = Mae’r lleoliad wedi’i newid. Mae’r aelodau ac unrhyw westeion yn cael gwybod.
+venue-corrected-done = Mae’r lleoliad wedi’i newid. Nid oes neb yn cael gwybod, gan fod dyddiad y cyfarfod wedi mynd heibio.
+headline-venue-changed = Lleoliad wedi newid
+venue-changed-by = { $who } sydd wedi’i newid.
 meeting-moved-done = Mae’r cyfarfod wedi’i symud. Mae’r dyddiad newydd ar ei ffordd i’r sianel, at yr aelodau ac at unrhyw westeion.
     .away = Mae’r cyfarfod wedi’i symud. Mae’r dyddiad newydd ar ei ffordd at yr aelodau ac at unrhyw westeion.
 headline-moved = Cyfarfod wedi’i symud

@@ -82,7 +82,17 @@ dates-late = Later than your rules allow: this meeting is due by { $day }.
 
 ## Move or cancel a meeting
 
-move-meeting-place = Change this only if the venue has changed.
+button-move-meeting = Change date or venue
+title-change-venue = Change venue
+move-place = Venue
+    .hint = A room or a joining link. To change only this, keep the date and time.
+move-reason = Reason
+    .hint = Needed for a new date or time. All members will see this.
+venue-changed-done = Venue changed. The channel, the members and any guests are being told.
+    .away = Venue changed. The members and any guests are being told.
+venue-corrected-done = Venue changed. No one is being told, because the meeting’s date has passed.
+headline-venue-changed = Venue changed
+venue-changed-by = Changed by { $who }.
 meeting-moved-done = Meeting rescheduled. The new date is going to the channel, the members and any guests.
     .away = Meeting rescheduled. The new date is going to the members and any guests.
 headline-moved = Meeting rescheduled

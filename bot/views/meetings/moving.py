@@ -1,9 +1,10 @@
-"""Render the form for moving a meeting to another date, and the message that announces the move."""
+"""Render the form that changes a meeting's date or venue, and the messages that announce each change."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
 from bot.rules.parsing.links import PLACE_LIMIT
 from bot.text import Words, own, own_lines
@@ -31,40 +32,47 @@ Data = Mapping[str, object]
 REASON = 500
 
 
+def offer_change(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Return the button that opens the form, named for what the reader may change."""
+    if not (brief.around.may_move or brief.around.may_change_venue):
+        return []
+    label = words.say("button-move-meeting" if brief.around.may_move else "title-change-venue")
+    return [button("meeting.move", label, brief.meeting.id)]
+
+
 def moving(brief: MovingBrief, words: Words, entered: Mapping[str, str] | None = None) -> Block:
-    """Render the form for moving a meeting: the new date with a check of the notice, the venue and the reason."""
+    """Render the form for a meeting's date, if the user may change that, and its venue, with the reason."""
     if brief.refusal is not None:
         return pages.refusal(brief.refusal, brief.terms, words)
-    typed = entered or {}
+    local = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone))
+    typed = {"date": f"{local:%Y-%m-%d}", "time": f"{local:%H:%M}", "place": brief.place, **(entered or {})}
     day = words.deadline(brief.meeting.held_at, brief.meeting.zone)
+    venue, reason = ("call-place", "stand-down-reason") if brief.is_venue_only else ("move-place", "move-reason")
     blocks = [
         rich(paragraph(words.say("meeting-name", body=own(brief.body.name, 100), date=day), bold=True)),
-        rich(paragraph(words.say("meeting-moved-kept"))),
-        form.day(
-            Field(name="date", label=words.say("call-date"), action="move.date"),
-            entered=typed.get("date", ""),
-            at_once=True,
-        ),
-        *bank_holiday(typed.get("date", ""), brief.terms, words),
-        *_render_notice_check(brief, words),
-        form.clock_time(
-            question("time", "call-time", words, action="move.time"),
-            entered=typed.get("time", ""),
-        ),
-        *clock_change(brief.clock, brief.terms, words, typed),
+        *([] if brief.is_venue_only else _render_date_fields(brief, words, typed)),
         form.typed(
-            Field(name="place", label=words.say("call-place"), hint=words.say("move-meeting-place"), optional=True),
-            entered=typed.get("place", brief.place),
-            most=PLACE_LIMIT,
+            question("place", venue, words, optional=not brief.is_venue_only), entered=typed["place"], most=PLACE_LIMIT
         ),
         form.typed(
-            question("reason", "stand-down-reason", words),
-            entered=typed.get("reason", ""),
-            lines=True,
-            most=REASON,
+            question("reason", reason, words, optional=True), entered=typed.get("reason", ""), lines=True, most=REASON
         ),
     ]
-    return form.sheet("meeting.move", "move-meeting", blocks, words, about=brief.meeting.id)
+    name = "change-venue" if brief.is_venue_only else "move-meeting"
+    return form.sheet("meeting.move", name, blocks, words, about=brief.meeting.id)
+
+
+def _render_date_fields(brief: MovingBrief, words: Words, typed: Mapping[str, str]) -> list[Block]:
+    return [
+        rich(paragraph(words.say("meeting-moved-kept"))),
+        form.day(
+            Field(name="date", label=words.say("call-date"), action="move.date"), entered=typed["date"], at_once=True
+        ),
+        *bank_holiday(typed["date"], brief.terms, words),
+        *_render_notice_check(brief, words),
+        form.clock_time(question("time", "call-time", words, action="move.time"), entered=typed["time"]),
+        *clock_change(brief.clock, brief.terms, words, typed),
+    ]
 
 
 def _render_notice_check(brief: MovingBrief, words: Words) -> list[Block]:
@@ -96,3 +104,15 @@ def moved(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
         lines += [*where(brief, words), *describe_consent(brief, words), words.say("meeting-moved-kept"), reply]
     reason = own_lines(move.reason, REASON)
     return render_message(brief, words, words.say("headline-moved"), lines, buttons, quoted=reason)
+
+
+def render_venue_change(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
+    """Tell the channel, the members and the guests where the meeting now is."""
+    change = next((change for change in brief.around.venue_changes if change.id == text_of(data, "moving")), None)
+    if change is None:
+        return None
+    lines = [*where(brief, words), words.say("venue-changed-by", who=who(brief, change.moved_by))]
+    lines += [] if brief.sitting.state == "called" else [state_of(brief, words)]
+    buttons = [button("agenda.show", words.say("button-agenda"), brief.meeting.id)]
+    reason = own_lines(change.reason, REASON)
+    return render_message(brief, words, words.say("headline-venue-changed"), lines, buttons, quoted=reason)

@@ -41,6 +41,7 @@ from bot.views.meetings.meeting import (
     state_of,
     where,
 )
+from bot.views.meetings.moving import offer_change
 from bot.views.meetings.papers import offer_uploads, papers_buttons, papers_lines
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import presence
@@ -127,8 +128,7 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
         row.insert(0, button("agenda.agree", words.say("button-agree-agenda"), brief.meeting.id))
     if brief.around.mine:
         row.append(nothing_to_declare(brief, words))
-    if brief.around.may_move:
-        row.append(button("meeting.move", words.say("submit-move-meeting"), brief.meeting.id))
+    row += offer_change(brief, words)
     if reader is not None and reader.seats and brief.sitting.state == "called":
         row.append(away_button(brief, words))
     if reader is not None and reader.stands_down and brief.sitting.state == "called":
@@ -177,8 +177,7 @@ def _list_meeting_buttons(brief: MeetingBrief, words: Words, *, is_ahead: bool) 
         buttons.append(button("minutes.show", words.say("title-minutes"), meeting))
     elif brief.reader is not None and brief.reader.may_run and _can_run(brief):
         buttons.append(button("meeting.run", words.say("button-run"), meeting))
-    if brief.around.may_move:
-        buttons.append(button("meeting.move", words.say("submit-move-meeting"), meeting))
+    buttons += offer_change(brief, words)
     return [*buttons, *(coming(brief, words)[1] if is_ahead else [])]
 
 

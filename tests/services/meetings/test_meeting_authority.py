@@ -23,6 +23,7 @@ from bot.services.meetings.attendance import NoteOthers, NoteSelf, note_others, 
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
 from bot.services.meetings.ending_votes import CloseVote, close_vote
+from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.standing_down import StandDown, stand_down
@@ -45,7 +46,7 @@ WHO = {
     **dict.fromkeys(("agenda-item", "presence", "correction"), BELONGING),
     **dict.fromkeys(("beginning", "presiding", "attendance", "item", "minutes-sending", "minutes-approval"), RUNNING),
     **dict.fromkeys(("minutes-noting", "witnessing"), RUNNING),
-    **dict.fromkeys(("action", "confidence"), RUNNING),
+    **dict.fromkeys(("action", "confidence", "venue"), RUNNING),
     **dict.fromkeys(("invitation", "invitation-end"), frozenset({LEAD, PEOPLE["development-manager"]})),
     **dict.fromkeys(("nothing-declared", "view-shared", "short-notice"), frozenset(PEOPLE.values())),
     **dict.fromkeys(("minutes-copying", "minutes-release"), RUNNING),
@@ -130,6 +131,7 @@ async def acts(world, meeting):
         "item-conflict": (declare_on_item, DeclareOnItem, {"item": item, **INTEREST}),
         "item-ruling": (rule_on_item, RuleOnItem, {"conflict": conflict.id, "ruling": Ruling.SPEAK}),
         "short-notice": (answer_short_notice, AnswerShortNotice, {"meeting": meeting, "consents": True}),
+        "venue": (move_meeting, MoveMeeting, {"meeting": meeting, "place": "Library"}),
         "standing-in": (name_stand_in, NameStandIn, {"meeting": meeting, "person": PEOPLE["pharmacy"]}),
         "confidence": (keep_confidential, KeepConfidential, {"item": item, "reason": "Staff"}),
         "beginning": (begin, Begin, {"meeting": meeting}),

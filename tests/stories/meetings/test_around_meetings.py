@@ -25,6 +25,9 @@ async def test_a_meeting_is_moved_and_members_answer_before_it(workspace):
     assert outcome.errors == {}
     moved = await workspace.told(GP, "Meeting rescheduled: ")
     assert "The hall is flooded" in moved["text"]
+    await workspace.slack.command(LEAD, CHANNEL, "/quorate reschedule")
+    assert (await workspace.slack.submit(LEAD, {"place": "The library"})).errors == {}
+    assert "Venue: The library" in (await workspace.told(GP, "Venue changed: "))["text"]
     dm = workspace.slack.dm_channel(GP)
     await workspace.slack.press(GP, dm, moved["ts"], "meeting.come")
     assert "marked as attending" in workspace.slack.messages(dm, GP)[-1]["text"]

@@ -30,6 +30,7 @@ def around(own="Winter pressures", **changes):
     absent = Absent(seat="lead", alternates=("U0ALTERNATE1",), accepted=False, proxy=True, view=True, mandates=mandates)
     default = Around(
         moved=(moved,),
+        venue_changes=(dataclasses.replace(moved, was=HELD),),
         silent=("gp", "dental"),
         undeclared=("gp",),
         nothing=("pharmacy",),

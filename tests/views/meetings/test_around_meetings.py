@@ -39,7 +39,7 @@ def apologies_of(who):
     return dataclasses.replace(presences()[0], person=who, seat="gp", state=PresenceState.APOLOGIES)
 
 
-NEW = ("meeting-moved", "invitation-ended", "guest-by-hand", "declare-asked", "absent-asked", "chair-absent", "view-given", "minutes-released", "copies-refused")  # fmt: skip
+NEW = ("meeting-moved", "venue-changed", "invitation-ended", "guest-by-hand", "declare-asked", "absent-asked", "chair-absent", "view-given", "minutes-released", "copies-refused")  # fmt: skip
 
 
 def views(own):
@@ -56,6 +56,7 @@ def views(own):
     yield "move", moving.moving(move(own), SAY, {"reason": own, "place": own, "date": "2026-12-03", "time": "14:00"})
     yield "move, earliest", moving.moving(move(own, notice=None), SAY)
     yield "move, no notice", moving.moving(move(own, notice=None, earliest=None), SAY)
+    yield "move, venue only", moving.moving(move(own, is_venue_only=True), SAY)
     yield "move, refused", moving.moving(move(own, refusal=NO), SAY)
 
 

@@ -1,0 +1,52 @@
+"""Change a meeting's venue or joining link and tell everyone invited. Its date and its notice stand."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.services.people.at_meeting import announce_at, change, tell_at, unfit_at
+from bot.services.people.meeting_hours import dispersed
+from bot.services.people.meeting_notices import list_told_of_changes, redraw_notices
+from bot.services.record.ratification_meetings import has_answered
+from storage.facts.around_meetings import Moving
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from bot.rules.facts.findings import Finding
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.transaction import Transaction
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VenueChanged:
+    meeting: str
+    held_at: str
+    is_announced: bool
+    """False if the meeting is already over."""
+
+
+def check_may_change_venue(tx: Transaction, meeting: MeetingFacts) -> Finding | None:
+    """Return why the acting user cannot change the venue as an officer, or None."""
+    return unfit_at(tx, "venue", meeting, tx.act.person) or has_answered(tx, meeting.terms, meeting.meeting)
+
+
+def change_venue(tx: Transaction, meeting: MeetingFacts, place: str, reason: str) -> VenueChanged:
+    """Store a venue that has been checked, announce it, and correct the messages that gave the old one."""
+    ident, held_at, now = meeting.meeting.id, meeting.meeting.held_at, tx.now()
+    meeting = change(tx, meeting, place=place, called_at=meeting.sitting.called_at if meeting.stored else now)
+    redraw_notices(tx, meeting)
+    fact = Moving(
+        team=tx.team, id=tx.new_id(), meeting=ident, was=held_at, held=held_at, moved_by=tx.act.person, reason=reason,
+        at=now,
+    )  # fmt: skip
+    tx.add_moving(fact)
+    data = {"meeting": ident, "place": tx.text(place), "reason": tx.text(reason) if reason else None}
+    tx.log(meeting.body.id, "slack:meeting:venue-changed", data)
+    is_announced = dispersed(meeting.terms, meeting.meeting, now) is None
+    if is_announced:
+        announce_at(tx, "venue-changed", meeting, fact.id, moving=fact.id)
+        for person in list_told_of_changes(tx, meeting):
+            tell_at(tx, "venue-changed", meeting, person, fact.id, moving=fact.id)
+    return VenueChanged(meeting=ident, held_at=held_at.isoformat(), is_announced=is_announced)

@@ -1,0 +1,103 @@
+"""The venue or joining link changes by itself: everyone invited is told, and the notice stands."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.services.meetings.guests_invited import InviteGuest, invite_guest
+from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
+from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.reminders.calendar_entries import build_meeting_entry
+from bot.text import words
+from bot.views.meetings import moving as views
+from bot.views.meetings import pages
+from bot.views.messages import AT_MEETINGS
+from tests.services.meeting_world import HELD, LEAD, begun, called, look
+from tests.services.meetings.test_moving import move
+from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
+from tests.views.reading import buttons
+
+SAME = {"date": "2026-12-03", "time": "14:00"}
+
+
+async def change_venue(world, meeting, by=SECRETARY, place="Library", **fields):
+    return await world.do(move_meeting, MoveMeeting, by, meeting=meeting, place=place, **fields)
+
+
+async def list_told(world, kind):
+    return sorted(message["to"] for message in await world.parcels(kind))
+
+
+@pytest.mark.parametrize(("by", "fields"), [(SECRETARY, {}), (LEAD, SAME)])
+async def test_a_new_venue_is_announced_and_does_not_restart_the_notice(world, by, fields):
+    meeting = await called(world)
+    before = await look(world, meeting)
+    world.now = HELD - timedelta(hours=3)
+    await change_venue(world, meeting, by, reason="The hall is flooded", **fields)
+    after = await look(world, meeting)
+    assert (after.sitting.place, after.meeting.held_at, after.notice) == ("Library", HELD, before.notice)
+    assert (after.sitting.called_by, after.sitting.called_at) == (LEAD, before.sitting.called_at)
+    assert await list_told(world, "venue-changed") == sorted(["C0CLUSTER", SECRETARY, *PEOPLE.values()])
+    assert await list_told(world, "meeting-moved") == []
+    assert {message["version"] for message in await world.parcels("meeting-notice")} == {1}
+    assert "Moved from" not in AT_MEETINGS["meeting-notice"](after, {}, words()).text
+    text = AT_MEETINGS["venue-changed"](after, (await world.parcels("venue-changed"))[0]["data"], words()).text
+    assert text.startswith("Venue changed: ")
+    assert "Venue: Library" in text
+    assert "The hall is flooded" in text
+    entry = await world.look(lambda tx: build_meeting_entry(tx, tx.body(world.body), tx.meeting(meeting)))
+    assert (entry.place, entry.sequence, entry.modified) == ("Library", 1, world.now)
+
+
+async def test_the_secretary_gets_the_form_without_the_date_and_the_chair_with_todays_values(world):
+    meeting = await called(world)
+
+    async def read_form(person):
+        form = views.moving(await world.ask(moving, MovingQuery, person, meeting=meeting), words())
+        return {block["block_id"]: block["element"] for block in form["blocks"] if block["type"] == "input"}
+
+    assert list(await read_form(SECRETARY)) == ["place", "reason"]
+    fields = await read_form(LEAD)
+    assert (fields["date"]["initial_date"], fields["time"]["initial_time"]) == ("2026-12-03", "14:00")
+    assert await read_form(PEOPLE["gp"]) == {}
+    for person, is_offered in ((SECRETARY, True), (PEOPLE["gp"], False)):
+        page = pages.agenda(await look(world, meeting, person), words())
+        assert ("meeting.move" in {button["action_id"] for button in buttons(page["blocks"])}) is is_offered
+    world.now = HELD - timedelta(hours=3)
+    assert (await world.ask(moving, MovingQuery, LEAD, meeting=meeting, **SAME)).notice is None
+
+
+async def test_a_venue_is_refused_from_a_member_or_if_it_is_not_new(world):
+    meeting = await called(world)
+    refused(await change_venue(world, meeting, PEOPLE["gp"]), "not-running-it")
+    refused(await change_venue(world, meeting, date="2026-12-10", time="14:00", reason="Snow"), "may-not-call", "5.1")
+    for place in ("", "Town hall"):
+        assert (await change_venue(world, meeting, place=place)).errors["place"].code == "venue-unchanged"
+    assert "place" in (await change_venue(world, meeting, place="x" * 5000)).errors
+    assert await list_told(world, "venue-changed") == []
+
+
+async def test_the_venue_is_fixed_once_the_meeting_starts(world):
+    refused(await change_venue(world, await begun(world)), "meeting-begun")
+
+
+async def test_correcting_the_venue_of_a_past_meeting_tells_no_one(world):
+    meeting = await called(world)
+    world.now = HELD + timedelta(days=2)
+    assert not (await change_venue(world, meeting)).is_announced
+    assert (await look(world, meeting)).sitting.place == "Library"
+    assert await list_told(world, "venue-changed") == []
+
+
+async def test_a_guest_for_the_whole_meeting_hears_of_every_change(world):
+    meeting = await called(world)
+    await world.do(invite_guest, InviteGuest, LEAD, meeting=meeting, person=COLLEAGUE)
+    await world.do(invite_guest, InviteGuest, LEAD, meeting=meeting, name="Ann Rees, Age Cymru")
+    await change_venue(world, meeting)
+    assert [message["version"] for message in await world.parcels("invited-to-all")] == [1]
+    await move(world, meeting)
+    await world.do(stand_down, StandDown, LEAD, meeting=meeting, reason="Snow")
+    for kind in ("venue-changed", "meeting-moved", "meeting-stood-down"):
+        assert set(await list_told(world, kind)) - {"C0CLUSTER", SECRETARY, *PEOPLE.values()} == {COLLEAGUE}
