@@ -39,6 +39,7 @@ from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly
 from bot.services.interests.publication_notices import BodyRequest, send_notices
 from bot.services.meetings.ratification import PromptRatification, prompt_ratification
 from bot.services.record.earlier_rows import Backlog, adopt_batch, end_backlog, list_batches
+from bot.services.reminders.calendar_invitations import UpdateInvitations, update_invitations
 from bot.services.reminders.next_check import Look, LookAt, Looked, find_due_work, record_check, retry_check
 from bot.services.reminders.redrawn_digests import RedrawDigests, redraw_digests
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
@@ -186,8 +187,7 @@ async def _do_due_work(store: Store, act: Act, work: Look) -> bool:
     if work.acting:
         done.append(await _run_step(store, update_cover, BeginMandates(act=act, body=body)))
     done += await _contact_declarers(store, act, work)
-    if work.guests:
-        done.append(await _run_step(store, settle_guests, SettleGuests(act=act, body=body)))
+    done += await _update_invited(store, act, work)
     if work.duties and work.since is not None:
         done.append(await _run_step(store, enter_reminders, EnterReminders(act=act, body=body, since=work.since)))
     if work.meetings and work.since is not None:
@@ -204,6 +204,15 @@ async def _contact_declarers(store: Store, act: Act, work: Look) -> list[bool]:
         done.append(await _run_step(store, ask_yearly, AskYearly(act=act, body=work.body)))
     if work.publication:
         done.append(await _run_step(store, send_notices, BodyRequest(act=act, body=work.body)))
+    return done
+
+
+async def _update_invited(store: Store, act: Act, work: Look) -> list[bool]:
+    done = []
+    if work.guests:
+        done.append(await _run_step(store, settle_guests, SettleGuests(act=act, body=work.body)))
+    if work.invitations:
+        done.append(await _run_step(store, update_invitations, UpdateInvitations(act=act, body=work.body)))
     return done
 
 

@@ -26,6 +26,7 @@ from bot.rules.parsing.addresses import to_sendable
 from bot.services.people.addresses import NamesQuery, read_names
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.meeting import MeetingBrief
+from bot.services.reminders.calendar_invitations import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.emails import (
     EmailQuery,
@@ -61,8 +62,6 @@ if TYPE_CHECKING:
 
 log = structlog.get_logger(__name__)
 
-EMAILED = "email:"
-"""Starts the `sent_channel` of a message that was emailed."""
 LATE_AFTER = timedelta(minutes=15)
 """How long an email about an open vote may fail before the officers are told."""
 

@@ -17,7 +17,7 @@ from bot.delivery.facts import load_message_data
 from bot.delivery.gate import Gate
 from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
 from bot.delivery.mailing import Mail
-from bot.delivery.member_mail import EMAILED, MemberMail, is_first_send
+from bot.delivery.member_mail import MemberMail, is_first_send
 from bot.delivery.rate_limit import CARD_SECONDS, MAX_IN_FLIGHT, PRIORITY_SECONDS, RateLimiter
 from bot.delivery.retries import RetryPolicy
 from bot.delivery.sending import Lease, Sender, TooLateError
@@ -25,6 +25,7 @@ from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, 
 from bot.services.bodies.audience import Audience
 from bot.services.common.files import FILE
 from bot.services.minutes.copies import LETTER
+from bot.services.reminders.calendar_invitations import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.emails import TO_OLD_ADDRESS
 from bot.services.reminders.notices import Way, WayQuery, put_off, way_of

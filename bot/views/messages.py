@@ -100,6 +100,7 @@ AT_MEETINGS: Mapping[str, Render] = {
     "invited": _require_meeting(invitations.invited),
     "invited-to-all": _require_meeting(invitations.invited_to_all),
     "invitation-ended": _require_meeting(invitations.ended),
+    "no-longer-invited": _require_meeting(invitations.render_uninvited),
     "guest-by-hand": _require_meeting(invitations.by_hand),
     "meeting-moved": _require_meeting(moving.moved),
     "venue-changed": _require_meeting(moving.render_venue_change),

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import bindparam, select
 
 from storage import tables as t
+from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
 from storage.facts import Consent, OutboxMessage
 from storage.facts.feeds import Feed
@@ -55,7 +56,23 @@ _o = outbox.TABLE.c
 _SELECT_PENDING = Prepared(
     select(_o.id).where(_o.team == bindparam("team"), _o.key == bindparam("key"), _o.state == outbox.PENDING)
 )
+_SELECT_SUMMARIES = Prepared(
+    select(_o.key, _o.kind, _o.to, _o.data, _o.sent_channel, _o.state)
+    .where(_o.team == bindparam("team"), _o.body == bindparam("body"), among(_o.to, "people"), among(_o.kind, "kinds"))
+    .order_by(_o.number)
+)
 _SELECT_ANY_FEED = Prepared(select(*FEEDS.columns).where(_f.id == bindparam("feed")))
+
+
+class MessageSummary(NamedTuple):
+    """An outbox message. `is_waiting` means that it is queued and has never been sent."""
+
+    key: str
+    kind: str
+    to: str
+    data: Mapping[str, object]
+    sent_channel: str
+    is_waiting: bool
 
 
 def feed_of(link: DbConnection, feed: str) -> Feed | None:
@@ -110,6 +127,15 @@ class FeedQueries(MeetingDetailQueries):
     def parcel(self, key: str) -> OutboxMessage | None:
         """Return the outbox message with this key, whether or not it has been sent."""
         return find_message(self._link, self.team, key)
+
+    def summarise_messages(self, body: str, people: Collection[str], kinds: Collection[str]) -> list[MessageSummary]:
+        """Return a body's outbox messages of some kinds to some people, in the order in which they were queued."""
+        wanted = {"people": listed(people), "kinds": listed(sorted(kinds))}
+        rows = self._link.rows(_SELECT_SUMMARIES, team=self.team, body=body, **wanted)
+        return [
+            MessageSummary(key, kind, to, data, channel, state in ("pending", "taken") and not channel)
+            for key, kind, to, data, channel, state in rows
+        ]
 
     def meetings_ever(self, body: str, after: datetime | None = None) -> tuple[Meeting, ...]:
         """Return a body's meetings, including cancelled ones, earliest first. `after` limits them to later meetings."""

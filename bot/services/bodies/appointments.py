@@ -289,7 +289,7 @@ def tell_appointed(tx: Transaction, body: Body, terms: Terms, one: Appointment, 
     notify_about_body(tx, "appointed", body, one.person, about, data={**data, **waits})
     by_email = (profile := tx.person(one.person)) is not None and profile.kind is PersonKind.OUTSIDE
     notify_channel(tx, "members-changed", body, about, {**data, "ended": False, "by_email": by_email})
-    if seated:
+    if not data["coming"]:
         tell_newcomer(tx, body, one.person)
     request_address_checks(tx, body.id)
 

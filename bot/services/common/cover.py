@@ -121,6 +121,11 @@ def list_asked_deputies(tx: Transaction, body: str) -> list[tuple[str, str]]:
     return [(mandate.seat, mandate.person) for mandate in tx.mandates(body, MandateKind.ALTERNATE)]
 
 
+def list_deputies_ever(tx: Transaction, body: str) -> set[str]:
+    """Return everyone who has been asked to deputise, whatever became of it."""
+    return {mandate.person for mandate in tx.mandates_ever(body) if mandate.kind is MandateKind.ALTERNATE}
+
+
 def is_current(tx: Transaction, mandate: Mandate) -> bool:
     """Return whether cover is accepted and not over, and its member is in post. It may still lie ahead."""
     if mandate.state is not OfferState.ACCEPTED or tx.holders(mandate.body).get(mandate.seat) != mandate.given_by:

@@ -28,7 +28,7 @@ from bot.services.meetings.consent import announce_consent, check_reported_conse
 from bot.services.meetings.missing_reports import MissingReport, missing_reports
 from bot.services.people.at_meeting import announce_at, change, days_off, first_met, load_meeting, tell_at
 from bot.services.people.in_body import bodies_for
-from bot.services.people.meeting_notices import noticed
+from bot.services.people.meeting_notices import noticed, send_notices_to_appointee
 from bot.services.people.short_notice import map_members
 from bot.services.petitions.meeting_requests import answer_with, asked_for
 from bot.services.petitions.single_requests import grant_requests, lock_requests
@@ -234,15 +234,8 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
 
 
 def tell_newcomer(tx: Transaction, body: Body, person: str) -> None:
-    """Send a new member the notice of each upcoming meeting that has already been called."""
-    for meeting in tx.meetings(body.id, after=tx.now()):
-        facts = load_meeting(tx, meeting.id, lock=False)
-        if facts is None or not facts.sitting.called_by:
-            continue
-        if moved := tx.movings(meeting.id):
-            tell_at(tx, "meeting-moved", facts, person, moved[-1].id, moving=moved[-1].id)
-        else:
-            tell_at(tx, "meeting-notice", facts, person)
+    """Send someone who has just been appointed the notice of each meeting that has already been called."""
+    send_notices_to_appointee(tx, body.id, person)
 
 
 def wrong_date(terms: Terms, kind: str, held: Deadline | Finding, now: datetime) -> dict[str, Finding]:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.decision.in_person import find_needed_in_person
 from bot.services.common.crowds import told_alone
+from bot.services.common.outside_copies import list_outside
 from bot.services.people.at_meeting import (
     list_meeting_deputies,
     load_meeting,
@@ -21,6 +22,8 @@ from bot.services.people.short_notice import list_consent_keys
 from storage.facts import ItemState, SittingState
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Body
     from storage.transaction import Transaction
@@ -57,18 +60,45 @@ def list_members_and_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[s
     return tuple(dict.fromkeys((*told_alone(members(meeting)), *list_meeting_deputies(tx, meeting))))
 
 
+def list_invited(tx: Transaction, meeting: MeetingFacts) -> frozenset[str]:
+    """Return everyone who is invited to a meeting, whether they hear of it directly or in the channel."""
+    attendees = tx.attendees(meeting.body.id).values()
+    return frozenset({*members(meeting), *attendees, *list_told_of_changes(tx, meeting)})
+
+
 def send_missed_notices(tx: Transaction, body: str, deputy: str) -> None:
     """Send a new deputy the notice and agenda of each meeting that has been called and that they hear about."""
+    for meeting in _list_called(tx, body):
+        if deputy in list_meeting_deputies(tx, meeting):
+            tell_at(tx, "meeting-notice", meeting, deputy)
+            _send_agenda(tx, meeting, deputy)
+
+
+def send_notices_to_appointee(tx: Transaction, body: str, person: str) -> None:
+    """Send someone who has just been appointed what others in their role were sent about each called meeting."""
+    for meeting in _list_called(tx, body):
+        is_member, is_emailed = person in members(meeting), person in list_outside(tx, body)
+        if not (is_member or is_emailed or person in tx.officers(body, SECRETARIAT)):
+            continue
+        if moved := tx.movings(meeting.meeting.id):
+            tell_at(tx, "meeting-moved", meeting, person, moved[-1].id, moving=moved[-1].id)
+        else:
+            tell_at(tx, "meeting-notice", meeting, person)
+        if is_emailed or (is_member and any(item.confidential is not None for item in tx.items(meeting.meeting.id))):
+            _send_agenda(tx, meeting, person)
+
+
+def _list_called(tx: Transaction, body: str) -> Iterator[MeetingFacts]:
     for upcoming in tx.meetings(body, after=tx.now()):
         sitting = tx.sitting(upcoming.id)
-        if sitting is None or not sitting.called_by or sitting.state is not SittingState.CALLED:
-            continue
-        meeting = load_meeting(tx, upcoming.id, lock=False)
-        if meeting is None or deputy not in list_meeting_deputies(tx, meeting):
-            continue
-        tell_at(tx, "meeting-notice", meeting, deputy)
-        if (posted_at := sitting.papers_sent_at or sitting.agenda_agreed_at) is not None:
-            tell_at(tx, "agenda", meeting, deputy, f"{upcoming.id}:{posted_at.isoformat()}")
+        is_called = sitting is not None and sitting.called_by and sitting.state is SittingState.CALLED
+        if is_called and (meeting := load_meeting(tx, upcoming.id, lock=False)) is not None:
+            yield meeting
+
+
+def _send_agenda(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
+    if (posted_at := meeting.sitting.papers_sent_at or meeting.sitting.agenda_agreed_at) is not None:
+        tell_at(tx, "agenda", meeting, person, f"{meeting.meeting.id}:{posted_at.isoformat()}")
 
 
 def day_before(tx: Transaction, house: MeetingFacts) -> str:

@@ -13,7 +13,7 @@ from bot.services.bodies.holders import today
 from bot.services.common.outside_copies import list_outside, select_outside
 from bot.services.people.in_body import bodies_of, has_part
 from bot.services.people.places import in_charge, tell_those_in_charge
-from bot.services.reminders.calendar_entries import build_meeting_entry
+from bot.services.reminders.calendar_invitations import build_invitation
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -27,13 +27,6 @@ if TYPE_CHECKING:
 WELCOME = "welcome"
 TO_OLD_ADDRESS = "address-ended"
 """The one kind that goes to an address that has ended, even if its owner is now in Slack."""
-INVITING = frozenset(
-    {
-        *("meeting-notice", "meeting-moved", "venue-changed", "meeting-stood-down", "invited-to-all", "agenda"),
-        "meeting-tomorrow",
-    }
-)
-"""The kinds that bring a calendar invitation."""
 
 
 class Trouble(StrEnum):
@@ -88,9 +81,6 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
     chairs, secretaries = in_charge(tx, body.id, tx.terms(body.terms)) if body else (frozenset(), frozenset())
     officers = tx.people(sorted(secretaries - {message.to} or chairs - {message.to}))
     replies = tx.contacts(body.id, REPLIES) if body else ()
-    meeting = tx.meeting(str(message.data["meeting"])) if message.kind in INVITING else None
-    if message.kind == "appointed" and message.data.get("meeting"):  # A new member is told of the next meeting.
-        meeting = next(iter(tx.meetings(message.body, after=tx.now())), None)
     bodies = [message.body] if message.body else [other.id for other in tx.bodies()]
     return Envelope(
         address=address,
@@ -99,7 +89,7 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
         has_secretary=bool(secretaries - {message.to}),
         can_open=not address.ended_at and any(has_part(tx, ident, message.to) for ident in bodies),
         reply_to=max(replies, key=lambda contact: contact.entered_at).email if replies else "",
-        meeting=build_meeting_entry(tx, body, meeting) if body and meeting else None,
+        meeting=build_invitation(tx, body, message) if body else None,
         needs_welcome=not is_old and body is not None and tx.posted_at(f"{WELCOME}:{address.id}:{message.to}") is None,
         due_at=tx.posted_at(message.key) or tx.now(),
     )

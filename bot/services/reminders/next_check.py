@@ -35,6 +35,7 @@ from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.checkpoints import check_daily, next_check
 from bot.services.record.ratification_meetings import compute_follow_up_time
 from bot.services.record.urgency import compute_last_call
+from bot.services.reminders.calendar_invitations import has_outdated_invitations
 from bot.services.reminders.redrawn_digests import told_changes
 from bot.services.reminders.reminders import owed_now, reminders_coming
 from bot.services.reminders.tomorrow import mornings_before
@@ -118,6 +119,8 @@ class Look:
     """Tell members that interests of theirs will be published."""
     quorums: tuple[str, ...] = ()
     """Votes whose warnings about the quorum may need sending or updating."""
+    invitations: bool = False
+    """Cancel or renew emailed calendar invitations."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -155,6 +158,7 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
         ties=tuple(decision.id for decision in tx.unsettled(body.id) if is_tie_due(tx, decision, now)),
         publication=bool(list_unnotified(tx, body)),
         quorums=tuple(decision.id for decision in open_decisions if needs_quorum_check(tx, decision)),
+        invitations=has_outdated_invitations(tx, body.id),
         early=early,
         remind=tuple(
             decision.id

@@ -172,6 +172,13 @@ TABLE: tuple[Told, ...] = (
         ),
     ),
     Told(
+        what="You are no longer invited to a meeting",
+        who="you, if you were emailed a calendar invitation",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("no-longer-invited",),
+    ),
+    Told(
         what="An agenda is sent or updated",
         who="the channel and every member",
         when=AT_ONCE,

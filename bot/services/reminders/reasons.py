@@ -100,7 +100,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
         ("meeting-moved", "view-given", "duty-said", "report-came", "report-answered", "matter-marked"),
         (ACTED, "meeting"),
     ),
-    **dict.fromkeys(("invited", "invited-to-all", "invitation-ended"), (ACTED, "attendance")),
+    **dict.fromkeys(("invited", "invited-to-all", "invitation-ended", "no-longer-invited"), (ACTED, "attendance")),
     "guest-by-hand": (TROUBLE, "attendance"),
     "file": (ACTED, ""),
     "files-barred": (TROUBLE, ""),

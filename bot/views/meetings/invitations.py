@@ -115,6 +115,11 @@ def invited_to_all(brief: MeetingBrief, data: Data, words: Words) -> Message:
     return render_message(brief, words, headline, lines, _list_guest_buttons(brief, words))
 
 
+def render_uninvited(brief: MeetingBrief, _data: Data, words: Words) -> Message:
+    """Render the email that takes a meeting out of someone's calendar."""
+    return render_message(brief, words, words.say("headline-uninvited"), [words.say("uninvited-calendar")])
+
+
 def _list_guest_buttons(brief: MeetingBrief, words: Words) -> list[Block]:
     agenda = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
     return [agenda, *offer_uploads(brief, words), *coming(brief, words)[1]]
