@@ -176,6 +176,10 @@ class AgendaItem:
     """That motion's cost, as typed."""
     uploads: str = ""
     """The IDs of its uploaded papers, separated by spaces."""
+    link_dates: str | None = None
+    """When each line of `papers` was added, in ISO format and separated by spaces. A hyphen means unknown."""
+    papers_withdrawn: str | None = None
+    """The time of each withdrawal of a paper after the agenda was sent, in ISO format and separated by spaces."""
 
     @property
     def titles(self) -> tuple[str, ...]:

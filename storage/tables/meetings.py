@@ -85,6 +85,8 @@ class AgendaItems(Row, table=True):
     motion_text: str | None = column(Text(), nullable=True)
     motion_cost: str | None = column(Text(), nullable=True)
     uploads: str = Field(default="", sa_column=Column(String(), nullable=False, server_default=text("''")))
+    link_dates: str | None = None
+    papers_withdrawn: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),

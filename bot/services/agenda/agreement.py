@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
-from bot.services.people.at_meeting import change, redraw_agenda, retell_at, tell_at
+from bot.services.people.at_meeting import change, redraw_agenda, redraw_papers_offer, retell_at, tell_at
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Consent, ItemKind, ItemState
 
@@ -24,6 +24,7 @@ def ask_setters(tx: Transaction, house: MeetingFacts, about: str) -> None:
 
     While one late item awaits their answer, all later ones share a single message, which is updated.
     """
+    redraw_papers_offer(tx, house)
     for person in setters(house):
         ask_setter(tx, house, about, person)
 

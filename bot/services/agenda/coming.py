@@ -15,6 +15,7 @@ from bot.services.agenda.from_below import answer_below, take_from_below
 from bot.services.agenda.invitations import carry_invitations, retell_invited
 from bot.services.agenda.items import enter_item, is_automatic, is_withdrawn, lies_ahead, names_matters
 from bot.services.agenda.leftovers import CARRIED, take_off
+from bot.services.agenda.paper_dates import date_links
 from bot.services.agenda.reporting import awaits_ratification, plan_noting, plan_ratification
 from bot.services.agenda.schedule import Schedule
 from bot.services.agenda.unfinished import plan_matter
@@ -153,6 +154,7 @@ def _add_item(tx: Transaction, meeting: MeetingFacts, move: Move) -> AgendaItem 
             words=source.words,
             papers=source.papers,
             uploads=source.uploads,
+            link_dates=source.link_dates,
             decision=source.decision,
             confidential=source.confidential,
             matter=source.matter,
@@ -211,7 +213,8 @@ def _enter_minutes(tx: Transaction, meeting: MeetingFacts, earlier: Meeting, now
     for item in unsettled(tx.items(meeting.meeting.id)):
         if item.standing == StandingItem.MATTERS_ARISING and not item.title and item.confidential is None:
             papers = "\n".join(filter(None, (papers, item.papers)))
-            tx.update_item(item.id, kind=kind, standing="", decision=earlier.id, papers=papers)
+            dates = date_links(papers, [item], None)
+            tx.update_item(item.id, kind=kind, standing="", decision=earlier.id, papers=papers, link_dates=dates)
             return
     enter_item(tx, meeting, now, title="", papers=papers, kind=kind, decision=earlier.id, automatic=True)
 

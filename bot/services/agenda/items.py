@@ -10,6 +10,7 @@ from bot.rules.facts.findings import Finding, Result
 from bot.rules.parsing.lists import lines_typed
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.order import place_item
+from bot.services.agenda.paper_dates import date_links
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Phase
 from bot.services.common.visibility import WITHHELD
@@ -117,6 +118,7 @@ class ItemDetails(TypedDict, total=False):
     standing: str
     former_titles: str | None
     uploads: str
+    link_dates: str | None
 
 
 def enter_item(
@@ -142,6 +144,7 @@ def enter_item(
     """
     about = tx.decision(decision) if decision else None
     items, item_id = tx.items(house.meeting.id), tx.new_id()
+    details.setdefault("link_dates", None if automatic else date_links(papers, (), now))
     item = AgendaItem(
         team=house.meeting.team,
         id=item_id,

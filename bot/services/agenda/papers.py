@@ -6,27 +6,27 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.calendar.duties import from_meeting
-from bot.rules.days.local_times import day_of
+from bot.rules.days.local_times import day_of, ends
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import LINK_LIMIT, PAPERS_LIMIT, link_typed
 from bot.services.agenda.items import lies_ahead
+from bot.services.agenda.paper_changes import find_papers_deadline, replace_links
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.people.at_meeting import (
     change,
-    days_off,
+    find_first_agenda_post,
     load_meeting,
     out_of_phase,
     post_agenda,
-    redraw_agenda,
     refuse_at,
     roles_at,
     unfit_at,
 )
 from bot.services.people.confidence import item_told
+from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, ItemKind
 from storage.queries.inbox import service_result
@@ -86,6 +86,18 @@ class Papers:
     late: int = 0
     mine: tuple[str, ...] = ()
     sends: bool = False
+    due_at: datetime | None = None
+    """The end of the day `due`."""
+    circulated_at: datetime | None = None
+    """When the papers were sent or, failing that, when the agenda first was."""
+    over_at: datetime | None = None
+    """When the meeting must have ended. A paper that is added afterwards is only being filed."""
+
+    def is_late(self, added_at: datetime) -> bool:
+        """Return whether a paper missed both the sending and any deadline. `late` covers those sent together."""
+        if self.circulated_at is None or added_at <= self.circulated_at:
+            return False
+        return (self.due_at is None or added_at >= self.due_at) and (self.over_at is None or added_at <= self.over_at)
 
 
 def load_item_for_papers(tx: Transaction, ident: str) -> tuple[MeetingFacts, AgendaItem] | Refusal:
@@ -116,9 +128,8 @@ def add_paper(tx: Transaction, command: AddPaper) -> PaperAdded | Refusal | Fiel
     if (error := wrong_fields(errors)) is not None:
         return error
 
-    tx.update_item(item.id, papers=papers)
     tx.log(meeting.body.id, "slack:agenda:paper-added", {"item": item.id, "paper": tx.text(f"{title}: {link}")})
-    redraw_agenda(tx, meeting)
+    replace_links(tx, meeting, item, papers)
     return PaperAdded(item=item.id, meeting=meeting.meeting.id)
 
 
@@ -167,14 +178,16 @@ def send_papers(tx: Transaction, command: SendPapers) -> PapersSent | Refusal:
 def papers_of(tx: Transaction, house: MeetingFacts, reader: str | None) -> Papers:
     """Return the deadline and status of a meeting's papers, and what the reader can do about them."""
     zone, held_at = ZoneInfo(house.terms.time_zone), house.meeting.held_at
-    dues = from_meeting(house.terms, day_of(held_at, zone), days_off(house.terms, held_at), kind=house.meeting.kind)
-    due = next((duty for duty in dues if duty.name == "papers"), None)
+    due = find_papers_deadline(house)
     sent = house.sitting.papers_sent_at
     can_go = sent is None and house.sitting.agenda_agreed_at is not None and out_of_phase(house, Phase.AHEAD) is None
     return Papers(
         due=None if due is None else due.on,
         clause="" if due is None else due.clause,
         sent_at=sent,
+        due_at=None if due is None else ends(due.on, zone),
+        circulated_at=sent or find_first_agenda_post(house),
+        over_at=held_at + TOGETHER,
         late=0 if due is None or sent is None else max(0, (day_of(sent, zone) - due.on).days),
         mine=tuple(
             item.id for item in tx.items(house.meeting.id) if reader and _can_add_paper(tx, house, item, reader)

@@ -9,6 +9,7 @@ from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.facts.findings import Result
 from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
 from bot.services.agenda.leftovers import CARRIED, last_tried
+from bot.services.agenda.paper_dates import date_links
 from bot.services.record.dispute_stage import ended_dispute, goes_to_dispute
 from bot.services.record.outcomes import A_WORD, SETTLED, UNDECIDED, ended, list_motions, opened_again
 from bot.services.record.rules_input import load_facts
@@ -168,10 +169,12 @@ def _find_ended_dispute(tx: Transaction, history: Sequence[AgendaItem]) -> list[
 def _combine_items(tx: Transaction, items: Sequence[AgendaItem]) -> AgendaItem:
     """Return one item for all of a matter's unfinished items at a meeting, losing none of their text or papers."""
     last_voted = next((item for item in reversed(items) if list_motions(tx, item)), items[-1])
+    papers = "\n".join(dict.fromkeys(line for item in items for line in item.papers.splitlines()))
     return replace(
         last_voted,
         words="\n".join(dict.fromkeys(item.words for item in items if item.words)),
-        papers="\n".join(dict.fromkeys(line for item in items for line in item.papers.splitlines())),
+        papers=papers,
+        link_dates=date_links(papers, items, None),
         uploads=" ".join(dict.fromkeys(ident for item in items for ident in item.uploads.split())),
         confidential=next((item.confidential for item in items if item.confidential is not None), None),
     )

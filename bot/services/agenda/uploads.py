@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.items import is_withdrawn
+from bot.services.agenda.paper_changes import note_paper_change
 from bot.services.agenda.papers import PaperAdded, load_item_for_papers
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.people.at_meeting import redraw_agenda
 from bot.services.people.confidence import can_read_shared_paper
 from storage.facts import Act
 from storage.facts.uploads import Upload
@@ -63,7 +63,7 @@ def upload_paper(tx: Transaction, command: UploadPaper) -> PaperAdded | Refusal 
     tx.update_item(item.id, uploads=f"{item.uploads} {upload.id}".strip())
     data = {"item": item.id, "upload": upload.id, "title": upload.mark, "form": upload.ending}
     tx.log(item.body, "slack:agenda:paper-uploaded", {**data, "sha256": hashlib.sha256(command.data).hexdigest()})
-    redraw_agenda(tx, meeting)
+    note_paper_change(tx, meeting, item)
     return PaperAdded(item=item.id, meeting=item.meeting)
 
 
@@ -76,7 +76,7 @@ def remove_paper(tx: Transaction, command: RemovePaper) -> PaperAdded | Refusal:
         return GONE
     detach_upload(tx, item, upload)
     tx.log(item.body, "slack:agenda:paper-removed", {"item": item.id, "upload": upload.id})
-    redraw_agenda(tx, meeting)
+    note_paper_change(tx, meeting, item, withdrawn=1)
     return PaperAdded(item=item.id, meeting=item.meeting)
 
 

@@ -7,11 +7,12 @@ from typing import TYPE_CHECKING
 
 from bot.papers.kept import said_in, unpacked
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.agenda.paper_changes import note_paper_change
 from bot.services.agenda.uploads import GONE, can_read_upload, detach_upload, list_items_with
 from bot.services.bodies.erasure import WordsErased, check_authority
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.at_meeting import load_meeting, redraw_agenda
+from bot.services.people.at_meeting import load_meeting
 from storage.facts import Act
 from storage.proof.matching import Phrase
 
@@ -58,7 +59,7 @@ def erase_paper(tx: Transaction, command: ErasePaper) -> WordsErased | FieldErro
 
     for item in list_items_with(tx, upload):
         if (meeting := load_meeting(tx, item.meeting)) is not None:
-            redraw_agenda(tx, meeting)
+            note_paper_change(tx, meeting, tx.item(item.id) or item, withdrawn=1)
         detach_upload(tx, tx.item(item.id) or item, upload)
     for tree in tx.agendas_issued_since(upload):
         if (stored := tx.text_of(tree)) is not None and title.is_in(said_in(unpacked(stored))):

@@ -14,6 +14,7 @@ from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import is_automatic, is_late, lies_ahead, matters_of, names_matters
 from bot.services.agenda.leftovers import CARRIED
 from bot.services.agenda.order import is_listed, list_part, move_within_part
+from bot.services.agenda.paper_changes import replace_links
 from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
@@ -148,6 +149,8 @@ def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | Fi
         tx.update_item(item.id, **details)
         logged = {**details, **({"papers": tx.text(str(details["papers"]))} if details.get("papers") else {})}
         tx.log(item.body, "slack:agenda:item-edited", {"item": item.id, **logged})
+    if "papers" in details:
+        replace_links(tx, meeting, item, str(details["papers"]))
     waits = title is not None and rename(tx, meeting, item, title, links)
     if is_changed or details or title is not None:
         note_edit(tx, meeting)

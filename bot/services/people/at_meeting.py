@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import named_until
@@ -25,13 +25,15 @@ from storage.facts import DecisionState, ItemState, Mandate, MandateKind, PlaceK
 
 if TYPE_CHECKING:
     from collections.abc import Container, Mapping
-    from datetime import date, datetime
+    from datetime import date
 
     from bot.rules.terms.parts import Terms
     from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
 JUST_AFTER = timedelta(microseconds=1)
+PAPERS_CHANGED = "papers-changed"
+"""The kind of message that offers to tell members that the papers have changed."""
 
 
 def load_meeting(tx: Transaction, meeting: str, *, lock: bool = True) -> MeetingFacts | None:
@@ -216,6 +218,7 @@ def post_agenda(
     """
     about = f"{house.meeting.id}:{at.isoformat()}"
     posts = " ".join(dict.fromkeys((*_list_agenda_posts(house), at.isoformat())))
+    redraw_papers_offer(tx, house)
     change(tx, house, agenda_posts=posts, agenda_edited_at=None)
     data = {"update": True} if is_update else {"with_papers": True} if with_papers else {}
     announce_at(tx, "agenda", house, about, **data)
@@ -227,11 +230,27 @@ def post_agenda(
 
 def redraw_agenda(tx: Transaction, house: MeetingFacts) -> None:
     """Render every posting of the agenda again, so that none still shows an item that is now confidential."""
+    redraw_papers_offer(tx, house)
     for posted_at in _list_agenda_posts(house):
         key = f"agenda:{house.meeting.id}:{posted_at}"
         tx.redraw(key=key)
         for person in (*members(house), *list_meeting_deputies(tx, house)):
             tx.redraw(key=f"{key}:{person}")
+
+
+def name_papers_offer(meeting: MeetingFacts) -> str:
+    """Return the key part of the offer to tell members about papers. There is one after each posting of the agenda."""
+    return f"{meeting.meeting.id}:{len((meeting.sitting.agenda_posts or '').split())}"
+
+
+def redraw_papers_offer(tx: Transaction, meeting: MeetingFacts) -> None:
+    if meeting.sitting.agenda_edited_at is not None:
+        for person in dict.fromkeys((*members(meeting), *tx.officers(meeting.body.id, SECRETARIAT))):
+            tx.redraw(key=f"{PAPERS_CHANGED}:{name_papers_offer(meeting)}:{person}")
+
+
+def find_first_agenda_post(meeting: MeetingFacts) -> datetime | None:
+    return min(map(datetime.fromisoformat, _list_agenda_posts(meeting)), default=None)
 
 
 def _list_agenda_posts(meeting: MeetingFacts) -> list[str]:

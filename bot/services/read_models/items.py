@@ -151,6 +151,8 @@ class ItemBrief:
     """A correction to those minutes was accepted."""
     is_delegated: bool = False
     """The decision to note was taken under terms that let the secretary take urgent decisions."""
+    uploaded_at: tuple[datetime, ...] = ()
+    """When each of its uploaded papers was added."""
 
     @property
     def answer(self) -> Ratification | None:
@@ -260,6 +262,7 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
             unnamed=not_in_notice(house, item) if item.kind is ItemKind.MATTER else None,
             asks=received[item.id].asks.value if item.id in received else "",
             report=received.get(item.id),
+            uploaded_at=tuple(upload.added_at for upload in map(tx.upload, item.uploads.split()) if upload),
             **_describe_recusals(tx, house, item),
         )
         for item in tx.items(house.meeting.id)

@@ -138,8 +138,7 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
     if body is None or last_check is None:
         return None
     read_ahead(tx, (body,))
-    now, act = tx.now(), query.act
-    size, since = last_check
+    now, act, (size, since) = tx.now(), query.act, last_check
     open_decisions = tx.decisions(body=body.id, state=DecisionState.OPEN, limit=OPEN_LIMIT)
     duties = owed_now(tx, body, now)
     reminders, digest_changes = reminders_coming(tx, body, duties, since, now), told_changes(tx, body, duties, now)

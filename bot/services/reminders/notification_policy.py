@@ -186,6 +186,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("agenda", "declare-asked"),
     ),
     Told(
+        what="A paper is added or withdrawn after the papers were sent",
+        who="the person who changed it, if they can send an update; otherwise the secretary",
+        when="at once, and not again until an update is sent",
+        weight=Weight.ALWAYS,
+        kinds=("papers-changed",),
+    ),
+    Told(
         what="A meeting is coming up",
         who="the secretary, and members who have not sent apologies or are still waiting for cover",
         when="at 8am on the working day before",

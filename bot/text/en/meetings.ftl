@@ -196,6 +196,18 @@ confidential-ended = The item is not confidential. Anyone who can see the agenda
 paper-title = Title of the paper
 paper-link = Link
 paper-added-done = Paper added.
+paper-added-late = Added late, on { $day }
+papers-added-late = { $count ->
+    [one] 1 paper was added late, on { $day }.
+   *[other] { $count } papers were added late, on { $day }.
+ }
+papers-withdrawn = { $count ->
+    [one] 1 paper was withdrawn on { $day }.
+   *[other] { $count } papers were withdrawn on { $day }.
+ }
+headline-papers-changed = Papers changed
+papers-not-told = Members haven’t been told. Send an update to tell them.
+headline-papers-told = Members have the updated agenda
 papers-none = No paper yet: { $items }
 papers-wait = Papers can be sent once the agenda is agreed.
 papers-late = The agenda and papers were sent { $days ->

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PAPERS_LIMIT
+from bot.services.agenda.paper_dates import list_links
 from bot.text import Words, linked, own, own_lines, person, strong
 from bot.views.components.blocks import (
     Block,
@@ -33,7 +34,7 @@ from bot.views.meetings.items import (
     with_guests,
 )
 from bot.views.meetings.meeting import heading, list_preparations, render_buttons, render_message
-from bot.views.meetings.papers import count_uploads, offer_uploads, papers_lines
+from bot.views.meetings.papers import count_uploads, describe_added, describe_changes, offer_uploads, papers_lines
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import who
 
@@ -90,7 +91,8 @@ def agenda_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
             first=line,
             second=words.say("item-late", who=who(brief, find_proposer(one) or one.item.proposed_by)),
         )
-    return f"{line}\n{_describe_papers(one, words)}" if one.item.papers else line
+    links = [_describe_papers(one, words)] if one.item.papers else []
+    return "\n".join([line, *links, *describe_changes(one, brief, words)])
 
 
 def describe_item(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
@@ -113,12 +115,24 @@ def _describe_papers(entry: ItemBrief, words: Words) -> str:
     return words.say("item-papers", papers=linked(own_lines(entry.item.papers, PAPERS_LIMIT)))
 
 
+def _describe_dated_papers(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """List an item's links, each with its date."""
+    lines = [
+        join_facts(
+            linked(own(line, PAPERS_LIMIT)),
+            describe_added(added_at, brief, words) if added_at else "",
+        )
+        for line, added_at in list_links(entry.item)
+    ]
+    return words.say("item-papers", papers="\n".join(lines))
+
+
 def details(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
     """Return the lines below an item's title: its summary, papers, guests and who added it late."""
     lines = [_summarise(one, words)] if one.item.words else []
     if one.item.papers:
-        lines.append(_describe_papers(one, words))
-    lines += count_uploads(one, words)
+        lines.append(_describe_dated_papers(one, brief, words))
+    lines += [*count_uploads(one, words), *describe_changes(one, brief, words)]
     if one.invited:
         lines.append(words.say("item-invited", names=words.listing([who(brief, guest) for guest in one.invited])))
     return (

@@ -42,7 +42,7 @@ from bot.views.meetings.meeting import (
     where,
 )
 from bot.views.meetings.moving import offer_change
-from bot.views.meetings.papers import offer_uploads, papers_buttons, papers_lines
+from bot.views.meetings.papers import offer_update, offer_uploads, papers_buttons, papers_lines
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import presence
 
@@ -122,7 +122,7 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     if reader is not None and reader.edits_agenda:
         row.insert(0, button("agenda.edit", words.say("button-home-edit-agenda"), brief.meeting.id))
     row += [*offer_uploads(brief, words), *invite(brief, words), *mark(brief, words)]
-    row += papers_buttons(brief, words)
+    row += [*papers_buttons(brief, words), *offer_update(brief, words)]
     unset = not brief.agenda_waits and needs_agreement(brief)
     if reader is not None and _has_business(brief) and (reader.sets_agenda or (unset and _may_agree(brief))):
         row.insert(0, button("agenda.agree", words.say("button-agree-agenda"), brief.meeting.id))

@@ -10,9 +10,10 @@ from bot.text import own, plainly, strong
 from bot.views.components import form
 from bot.views.components.blocks import OPTIONS, Block, actions, asking_first, button, context, row_button, section
 from bot.views.components.form import question
+from bot.views.decisions.layout import join_facts
 from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import which
-from bot.views.meetings.papers import TITLE
+from bot.views.meetings.papers import TITLE, describe_added, offer_update
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -30,7 +31,7 @@ def render_papers(brief: MeetingBrief, papers: Sequence[ItemPaper], words: Words
         label = words.say("button-pack-part-one" if brief.part_two else "button-pack")
         both = button("papers.pack-both", words.say("button-pack-both-parts"), brief.meeting.id)
         first = button("papers.pack", label, brief.meeting.id)
-        blocks.append(actions("pack", first, both if brief.has_part_two else None))
+        blocks.append(actions("pack", first, both if brief.has_part_two else None, *offer_update(brief, words)))
     for entry in brief.items:
         if under_item := [paper for paper in papers if paper.item == entry.item.id]:
             blocks.append(section(strong(item_title(entry, words))))
@@ -42,7 +43,8 @@ def render_papers(brief: MeetingBrief, papers: Sequence[ItemPaper], words: Words
 
 def _render_paper(brief: MeetingBrief, paper: ItemPaper, words: Words) -> list[Block]:
     title, value = own(paper.upload.title, TITLE), f"{brief.meeting.id} {paper.item} {paper.upload.id}"
-    lines = [title, _describe_file(paper.upload, words), "" if paper.is_open else words.say("upload-confidential")]
+    facts = join_facts(_describe_file(paper.upload, words), describe_added(paper.upload.added_at, brief, words))
+    lines = [title, facts, "" if paper.is_open else words.say("upload-confidential")]
     download = row_button("papers.get", "button-file", value, title, words)
     if paper.item not in brief.around.papers.mine:
         return [section(*lines, accessory=download)]

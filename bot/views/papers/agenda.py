@@ -9,9 +9,11 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Para, Run, Table
 from bot.rules.parsing.links import get_host
+from bot.services.agenda.paper_dates import list_links
 from bot.services.read_models.report import ReportBrief
 from bot.text import own, person
 from bot.views.meetings.items import find_proposer, item_title, list_summary
+from bot.views.meetings.papers import describe_added, describe_withdrawals
 from bot.views.papers.head import also_here, by_name, list_time_and_venue, paper_of
 from bot.views.papers.minute_actions import build_action_table
 from bot.views.papers.minutes import add_part_two
@@ -21,6 +23,7 @@ from bot.views.papers.stored_minutes import current_minutes
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
+    from datetime import datetime
 
     from bot.papers.paper import Paper, Part, Runs
     from bot.services.read_models.agenda_papers import Enclosure
@@ -102,8 +105,8 @@ def _build(brief: MeetingBrief, kind: str, enclosures: dict[str, Paper], uploade
         parts += _build_pack(brief.part_one, brief, enclosures, uploaded, words)
         private += _build_pack(readable, brief, enclosures, uploaded, words)
     else:
-        parts += _list_linked_papers(brief.part_one, uploaded, words)
-        private += _list_linked_papers(readable, uploaded, words)
+        parts += _list_linked_papers(brief.part_one, brief, uploaded, words)
+        private += _list_linked_papers(readable, brief, uploaded, words)
     paper = paper_of(brief, kind, _describe_status(brief, words), parts, words)
     return add_part_two(paper, [_as_subsection(part) for part in private], brief, words)
 
@@ -206,7 +209,7 @@ def _build_pack(
     parts += [
         *details,
         _make_heading("papers", words),
-        _list_papers(items, enclosures, uploaded, words, has_parts=bool(brief.part_two)),
+        _list_papers(items, brief, enclosures, uploaded, words),
     ]
     for number, entry in items:
         if (paper := enclosures.get(entry.item.id)) is not None:
@@ -247,22 +250,30 @@ def _build_item_details(number: int, entry: ItemBrief, words: Words, *, is_enclo
 
 
 def _list_papers(
-    items: Numbered, enclosures: dict[str, Paper], uploaded: Uploaded, words: Words, *, has_parts: bool
+    items: Numbered, brief: MeetingBrief, enclosures: dict[str, Paper], uploaded: Uploaded, words: Words
 ) -> Part:
-    """List each item's papers. The title of one that is kept elsewhere is a link to it."""
+    """List each item's dated papers and withdrawals. A paper that is kept elsewhere is linked."""
+
+    def add_date(name: Runs, added_at: datetime | None) -> Runs:
+        return (*name, *runs(f" ({describe_added(added_at, brief, words)})", words)) if added_at else name
+
     rows: list[tuple[Runs, ...]] = []
     for number, entry in items:
         papers: list[Runs] = []
         if (enclosed := enclosures.get(entry.item.id)) is not None:
             papers.append(runs(words.say("agenda-enclosed", title=enclosed.title), words))
-        papers += [_name_upload(upload, uploaded, words) for upload in uploaded.list_for(entry)]
+        papers += [
+            add_date(_name_upload(upload, uploaded, words), upload.added_at) for upload in uploaded.list_for(entry)
+        ]
+        dates = {index: added_at for index, (_, added_at) in enumerate(list_links(entry.item), 1)}
         linked = papers_of("\n".join((entry.item.papers, (entry.about.papers or "") if entry.about else "")))
         for index, (title, link) in enumerate(linked, 1):
             name = title or words.say("agenda-untitled-paper", number=f"{number}.{index}", site=get_host(link))
-            papers.append((Run(words=name, link=link),))
+            papers.append(add_date((Run(words=name, link=link),), dates.get(index)))
+        papers += [runs(line, words) for line in describe_withdrawals(entry, brief, words)]
         rows += [(runs(str(number), words), runs(item_title(entry, words), words), paper) for paper in papers]
     if not rows:
-        return _make_sentence("agenda-no-papers-in-part" if has_parts else "paper-papers-none", words)
+        return _make_sentence("agenda-no-papers-in-part" if brief.part_two else "paper-papers-none", words)
     heads = tuple(words.say(f"column-{name}") for name in ("number", "item", "paper"))
     return Table(about=words.say("paper-papers-about"), columns=heads, widths=(8, 46, 46), rows=tuple(rows))
 
@@ -275,9 +286,9 @@ def _name_upload(upload: Upload, uploaded: Uploaded, words: Words) -> Runs:
     return tuple(replace(run, link=uploaded.link) for run in runs(name, words))
 
 
-def _list_linked_papers(items: Numbered, uploaded: Uploaded, words: Words) -> list[Part]:
+def _list_linked_papers(items: Numbered, brief: MeetingBrief, uploaded: Uploaded, words: Words) -> list[Part]:
     """Return the agenda's section on papers, if there are any."""
-    papers = _list_papers(items, {}, uploaded, words, has_parts=False)
+    papers = _list_papers(items, brief, {}, uploaded, words)
     return [_make_heading("papers", words), papers] if isinstance(papers, Table) else []
 
 

@@ -13,7 +13,7 @@ from bot.papers import Bullets, Heading, Para, Run
 from bot.text import body_words, own
 from bot.views.decisions.funding import list_balances
 from bot.views.meetings.items import item_title
-from bot.views.meetings.papers import papers_lines
+from bot.views.meetings.papers import describe_changes, papers_lines
 from bot.views.papers.corrected import corrections, list_redrafts
 from bot.views.papers.head import also_here, by_name, describe_moment, list_time_and_venue, paper_of
 from bot.views.papers.in_short import in_short
@@ -169,6 +169,7 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
         parts += describe_interests(number, item, brief, words) if declared_at is None else []
         sentences = [*recall_interests(item, declared_at, brief, words), *_describe_people(item, brief, words)]
         parts += _make_paragraphs([" ".join(sentences)] if sentences else [], words)
+    parts += _make_paragraphs(describe_changes(item, brief, words, in_full=True), words)
     parts += [Para(runs=typed(item.item.note, words))] if item.item.note else []
     parts += [*_list_views(item.item.id, brief, words), *list_results(item, brief, words)]
     parts += list_action_lines(item.item.id, brief, words)

@@ -1,0 +1,16 @@
+"""Record when an item's links were added and its papers withdrawn. Earlier links stay undated."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0095"
+down_revision = "0093"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    for name in ("link_dates", "papers_withdrawn"):
+        op.add_column("agendaitems", sa.Column(name, sa.String(), nullable=True))
