@@ -6,7 +6,7 @@ import sqlalchemy as sa
 from alembic import op
 
 revision = "0095"
-down_revision = "0093"
+down_revision = "0094"
 branch_labels = None
 depends_on = None
 
