@@ -32,6 +32,7 @@ from bot.views.meetings import (
     tomorrow,
 )
 from bot.views.meetings.confidences import redact_for_notification
+from bot.views.meetings.papers import render_papers_changed
 from bot.views.minutes import actions as points
 from bot.views.minutes import copy_forms, corrections, drafted, letters
 from bot.views.papers import files
@@ -96,12 +97,15 @@ AT_MEETINGS: Mapping[str, Render] = {
     "alternate-confirmed": _require_meeting(alternate_confirmations.confirmed),
     "agenda": _require_meeting(agenda.agenda),
     "agenda-asked": _require_meeting(agenda.agenda_asked),
+    "papers-changed": _require_meeting(render_papers_changed),
     "item-left-out": _require_meeting(agenda.item_left_out),
     "invited": _require_meeting(invitations.invited),
     "invited-to-all": _require_meeting(invitations.invited_to_all),
     "invitation-ended": _require_meeting(invitations.ended),
+    "no-longer-invited": _require_meeting(invitations.render_uninvited),
     "guest-by-hand": _require_meeting(invitations.by_hand),
     "meeting-moved": _require_meeting(moving.moved),
+    "venue-changed": _require_meeting(moving.render_venue_change),
     "meeting-tomorrow": _require_meeting(tomorrow.tomorrow),
     "declare-asked": _require_meeting(declarations.declare_asked),
     "absent-asked": _require_meeting(apologies.absent_asked),

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.decision.in_person import find_needed_in_person
 from bot.services.common.crowds import told_alone
+from bot.services.common.outside_copies import list_outside
 from bot.services.people.at_meeting import (
     list_meeting_deputies,
     load_meeting,
@@ -18,9 +19,11 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.short_notice import list_consent_keys
-from storage.facts import SittingState
+from storage.facts import ItemState, SittingState
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Body
     from storage.transaction import Transaction
@@ -35,23 +38,67 @@ def noticed(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
     return tuple(dict.fromkeys((*list_members_and_deputies(tx, house), *tx.officers(house.body.id, SECRETARIAT))))
 
 
+def list_guests(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return the guests who can be messaged: those for the whole meeting, and those for an item still on its agenda."""
+    invited = [
+        invitation.person
+        for invitation in tx.invitations(meeting.meeting.id)
+        if (item := tx.item(invitation.item)) is not None and item.state is not ItemState.NOT_TAKEN
+    ]
+    guests = dict.fromkeys((*invited, *tx.guests(meeting.meeting.id)))
+    known = tx.people(guests) if guests else {}
+    return tuple(guest for guest in guests if guest in known)
+
+
+def list_told_of_changes(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return who gets a direct message if a meeting's date or venue changes, or it is cancelled."""
+    return tuple(dict.fromkeys((*noticed(tx, meeting), *list_guests(tx, meeting))))
+
+
 def list_members_and_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
     """Return the members and deputies who get direct messages. A very large committee's members use the channel."""
     return tuple(dict.fromkeys((*told_alone(members(meeting)), *list_meeting_deputies(tx, meeting))))
 
 
+def list_invited(tx: Transaction, meeting: MeetingFacts) -> frozenset[str]:
+    """Return everyone who is invited to a meeting, whether they hear of it directly or in the channel."""
+    attendees = tx.attendees(meeting.body.id).values()
+    return frozenset({*members(meeting), *attendees, *list_told_of_changes(tx, meeting)})
+
+
 def send_missed_notices(tx: Transaction, body: str, deputy: str) -> None:
     """Send a new deputy the notice and agenda of each meeting that has been called and that they hear about."""
+    for meeting in _list_called(tx, body):
+        if deputy in list_meeting_deputies(tx, meeting):
+            tell_at(tx, "meeting-notice", meeting, deputy)
+            _send_agenda(tx, meeting, deputy)
+
+
+def send_notices_to_appointee(tx: Transaction, body: str, person: str) -> None:
+    """Send someone who has just been appointed what others in their role were sent about each called meeting."""
+    for meeting in _list_called(tx, body):
+        is_member, is_emailed = person in members(meeting), person in list_outside(tx, body)
+        if not (is_member or is_emailed or person in tx.officers(body, SECRETARIAT)):
+            continue
+        if moved := tx.movings(meeting.meeting.id):
+            tell_at(tx, "meeting-moved", meeting, person, moved[-1].id, moving=moved[-1].id)
+        else:
+            tell_at(tx, "meeting-notice", meeting, person)
+        if is_emailed or (is_member and any(item.confidential is not None for item in tx.items(meeting.meeting.id))):
+            _send_agenda(tx, meeting, person)
+
+
+def _list_called(tx: Transaction, body: str) -> Iterator[MeetingFacts]:
     for upcoming in tx.meetings(body, after=tx.now()):
         sitting = tx.sitting(upcoming.id)
-        if sitting is None or not sitting.called_by or sitting.state is not SittingState.CALLED:
-            continue
-        meeting = load_meeting(tx, upcoming.id, lock=False)
-        if meeting is None or deputy not in list_meeting_deputies(tx, meeting):
-            continue
-        tell_at(tx, "meeting-notice", meeting, deputy)
-        if (posted_at := sitting.papers_sent_at or sitting.agenda_agreed_at) is not None:
-            tell_at(tx, "agenda", meeting, deputy, f"{upcoming.id}:{posted_at.isoformat()}")
+        is_called = sitting is not None and sitting.called_by and sitting.state is SittingState.CALLED
+        if is_called and (meeting := load_meeting(tx, upcoming.id, lock=False)) is not None:
+            yield meeting
+
+
+def _send_agenda(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
+    if (posted_at := meeting.sitting.papers_sent_at or meeting.sitting.agenda_agreed_at) is not None:
+        tell_at(tx, "agenda", meeting, person, f"{meeting.meeting.id}:{posted_at.isoformat()}")
 
 
 def day_before(tx: Transaction, house: MeetingFacts) -> str:
@@ -67,17 +114,34 @@ def take_back_notice(tx: Transaction, house: MeetingFacts) -> None:
         retell_at(tx, "meeting-notice", house, person)
 
 
+def redraw_notices(tx: Transaction, meeting: MeetingFacts) -> None:
+    """Refresh every message that says when and where a meeting is."""
+    ident, people = meeting.meeting.id, noticed(tx, meeting)
+    guests, changes = list_guests(tx, meeting), _list_change_keys(tx, meeting)
+    for key in (f"meeting-notice:{ident}", day_before(tx, meeting), *changes):
+        tx.redraw(key=key)
+        for person in dict.fromkeys((*people, *(guests if key in changes else ()))):
+            tx.redraw(key=f"{key}:{person}")
+    for guest in guests:
+        tx.redraw(key=f"invited-to-all:{ident}:{guest}")
+    for invitation in tx.invitations(ident):
+        tx.redraw(key=f"invited:{invitation.item}:{invitation.person}")
+
+
+def _list_change_keys(tx: Transaction, meeting: MeetingFacts) -> list[str]:
+    changes = tx.date_and_venue_changes(meeting.meeting.id)
+    return [f"{'meeting-moved' if move.is_new_date else 'venue-changed'}:{move.id}" for move in changes]
+
+
 def show_as_over(tx: Transaction, house: MeetingFacts) -> None:
     """Refresh the messages that were sent before a meeting, to remove actions that are no longer possible."""
+    redraw_notices(tx, house)
     invited = [
-        f"meeting-notice:{house.meeting.id}",
         f"declare-asked:{house.meeting.id}",
         f"absent-asked:{house.meeting.id}",
         f"chair-absent:{house.meeting.id}",
         f"stand-in-named:{house.meeting.id}",
-        day_before(tx, house),
         *list_consent_keys(tx, house),
-        *(f"meeting-moved:{move.id}" for move in tx.movings(house.meeting.id)),
     ]
     for key in invited:
         tx.redraw(key=key)

@@ -162,11 +162,21 @@ TABLE: tuple[Told, ...] = (
         ),
     ),
     Told(
-        what="A meeting is called, moved or cancelled",
+        what="A meeting is called, moved or cancelled, or its venue changes",
         who="the channel, members, the secretary and guests",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
-        kinds=("meeting-notice", "meeting-moved", "meeting-stood-down", "invited", "invited-to-all", "short-notice"),
+        kinds=(
+            *("meeting-notice", "meeting-moved", "venue-changed", "meeting-stood-down", "invited", "invited-to-all"),
+            "short-notice",
+        ),
+    ),
+    Told(
+        what="You are no longer invited to a meeting",
+        who="you, if you were emailed a calendar invitation",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("no-longer-invited",),
     ),
     Told(
         what="An agenda is sent or updated",
@@ -174,6 +184,13 @@ TABLE: tuple[Told, ...] = (
         when=AT_ONCE,
         weight=Weight.ASKS,
         kinds=("agenda", "declare-asked"),
+    ),
+    Told(
+        what="A paper is added or withdrawn after the papers were sent",
+        who="the person who changed it, if they can send an update; otherwise the secretary",
+        when="at once, and not again until an update is sent",
+        weight=Weight.ALWAYS,
+        kinds=("papers-changed",),
     ),
     Told(
         what="A meeting is coming up",

@@ -83,7 +83,19 @@ dates-late = Later than your rules allow: this meeting is due by { $day }.
 
 ## Move or cancel a meeting
 
-move-meeting-place = Change this only if the venue has changed.
+button-move-meeting = Change date or venue
+title-change-venue = Change venue
+move-place = Venue
+    .hint = A room or a joining link. To change only this, keep the date and time.
+move-reason = Reason
+    .hint = Needed for a new date or time. All members will see this.
+venue-changed-done = Venue changed. The channel, the members and any guests are being told.
+    .away = Venue changed. The members and any guests are being told.
+venue-corrected-done = Venue changed. No one is being told, because the meeting’s date has passed.
+headline-uninvited = You’re no longer invited
+uninvited-calendar = The meeting can be removed from your calendar.
+headline-venue-changed = Venue changed
+venue-changed-by = Changed by { $who }.
 meeting-moved-done = Meeting rescheduled. The new date is going to the channel, the members and any guests.
     .away = Meeting rescheduled. The new date is going to the members and any guests.
 headline-moved = Meeting rescheduled
@@ -185,6 +197,18 @@ confidential-ended = The item is not confidential. Anyone who can see the agenda
 paper-title = Title of the paper
 paper-link = Link
 paper-added-done = Paper added.
+paper-added-late = Added late, on { $day }
+papers-added-late = { $count ->
+    [one] 1 paper was added late, on { $day }.
+   *[other] { $count } papers were added late, on { $day }.
+ }
+papers-withdrawn = { $count ->
+    [one] 1 paper was withdrawn on { $day }.
+   *[other] { $count } papers were withdrawn on { $day }.
+ }
+headline-papers-changed = Papers changed
+papers-not-told = Members haven’t been told. Send an update to tell them.
+headline-papers-told = Members have the updated agenda
 papers-none = No paper yet: { $items }
 papers-wait = Papers can be sent once the agenda is agreed.
 papers-late = The agenda and papers were sent { $days ->
