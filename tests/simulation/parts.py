@@ -376,6 +376,8 @@ class Parts:
             case "DeclareConflict" | "DeclareOnItem":
                 about = getattr(command, "item", "") or command.decision
                 self._interests[reply.conflict] = Interest(about, command.act.person, reply.seat)
+            case "RecordInterest":
+                self._interests[reply.conflict] = Interest(command.item, command.person, reply.seat, reply.ruling or "")
             case "RuleOnConflict" | "RuleOnItem" | "ChangeRuling" if command.conflict in self._interests:
                 self._interests[command.conflict].ruling = command.ruling.value
             case "RuleOnConflict" | "RuleOnItem" | "ChangeRuling" if command.ruling.value != "withdraw":

@@ -27,10 +27,18 @@ async def submit_interest(desk: HandlerContext, tap: Interaction) -> Answer:
         ruling=Ruling(tap.entered("ruling")) if tap.entered("ruling") else None,
     )
     result = await desk.run(record_interest, command)
-    asked = result.asked if isinstance(result, InterestRecorded) else None
-    if asked is None or asked == tap.act.person:
-        return await respond_to_meeting_form(desk, tap, result, "console-interest-done")
-    return await respond_to_meeting_form(desk, tap, result, "console-interest-done.waiting", who=person(asked))
+    if not isinstance(result, InterestRecorded):
+        return await respond_to_meeting_form(desk, tap, result, "")
+    key = _choose_confirmation(result, tap.act.person)
+    return await respond_to_meeting_form(desk, tap, result, key, who=person(result.asked or command.person))
+
+
+def _choose_confirmation(result: InterestRecorded, recorder: str) -> str:
+    if result.asked not in (None, recorder):
+        return "console-interest-done.waiting"
+    if result.is_after_decision:
+        return "console-interest-done.late"
+    return "console-interest-done.again" if result.was_declared else "console-interest-done"
 
 
 async def choose_declarer(desk: HandlerContext, tap: Interaction) -> Answer:

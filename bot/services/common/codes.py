@@ -45,6 +45,8 @@ OUT_OF_THE_RECORD: Mapping[str, str] = {
 
 AT_MEETINGS: Mapping[str, str] = {
     "supporter-not-there": "The proposer, seconder or declaring member is absent or cannot take part in the item.",
+    "supporter-twice": "The proposer was also named as a seconder.",
+    "interest-recorded-already": "The member has an interest in the item, whose ruling the actor can't record.",
     "what-happened-unsaid": "Where members decide for themselves, a recorded interest must say what the member did.",
     "declares-in-person": "Where members decide for themselves, only the member can make this declaration now.",
     "not-to-preside": "The terms do not let this seat take the chair in the Chair's absence. Facts: seat.",

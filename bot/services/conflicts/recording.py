@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -15,9 +16,11 @@ from bot.services.decisions.matter_interests import record_ruling
 from bot.services.matters.interests import has_interest
 from bot.services.people.at_meeting import unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import Presiding, choose_ruler
 from bot.services.people.ruling_requests import describe_item_request
-from storage.facts import Act, DecisionState, ItemConflict
+from bot.services.record.outcomes import list_motions
+from storage.facts import Act, DecisionState, InError, ItemConflict
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
@@ -40,12 +43,20 @@ class InterestRecorded:
     """If `ruling` is None, `asked` has been asked to rule, and is None if no one can."""
 
     conflict: str
+    seat: str
     ruling: Ruling | None
     asked: str | None = None
+    was_declared: bool = False
+    """The member already had an interest in the item, so only its ruling was recorded."""
+    is_after_decision: bool = False
+    """The ruling bars the member, but a motion under the item had been decided and keeps its count."""
 
 
 def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorded | Refusal | FieldErrors:
-    """Record the interest in the member's name, and the ruling in the name of the person who rules. Both are told."""
+    """Record the interest in the member's name, and the ruling in the name of the person who rules. Both are told.
+
+    If the member already has an interest in the item, this adds its ruling, or corrects one that was recorded.
+    """
     subject = load_item(tx, command.item)
     if subject is None or is_item_hidden(tx, command.item, tx.act.person):
         return refuse_unknown("no-such-meeting-here")
@@ -53,20 +64,46 @@ def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorde
         return subject.refuse("conflict", finding)
     if errors := _check_fields(subject, command):
         return FieldErrors(errors=errors)
-    entry = read_entry(subject, command.person, command.kind, command.nature)
-    if not isinstance(entry, ItemConflict):
-        return entry
-    is_own_choice = subject.terms.conflicts.members_decide
-    member = Presiding(person=command.person, as_what="member")
-    ruler = member if is_own_choice else choose_ruler(subject.load_occasion(), entry)
-    if command.ruling is not None and ruler.person and _can_record_ruling(tx, subject, entry, command.ruling, ruler):
-        _store_with_ruling(tx, subject, entry, command.ruling, ruler.person)
-        return InterestRecorded(conflict=entry.id, ruling=command.ruling)
-    if is_own_choice:
-        return FieldErrors(errors={"member": Finding(code="declares-in-person", met=False, reading="entry")})
-    store_for_ruling(tx, subject, entry)
+    new = read_entry(subject, command.person, command.kind, command.nature)
+    if not isinstance(new, ItemConflict):
+        return new
+    earlier, ruling = _find_earlier(subject, command.person), command.ruling
+    entry = earlier or new
+    ruler = _choose_ruler(subject, entry, ruling)
+    if ruling is None or ruler is None or not _can_record_ruling(tx, subject, entry, ruling, ruler):
+        return _leave_for_ruling(tx, subject, new, has_earlier=earlier is not None)
+    if earlier is None:
+        subject.store(entry, Presiding(person=ruler))
+    _store_ruling(tx, subject, entry, ruling, ruler)
+    is_late = ruling.recuses and any(motion.outcome for motion in list_motions(tx, subject.record))
+    return InterestRecorded(
+        conflict=entry.id, seat=entry.seat, ruling=ruling, was_declared=earlier is not None, is_after_decision=is_late
+    )
+
+
+def _find_earlier(subject: ItemSubject, person: str) -> ItemConflict | None:
+    own = (entry for entry in subject.list_entries() if entry.declared_by == person and entry.raised_by is None)
+    return next((entry for entry in own if entry.in_error is not InError.AGREED), None)
+
+
+def _choose_ruler(subject: ItemSubject, entry: ItemConflict, ruling: Ruling | None) -> str | None:
+    """Return in whose name to record the ruling. If no officer could rule, a member who stood back chose to."""
+    if subject.terms.conflicts.members_decide:
+        return entry.declared_by
+    ruler = choose_ruler(subject.load_occasion(), entry)
+    stood_back = ruler.as_what == SECRETARIAT and ruling is not None and ruling.recuses
+    return entry.declared_by if stood_back else ruler.person
+
+
+def _leave_for_ruling(
+    tx: Transaction, subject: ItemSubject, entry: ItemConflict, *, has_earlier: bool
+) -> InterestRecorded | FieldErrors:
+    if has_earlier or subject.terms.conflicts.members_decide:
+        code = "interest-recorded-already" if has_earlier else "declares-in-person"
+        return FieldErrors(errors={"member": Finding(code=code, met=False, reading="entry")})
+    declaration = store_for_ruling(tx, subject, entry)
     subject.tell_recorded(entry)
-    return InterestRecorded(conflict=entry.id, ruling=None, asked=ruler.person)
+    return InterestRecorded(conflict=entry.id, seat=entry.seat, ruling=None, asked=declaration.ruler.person)
 
 
 def _check_fields(subject: ItemSubject, command: RecordInterest) -> dict[str, Finding]:
@@ -78,17 +115,27 @@ def _check_fields(subject: ItemSubject, command: RecordInterest) -> dict[str, Fi
     return {}
 
 
-def _can_record_ruling(
-    tx: Transaction, subject: ItemSubject, entry: ItemConflict, ruling: Ruling, ruler: Presiding
-) -> bool:
-    """Return False if the ruling must come from the ruler: the actor has an interest too, or it would void a vote."""
+def _can_record_ruling(tx: Transaction, subject: ItemSubject, entry: ItemConflict, ruling: Ruling, ruler: str) -> bool:
+    """Return whether the actor's word is enough for a ruling.
+
+    It is not if they have an interest too, or if it would void a vote or replace a ruling that was given in Quorate.
+    """
     person, matter = tx.act.person, subject.record.matter
-    if person == ruler.person:
+    if entry.in_error is InError.ASKED or (entry.ruling is not None and not _was_ruling_recorded(tx, entry)):
+        return False
+    if person == ruler:
         return True
     if person == entry.declared_by or has_interest(tx, matter, person):
         return False
     open_votes = (vote.id for vote in tx.matter_decisions(matter) if vote.state is DecisionState.OPEN)
     return not ruling.recuses or not any(_has_voted(tx, vote, entry) for vote in open_votes)
+
+
+def _was_ruling_recorded(tx: Transaction, entry: ItemConflict) -> bool:
+    """Return whether an entry's latest ruling came from this form. Only the audit log keeps that."""
+    events = (json.loads(event.bytes)["data"] for event in tx.entries_of(entry.body, "slack:item-conflict:ruled"))
+    rulings = [data for data in events if data["conflict"] == entry.id]
+    return bool(rulings) and "by" in rulings[-1]
 
 
 def _has_voted(tx: Transaction, vote: str, entry: ItemConflict) -> bool:
@@ -97,12 +144,11 @@ def _has_voted(tx: Transaction, vote: str, entry: ItemConflict) -> bool:
     return any(seat == entry.seat or person == entry.declared_by for seat, person in (*ballots, *proxies))
 
 
-def _store_with_ruling(tx: Transaction, subject: ItemSubject, entry: ItemConflict, ruling: Ruling, ruler: str) -> None:
-    subject.store(entry, Presiding(person=ruler))
+def _store_ruling(tx: Transaction, subject: ItemSubject, entry: ItemConflict, ruling: Ruling, ruler: str) -> None:
     subject.apply_ruling(entry, ruling, ruler)
     record_ruling(tx, subject.record, entry, ruling, by=ruler)
     entry = replace(entry, ruling=ruling, ruled_by=ruler)
     subject.tell_recorded(entry)
     if ruler not in (tx.act.person, entry.declared_by):
         data = describe_item_request(tx, subject.meeting, subject.record, entry, ruler) | {"recorded_by": tx.act.person}
-        notify_about_body(tx, "item-ruling", subject.meeting.body, ruler, entry.id, data=data)
+        notify_about_body(tx, "item-ruling", subject.meeting.body, ruler, f"{entry.id}:{tx.new_id()}", data=data)

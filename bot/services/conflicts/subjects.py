@@ -227,7 +227,8 @@ class ItemSubject:
             return
         data = describe_interest(self.meeting, self.record, entry) | {"title": called_item(self.record)}
         data |= {"recorded_by": self.tx.act.person, "can_withdraw": True}
-        notify_about_body(self.tx, "item-ruled", self.meeting.body, entry.declared_by, entry.id, data=data)
+        key = f"{entry.id}:{self.tx.new_id()}"
+        notify_about_body(self.tx, "item-ruled", self.meeting.body, entry.declared_by, key, data=data)
 
     def tell_abstention(self, entry: ItemConflict, *, over: bool = False) -> None:
         tell_abstention(self.tx, self.meeting.body, self.terms, entry, called_item(self.record), over=over)

@@ -350,6 +350,8 @@ def _check_supporters(
     for name, named in (("proposed_by", people[:1]), ("seconded_by", people[1:])):
         if not seat_of.keys() >= set(named):
             return {name: Finding(code="supporter-not-there", met=False, reading="entry")}
+    if rule is None and people[0] in people[1:]:
+        return {"seconded_by": Finding(code="supporter-twice", met=False, reading="entry")}
     vacant = [seat for seat in terms.seat_ids if meeting.holders.get(seat) is None]
     finding = None if rule is None else enough_ask(terms, rule, [seat_of[person] for person in people], vacant)
     return {} if finding is None or finding.met else {"seconded_by": finding}

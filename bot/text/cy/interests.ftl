@@ -98,6 +98,7 @@ interest-recorded = Mae { $who } wedi cofnodi eich bod wedi datgan buddiant.
         [none] Ni chofnodwyd dyfarniad gydag ef.
        *[withdraw] Cofnodwyd eich bod yn gadael yr ystafell ar gyfer yr eitem hon.
     }
+    .wrong = Os yw hyn yn anghywir a’r eitem ar ben, gofynnwch am gywiriad i’r cofnodion drafft.
 title-change-ruling = Newid dyfarniad
 submit-change-ruling = Newid dyfarniad
 change-ruling-choose = Dewiswch y dyfarniad newydd.

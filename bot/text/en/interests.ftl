@@ -92,6 +92,7 @@ interest-recorded = { $who } recorded that you declared an interest.
         [none] No ruling was recorded with it.
        *[withdraw] You are recorded as leaving the room for this item.
     }
+    .wrong = If this is wrong and the item is over, request a correction to the draft minutes.
 title-change-ruling = Change ruling
 submit-change-ruling = Change ruling
 change-ruling-choose = Choose the new ruling.

@@ -84,7 +84,9 @@ def _render_receipt(data: Data, words: Words) -> Message:
     happened = words.say("interest-recorded.happened", ruling=ruling or "none")
     in_error = actions("in-error", render_ask_button(text_of(data, "conflict"), words))
     return message(
-        [lead, title, footer], [section(strong(lead), title), *nature, section(happened), in_error], footer=footer
+        [lead, title, footer],
+        [section(strong(lead), title), *nature, section(happened, words.say("interest-recorded.wrong")), in_error],
+        footer=footer,
     )
 
 

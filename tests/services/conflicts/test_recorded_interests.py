@@ -10,7 +10,7 @@ from bot.papers.kept import said_in
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
 from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
+from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.conflicts.withdrawing import WithdrawInterest, withdraw_interest
 from bot.text import words
@@ -147,12 +147,12 @@ async def test_where_members_decide_it_is_the_members_own_choice(world):
 async def test_the_minutes_give_the_interest_and_say_truly_whether_the_member_voted(world, declared, voters, expected):
     meeting, item = await start(world)
     if declared == "before":
-        await record(world, item)
+        assert not (await record(world, item)).is_after_decision
     decision = (await put(world, meeting)).decision
     await world.votes(decision, voters)
     await close(world, decision)
     if declared == "after":
-        await record(world, item)
+        assert (await record(world, item)).is_after_decision
     brief = await look(world, meeting, LEAD)
     text = said_in(minutes(brief, words()))
     assert f"{brief.held['dental']} declared a financial interest" in text
@@ -160,3 +160,32 @@ async def test_the_minutes_give_the_interest_and_say_truly_whether_the_member_vo
     assert ("could take no part" in text) is (declared == "before")
     assert "No interests were declared" not in text
     assert (await world.brief(decision)).outcome.votes_for == len(voters)
+
+
+@pytest.mark.parametrize("first", ["own declaration", "no ruling", "wrong ruling"])
+async def test_recording_it_again_gives_the_same_interest_its_ruling(world, first):
+    meeting, item = await start(world)
+    if first == "own declaration":
+        accepted(await world.do(declare_on_item, DeclareOnItem, DENTIST, item=item, kind="personal", nature="Kin"))
+    else:
+        await record(world, item, Ruling.WITHDRAW if first == "wrong ruling" else None)
+    assert (await record(world, item, Ruling.TAKE_PART)).was_declared
+    (entry,) = await world.look(lambda tx: tx.item_conflicts(meeting))
+    assert (entry.ruling, entry.ruled_by) == (Ruling.TAKE_PART, LEAD)
+    assert (await world.parcels("item-ruled"))[-1]["data"]["ruling"] == "take-part"
+    accepted(await world.vote((await put(world, meeting)).decision, "dental"))
+
+
+async def test_she_cannot_replace_a_ruling_that_the_chair_gave_in_quorate(world):
+    meeting, item = await start(world)
+    recorded = await record(world, item, Ruling.TAKE_PART)
+    accepted(await world.do(rule_on_item, RuleOnItem, LEAD, conflict=recorded.conflict, ruling=Ruling.WITHDRAW))
+    assert (await record(world, item, Ruling.TAKE_PART)).errors["member"].code == "interest-recorded-already"
+    assert [entry.ruling for entry in await world.look(lambda tx: tx.item_conflicts(meeting))] == [Ruling.WITHDRAW]
+
+
+async def test_a_chair_who_left_the_room_is_not_minuted_as_ruled_out_by_the_secretary(world):
+    meeting, item = await start(world)
+    await record(world, item, person=LEAD)
+    brief = await look(world, meeting, LEAD)
+    assert f"{brief.held['lead']} chose to withdraw." in said_in(minutes(brief, words()))

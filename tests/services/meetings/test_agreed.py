@@ -12,7 +12,7 @@ from bot.text import words
 from bot.views.papers.minutes import minutes
 from tests.services.alternates.naming import answer, lodge
 from tests.services.conflicts.test_recorded_interests import record
-from tests.services.meeting_world import LEAD, gathered, look, matters
+from tests.services.meeting_world import LEAD, gathered, look, matters, put
 from tests.services.meetings.test_secretary_closes import MEMBERS, SPENDING, adopt_with
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
@@ -63,3 +63,8 @@ async def test_a_free_proxy_is_in_favour_and_an_instruction_stands(committee, in
     await answer(committee, proxy, by=PEOPLE["gp"])
     outcome = await agree(committee, meeting)
     assert (outcome.votes_for, outcome.votes_against) == figures
+
+
+async def test_a_proposer_cannot_second_their_own_motion(world):
+    result = await put(world, await gathered(world), supported_by=(PEOPLE["gp"], PEOPLE["gp"]))
+    assert result.errors["seconded_by"].code == "supporter-twice"
