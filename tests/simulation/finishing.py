@@ -29,6 +29,8 @@ WAITING = {
 """Stored requests, which are missed even if no one was sent a message."""
 ONLY_READS = (".show", ".get", ".pack", ".needed", ".explain", ".publication", "practice.begin", "practice.for")
 """Buttons that ask for nothing to be recorded."""
+UNDO_ABSTENTION = "abstain"
+"""The block whose button withdraws a request to abstain. It has a ruling's action ID, but no one is waiting for it."""
 ATTEMPTS = 3
 
 
@@ -44,8 +46,10 @@ async def finish_everything(users: CuriousUsers) -> None:
                 steps.report(f"no one can finish: {name}", request)
     for name, value in list(steps.requests):
         is_request = not name.endswith(ONLY_READS)
-        if is_request and not await _finish_sent(users, name, value) and not await _finish_task(users, name, value):
-            steps.report(f"no one can finish: {name}", steps.requests[name, value][0].screen.title)
+        is_done = not is_request or await _finish_sent(users, name, value) or await _finish_task(users, name, value)
+        button = steps.requests[name, value][0]
+        if not is_done and button.block != UNDO_ABSTENTION:
+            steps.report(f"no one can finish: {name}", button.screen.title)
         else:
             del steps.requests[name, value]
 
