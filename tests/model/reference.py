@@ -532,7 +532,7 @@ class Model:
             return False
         rulings = self.get_rulings(decision.matter)
         needs_no_vote = decision.channel == REMOTE and self.is_unopposed_plan(decision)
-        if needs_no_vote and rulings.get(self.get_holder("lead"), MAY_VOTE) is None:
+        if needs_no_vote and rulings.get(decision.proposer, MAY_VOTE) is None:
             decision.is_called = True  # An interest must be considered when the decision is made (cluster 3.2.7).
             return False
         unruled = [person for person, ruling in rulings.items() if ruling is None]

@@ -178,3 +178,10 @@ def test_planned_spending_goes_to_a_vote_only_if_its_own_proposer_is_ruled_out(p
     ]
     life = replay("cluster", steps)
     assert life.model.get_result(life.decisions["d1"]) == ("inquorate" if is_called else "carried")
+
+
+def test_a_successors_unruled_interest_does_not_call_a_vote_on_planned_spending():
+    start = ["start_vote", "d1", VAN, "planned", 9000, False]
+    life = replay("cluster", [start, ["replace_member", "lead", "lead-2"], ["declare", VAN, "lead-2"], ["close_vote"]])
+    assert life.decisions["d1"].closed
+    assert not life.decisions["d1"].is_called
