@@ -68,9 +68,9 @@ def test_the_fields_and_the_submit_button_follow_the_choices(away, cover, fields
     assert (list(list_fields(view)), view["submit"]["text"]) == (fields.split(), submit)
 
 
-def test_only_a_deputy_can_be_named_without_a_last_day():
+def test_only_a_proxy_needs_a_last_day():
     for cover in ("deputy", "proxy", "none"):
-        assert list_fields(render_form(for_span(PERIOD), SAY, cover))["last"]["optional"] is (cover == "deputy")
+        assert list_fields(render_form(for_span(PERIOD), SAY, cover))["last"]["optional"] is (cover != "proxy")
 
 
 def test_a_proxy_on_a_vote_needs_a_choice_and_none_is_preselected():
