@@ -26,6 +26,7 @@ const KINDS = {
   },
   form: {
     sent_again: "Submitted twice after a timeout",
+    stale_state: "Submitted with the previous screen's answers",
   },
 };
 const METHODS = {
