@@ -25,6 +25,7 @@ from bot.evidence.bundle import BundleQuery, bundled
 from bot.evidence.verifier.main import verify as verify_bundle
 from bot.rules.facts.findings import Refusal
 from bot.services.common.visibility import Readers
+from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.read_models.documents import OF_A_MEETING, Document, DocumentQuery, document
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.read_models.letterheads import LetterheadQuery, letterhead_file
@@ -38,7 +39,7 @@ from storage.tables import METADATA
 from storage.transaction import Transaction
 from tests.databases import sqlite_url
 from tests.evidence import tampering
-from tests.services.world import TEAM
+from tests.services.world import PEOPLE, TEAM
 from tests.storage.released.hall import PAPER, add_paper
 from tests.storage.released.story import Told, play
 
@@ -106,6 +107,7 @@ async def history(tmp_path_factory):
         world = await Told.start(url)
         await play(world)
         await add_cluster_paper(world)
+        await world.do(report_absence, ReportAbsence, PEOPLE["lead"], body=world.body, target="period")
         await world.store.stop()
     with closing(sqlite3.connect(url.removeprefix("sqlite:///"), isolation_level=None)) as connection:
         for (name,) in connection.execute("SELECT name FROM sqlite_master WHERE type = 'trigger'").fetchall():
