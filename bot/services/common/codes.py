@@ -437,7 +437,7 @@ CODES: Mapping[str, str] = {
     "not-the-presider": "Only the person in the chair or a secretary can close a vote. Facts: presiding (seat).",
     "chair-must-close": "The secretary has an interest, the chair is empty, or no one else would check the cost.",
     "not-with-this-body": "Only the committee's members, attendees and officers can do this.",
-    "not-inviting": "Only a secretary, or those who take the chair or set the agenda, can invite a guest.",
+    "not-inviting": "Only those who take the chair or set the agenda can invite a guest for an item.",
     "invitee-unknown": "The person is not an active member or guest of this workspace. Facts: person.",
     "needs-no-invitation": "The person is already on the committee or invited for this item. Facts: person.",
     "presider-not-there": "The person in the chair must be recorded as present in a seat. Facts: seat.",

@@ -163,11 +163,9 @@ PERMISSIONS: Mapping[str, Authority] = {
     "agenda-item": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS),
     "agenda-edit": _permit_at_meeting(Phase.AHEAD, "not-editing-agenda", *_MEETING_RUNNERS, Role.AGENDA_SETTER),
     "presence": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS, Role.INVITED),
-    "invitation": _permit_at_meeting(
-        Phase.OPEN, "not-inviting", Role.PRESIDING, Role.SECRETARIAT, *_AGENDA_SETTERS, rule="invitation"
-    ),
+    "invitation": _permit_at_meeting(Phase.OPEN, "not-inviting", Role.PRESIDING, *_AGENDA_SETTERS, rule="invitation"),
     "invitation-end": _permit_at_meeting(
-        Phase.OPEN, "not-inviting", Role.PRESIDING, Role.SECRETARIAT, *_AGENDA_SETTERS, rule="invitation"
+        Phase.OPEN, "not-inviting", Role.PRESIDING, *_AGENDA_SETTERS, rule="invitation"
     ),
     "nothing-declared": _permit_at_meeting(
         Phase.OPEN, "no-seat-to-declare-for", Role.HOLDER, Role.ALTERNATE, rule="declaring"

@@ -40,11 +40,15 @@ class GuestInvited:
 
 
 def invite_guest(tx: Transaction, command: InviteGuest) -> GuestInvited | Refusal | FieldErrors:
-    """Invite a guest to the whole meeting. An outside guest who is added during it is recorded as attending."""
+    """Invite a guest to the whole meeting. An outside guest who is added during it is recorded as attending.
+
+    That gives them no access to anything, so anyone who records attendance can do it.
+    """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "invitation", meeting, command.act.person)
+    is_attendance = not command.person and unfit_at(tx, "attendance", meeting, command.act.person) is None
+    finding = None if is_attendance else unfit_at(tx, "invitation", meeting, command.act.person)
     if finding is None and command.person:
         finding = _check_invitee(tx, meeting, command.person)
     if finding is not None:

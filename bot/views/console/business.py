@@ -92,7 +92,7 @@ def _describe_expected(entry: Expected, console: Console, words: Words) -> tuple
 
 
 def _ask_about_others(console: Console, entered: Entered, words: Words) -> Iterator[Block]:
-    terms, values, reader = console.meeting.terms, entered.values, console.meeting.reader
+    terms, values = console.meeting.terms, entered.values
     members = [
         (entry.seat, carrier(entry.name, title_of(terms, entry.seat), words))
         for entry in console.expected
@@ -102,9 +102,8 @@ def _ask_about_others(console: Console, entered: Entered, words: Words) -> Itera
     yield from ask_for_person(deputy, words, values, preset=values.get("deputy", ""))
     absent = Field(name="absent", label=words.say("acting-seat"), optional=True)
     yield form.chosen(absent, members, entered=values.get("absent", ""))
-    if reader is not None and reader.invites:
-        guest = question("guest", "console-guest", words, optional=True)
-        yield form.typed(guest, entered=values.get("guest", ""), lines=True, most=MAX_GUESTS_LENGTH)
+    guest = question("guest", "console-guest", words, optional=True)
+    yield form.typed(guest, entered=values.get("guest", ""), lines=True, most=MAX_GUESTS_LENGTH)
 
 
 def render_chair(console: Console, _entered: Entered, words: Words) -> Middle:

@@ -16,7 +16,7 @@ from storage.facts import PresenceState
 from tests.services.meeting_world import HELD, LEAD, close, gathered, here, matters, put
 from tests.services.minutes.stored_world import change
 from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 MEMBERS = [seat for seat in SEATS if seat != "lead"]
 SPENDING = {"decision_class": "financial", "amount": "£6,000"}
@@ -85,5 +85,6 @@ async def test_she_adds_a_guest_and_closes_a_meeting_that_the_terms_give_to_the_
     await adopt_with(world, lambda terms: terms["meetings"]["closing"].update(closed_by=["chair"]))
     meeting = await gathered(world)
     accepted(await world.do(invite_guest, InviteGuest, SECRETARY, meeting=meeting, name="11 residents"))
+    refused(await world.do(invite_guest, InviteGuest, SECRETARY, meeting=meeting, person=COLLEAGUE), "not-inviting")
     refused(await world.do(close_meeting, CloseMeeting, PEOPLE["gp"], meeting=meeting, confirmed=True), "may-not-close")
     accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
