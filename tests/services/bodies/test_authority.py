@@ -230,6 +230,7 @@ def test_every_code_that_a_service_gives_is_listed_with_its_meaning_and_no_other
         *services.rglob("*.py"),
         *(services.parent / "compat/asked").glob("*.py"),
         services.parent / "imports/earlier.py",
+        services.parent / "compat/meeting_hours.py",
         services.parent / "compat/services.py",
     )
     sources = [path.read_text() for path in files if path.stem != "codes"]
