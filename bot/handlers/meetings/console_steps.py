@@ -352,8 +352,10 @@ def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:
     if entered.most and not entered.names_shown:
         return None  # It was submitted before the names on each side could be rendered.
     reply = read_reply(tap.entered(CONSENSUS_FIELD))
+    # Hands copied from notes afterwards are easy to get wrong, so the secretary sees the count before she closes it.
+    closes = not console.has_dispersed
     command = RecordHands(
-        act=tap.act, decision=console.step.decision, entered=entered, consensus=reply, closes_for_chair=True
+        act=tap.act, decision=console.step.decision, entered=entered, consensus=reply, closes_for_chair=closes
     )
     return Call(commands.record_hands, command)
 

@@ -1,4 +1,4 @@
-"""A show of hands can be entered for 14 days after the meeting, although online voting ends after 18 hours."""
+"""A show of hands can be entered long after the meeting, although online voting ends after 18 hours."""
 
 from __future__ import annotations
 
@@ -14,23 +14,29 @@ __all__ = ["workspace"]
 MOTION = "That each practice holds one flu clinic."
 
 
-async def start_late(workspace, delay):
-    notice = await called(workspace)
-    await workspace.move(to=(datetime.fromisoformat(f"{day(workspace, 10)}T14:00:00+00:00") + delay).isoformat())
-    screen = console(workspace, SECRETARY)
-    await workspace.slack.press(SECRETARY, CHANNEL, notice["ts"], "agenda.show")
+async def open_from_notice(workspace, user):
+    """Open the additional meeting. `/quorate run` would open the regular one, once that has passed too."""
+    screen, notice = console(workspace, user), await workspace.said("Additional meeting on ")
+    await workspace.slack.press(user, CHANNEL, notice["ts"], "agenda.show")
     await screen.press("meeting.run")
+    return screen
+
+
+async def start_late(workspace, delay):
+    await called(workspace)
+    await workspace.move(to=(datetime.fromisoformat(f"{day(workspace, 10)}T14:00:00+00:00") + delay).isoformat())
+    screen = await open_from_notice(workspace, SECRETARY)
     await screen.press("console.everyone")
     await screen.submit()
     await screen.open_business()
     return screen
 
 
-@pytest.mark.parametrize("delay", [timedelta(hours=19), timedelta(days=13, hours=23)], ids=["next-day", "last-day"])
+@pytest.mark.parametrize("delay", [timedelta(hours=19), timedelta(days=13, hours=23)], ids=["next-day", "two-weeks"])
 async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_minutes(workspace, delay):
     for user in ("U0PHARMACY", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MENTALHEALTH", "U0MEDICINES", "U0THIRDSECTOR"):
         await workspace.tap(user, "vote.for")
-    secretary, chair = await start_late(workspace, delay), console(workspace)
+    secretary = await start_late(workspace, delay)
     await secretary.go_to("For ratification")
     await secretary.choose("ratification", "Take a vote")
     await secretary.choose("most", "For")
@@ -52,8 +58,11 @@ async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_
     await secretary.choose("against", ["gp", "dental"])
     await secretary.submit()
     assert "vote.change" not in str(await workspace.told(GP, "show of hands"))
-    assert "Carried" in await chair.close_vote()
-    minutes = await chair.close_meeting(confirmed="yes")
+    chair = await open_from_notice(workspace, LEAD)
+    assert chair.submit_label == "Close vote"
+    assert "Carried" in await chair.submit()
+    await chair.press("meeting.close")
+    minutes = await chair.submit(confirmed="yes")
     assert "Meeting closed." in minutes
     assert "RESOLVED (11 for, 1 against): to ratify" in minutes
     assert f"RESOLVED (10 for, 2 against): {MOTION}" in minutes
@@ -109,7 +118,8 @@ async def test_a_show_of_hands_that_is_never_entered_can_still_be_closed(workspa
     await secretary.go_to("Winter pressures")
     await secretary.put(MOTION, "hands")
     await workspace.advance(timedelta(days=2))
-    chair = console(workspace)
-    await chair.open()
+    chair = await open_from_notice(workspace, LEAD)
+    await chair.press("console.slack")
     assert "vote.for" not in str(chair.view)
-    assert "Not carried" in await chair.close_vote()
+    assert chair.submit_label.startswith("Close vote")
+    assert "Not carried" in await chair.submit()
