@@ -307,7 +307,8 @@ async def test_a_meeting_is_read_and_its_notes_are_amended(world):
     notes, amended = {first: "Agreed", second: ""}, old("services.minutes_notes:amended")
     assert await write(world, lambda tx: amended(tx, load_meeting(tx, meeting), notes)) == 1
     assert [item.note for item in await matters(world, meeting)] == ["Agreed", ""]
-    assert list(old("services.minutes_notes:wrong_notes")({first: "x" * 9999, second: "Fine"})) == [f"note.{first}"]
+    too_long = {first: "x" * 20_001, second: "x" * 20_000}
+    assert list(old("services.minutes_notes:wrong_notes")(too_long)) == [f"note.{first}"]
 
 
 async def test_alternates_are_listed_as_their_members_confirm_them(world):

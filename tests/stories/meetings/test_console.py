@@ -420,8 +420,8 @@ async def test_yes_to_declarations_opens_the_form_and_comes_back(workspace):
     chair = console(workspace)
     await chair.start()
     await chair.submit(interests="Yes")
-    await chair.submit(member="Carys Llewellyn")
-    shown = await chair.submit(item="Flu clinics", kind="financial", nature="I sell the vaccine.")
+    interest = {"item": "Flu clinics", "kind": "financial", "nature": "I sell the vaccine."}
+    shown = await chair.submit(member="Carys Llewellyn", **interest)
     assert "Any other interests to declare?" in shown
     assert "Flu clinics: Interests declared: Carys Llewellyn" in shown
     assert await chair.try_submit(), "Yes is no longer chosen"

@@ -21,7 +21,8 @@ async def note_interest_and_put_motion(workspace, note):
         box = [block["block_id"] for block in screen.view["blocks"] if block["block_id"].startswith("notes.")][-1]
         await screen.choose(box, note[start : start + 3000])
     await screen.submit(interests="yes")
-    await screen.submit(member="Huw Bevan")
+    interest = {"item": "Winter pressures", "kind": "personal", "nature": "His wife is a nurse."}
+    await screen.submit(member="Huw Bevan", ruling="Took part", **interest)
     await screen.open()
     await screen.go_to("Winter pressures")
     await screen.submit(text="That each practice holds one flu clinic.")
