@@ -23,7 +23,9 @@ from bot.services.people.at_meeting import (
     refuse_at,
     retell_at,
     tell_at,
+    unfit_at,
 )
+from bot.services.people.meeting_hours import has_day_passed
 from bot.services.people.meeting_notices import list_told_of_changes, show_as_over
 from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
@@ -54,7 +56,10 @@ class StoodDown:
 
 
 def stand_down(tx: Transaction, command: StandDown) -> StoodDown | Refusal | FieldErrors:
-    """Propose or agree to cancel a meeting. It is cancelled and announced once all those named in the terms agree."""
+    """Propose or agree to cancel a meeting, or record that it was not held.
+
+    A coming meeting is cancelled and announced once all those named in the terms agree.
+    """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
@@ -66,6 +71,9 @@ def stand_down(tx: Transaction, command: StandDown) -> StoodDown | Refusal | Fie
     if (error := check_words(reason, name="reason", limit=REASON_LIMIT)) is not None:
         return FieldErrors(errors={"reason": error})
     required = stands_down(meeting.terms)
+    if can_record_not_held(tx, meeting, command.act.person):
+        _cancel_meeting(tx, change(tx, meeting, reason=reason), required)
+        return StoodDown(meeting=meeting.meeting.id, missing=())
     own_seats = [seat for seat in meeting.rights_of(command.act.person) if seat in required]
     agreed = agreed_to_stand_down(tx, meeting) | set(own_seats)
     finding = may_stand_down(meeting.terms, by=own_seats[0] if own_seats else None, agreed_by=agreed)
@@ -81,6 +89,11 @@ def stand_down(tx: Transaction, command: StandDown) -> StoodDown | Refusal | Fie
         return StoodDown(meeting=meeting.meeting.id, missing=missing)
     _cancel_meeting(tx, meeting, required)
     return StoodDown(meeting=meeting.meeting.id, missing=())
+
+
+def can_record_not_held(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
+    """Return whether a person may say that a past meeting did not go ahead. That is a fact, so no one has to agree."""
+    return has_day_passed(meeting.terms, meeting.meeting, tx.now()) and not unfit_at(tx, "beginning", meeting, person)
 
 
 def _cancel_meeting(tx: Transaction, meeting: MeetingFacts, required: tuple[str, ...]) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
 from bot.services.common.permissions import not_met
 
@@ -48,6 +49,11 @@ def was_observed(meeting: Meeting, sitting: Sitting, entered_at: datetime) -> bo
     """Return whether something was entered while the meeting was run live, so that this is also when it happened."""
     is_prompt = sitting.began_at is not None and sitting.began_at <= meeting.held_at + PROMPT
     return is_prompt and entered_at < meeting.held_at + LONGEST
+
+
+def has_day_passed(terms: Terms, meeting: Meeting, now: datetime) -> bool:
+    zone = ZoneInfo(terms.time_zone)
+    return meeting.held_at.astimezone(zone).date() < now.astimezone(zone).date()
 
 
 def dispersed(terms: Terms, meeting: Meeting, now: datetime) -> Finding | None:

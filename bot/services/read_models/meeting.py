@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
-from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.notice import check_notice
 from bot.rules.conduct.meetings import stands_down
@@ -19,7 +18,7 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.confidence import decision_told
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
-from bot.services.people.meeting_hours import EARLY, dispersed
+from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed
 from bot.services.people.room import THERE
 from bot.services.people.seats import held_on, judged_as_of, terms_on
 from bot.services.people.short_notice import ShortNotice, read_short_notice
@@ -107,9 +106,7 @@ class MeetingBrief:
     @property
     def missed(self) -> bool:
         """Whether its day has passed without it being started in Quorate. It may still have been held."""
-        zone = ZoneInfo(self.terms.time_zone)
-        over = self.meeting.held_at.astimezone(zone).date() < self.now.astimezone(zone).date()
-        return over and self.sitting.state is SittingState.CALLED
+        return has_day_passed(self.terms, self.meeting, self.now) and self.sitting.state is SittingState.CALLED
 
     @property
     def has_dispersed(self) -> bool:

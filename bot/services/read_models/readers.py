@@ -15,6 +15,7 @@ from bot.services.common.roles import Role
 from bot.services.decision_corrections import may_correct
 from bot.services.decisions.presence_counted import counted_as
 from bot.services.decisions.reminding import may_remind
+from bot.services.meetings.standing_down import can_record_not_held
 from bot.services.people.at_meeting import roles_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import (
@@ -107,7 +108,7 @@ class MeetingReader:
     sets_agenda: bool
     """The reader's agreement to the agenda is still needed."""
     stands_down: bool
-    """The reader is among those who must agree to cancel the meeting, and has not agreed yet."""
+    """The reader may record that the meeting was not held, or must agree to cancel it and has not yet."""
     seats: tuple[str, ...]
     invites: bool = False
     """The reader may invite a guest for an item."""
@@ -117,6 +118,7 @@ class MeetingReader:
     adds: bool = True
     """The reader may propose an agenda item."""
     edits_agenda: bool = False
+    records_not_held: bool = False
 
 
 def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, presiding: str | None) -> ReaderBrief:
@@ -195,12 +197,14 @@ def reader_of(
     roles, ahead = roles_at(tx, house, person), house.sitting.state is SittingState.CALLED
     seats, in_post = house.seats_of(person), house.rights_of(person)
     mine = [seat for seat in in_post if seat in stands_down(house.terms)]
+    records_not_held = can_record_not_held(tx, house, person)
     return MeetingReader(
+        records_not_held=records_not_held,
         person=person,
         may_run=not roles.isdisjoint(PERMISSIONS["beginning" if ahead else "item"].roles),
         belongs=not roles.isdisjoint(PERMISSIONS["presence"].roles),
         sets_agenda=any(seat in waits for seat in in_post),
-        stands_down=bool(mine) and not agreed.issuperset(mine),
+        stands_down=records_not_held or not agreed.issuperset(mine),
         seats=seats,
         presides=Role.PRESIDING in roles,
         invites=unfit_at(tx, "invitation", house, person) is None,

@@ -104,6 +104,7 @@ meeting-moved-by = Dyddiad blaenorol: { $was }. { $who } sydd wedi’i newid.
 meeting-moved-kept = Mae’r agenda, yr ymddiheuriadau, y gwesteion a’r datganiadau yn aros yr un fath.
 meeting-moved-again = Mae’r cyfarfod wedi symud eto ers hynny, i’r dyddiad uchod.
 stand-down-intro = I ganslo, mae angen cytundeb y rhain: { $seats }.
+stand-down-not-held = Bydd y cofnod yn dangos na chynhaliwyd y cyfarfod hwn.
 stand-down-reason = Rheswm
     .hint = Bydd pob aelod yn gweld hwn.
 stand-down-asked-done = Heb ei ganslo eto. Mae cais wedi mynd at y lleill y mae angen eu cytundeb.

@@ -103,6 +103,7 @@ meeting-moved-by = Previously { $was }. Changed by { $who }.
 meeting-moved-kept = The agenda, apologies, guests and declarations carry over.
 meeting-moved-again = The meeting has since moved again, to the date above.
 stand-down-intro = Cancelling needs agreement from { $seats }.
+stand-down-not-held = The record will show that this meeting did not go ahead.
 stand-down-reason = Reason
     .hint = All members will see this.
 stand-down-asked-done = Not cancelled yet. The others who must agree have been asked.

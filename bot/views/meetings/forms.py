@@ -100,7 +100,8 @@ def _render_notice_check(brief: CallingBrief, words: Words) -> list[Block]:
 def stand_down(brief: MeetingBrief, words: Words) -> Block:
     """Render the form that asks why a meeting is being cancelled. Everyone will see the reason."""
     seats = [holder_of(brief.terms, seat, words.naming(brief.held)) for seat in brief.stand_down_waits]
-    intro = words.say("stand-down-intro", seats=words.listing(seats))
+    was_not_held = brief.reader is not None and brief.reader.records_not_held
+    intro = words.say("stand-down-not-held" if was_not_held else "stand-down-intro", seats=words.listing(seats))
     fields = [form.typed(question("reason", "stand-down-reason", words), lines=True, most=500)]
     return _render_form(brief, "meeting.stand-down", "stand-down", intro, fields, words)
 

@@ -51,6 +51,18 @@ async def test_a_meeting_with_no_record_is_chased_the_next_working_day_and_then_
     assert await entered(world, f"begin:{meeting}") == chased
 
 
+async def test_the_secretary_can_say_that_it_was_not_held_once_its_day_has_passed(world):
+    meeting = await called(world)
+    world.now = NEXT_DAY - A_SECOND
+    refusal = await world.do(stand_down, StandDown, SECRETARY, meeting=meeting, reason="Snow")
+    assert refusal.finding.code == "not-agreed"
+    world.now = NEXT_DAY
+    refusal = await world.do(stand_down, StandDown, PEOPLE["dental"], meeting=meeting, reason="Snow")
+    assert refusal.finding.code == "not-agreed"
+    assert (await world.do(stand_down, StandDown, SECRETARY, meeting=meeting, reason="Snow")).missing == ()
+    assert await about(world, meeting) == {}
+
+
 @pytest.mark.e2e
 async def test_a_meeting_that_was_past_at_the_upgrade_is_in_one_digest(world):
     meeting = await called(world)
