@@ -12,7 +12,7 @@ from types import SimpleNamespace
 import pytest
 
 from tests.databases import postgres_url
-from tests.tiers import PATHS, SPLIT, TIERS, take_sample
+from tests.tiers import ONCE_ON_POSTGRES, PATHS, SPLIT, TIERS, take_sample
 
 ROOT = Path(__file__).parent.parent
 FILES = {
@@ -36,6 +36,8 @@ def test_slow(): pass
 @pytest.mark.parametrize("kind", ["postgres", "a", "b"])
 def test_first(kind): pass
 def test_second(): pass
+@pytest.mark.parametrize("kind", ["sqlite", "postgres"])
+def test_third(kind): pass
 """,
     "tests/faults/test_fault.py": """
 import pytest
@@ -47,6 +49,7 @@ def test_kill(database_url, step): pass
     "tests/stories/test_story.py": "def test_main_story(): pass",
     "tests/stories/test_other.py": "def test_other_story(): pass",
 }
+LATER = "second third[sqlite] "
 KILLS = "kill[sqlite-1] kill[sqlite-2] kill[postgres-1]"
 
 
@@ -82,10 +85,10 @@ def test_every_test_is_in_exactly_one_tier():
     ("arguments", "expected"),
     [
         ("--tier quick", "plain twin[sqlite] main_story first[a]"),
-        ("--tier e2e", "marked page twin[postgresql] fault other_story first[postgres] first[b] second " + KILLS),
-        ("--tier long", "proof slow kill[postgres-2]"),
-        ("--tier e2e --tier long tests/services", "slow first[postgres] first[b] second"),
-        ("--tier e2e --tier long --sample 1000000 tests/services", "first[postgres] first[b] second"),
+        ("--tier e2e", "marked page twin[postgresql] fault other_story first[postgres] first[b] " + LATER + KILLS),
+        ("--tier long", "proof slow kill[postgres-2] third[postgres]"),
+        ("--tier e2e --tier long tests/services", "slow first[postgres] first[b] third[postgres] " + LATER),
+        ("--tier e2e --tier long --sample 1000000 tests/services", "first[postgres] first[b] " + LATER),
         ("--tier quick tests/stories", "main_story other_story"),
         ("--tier quick tests/unit", "plain marked page twin[sqlite] twin[postgresql]"),
         ("--tier quick tests/unit/test_unit.py::test_proof", "proof"),
@@ -102,6 +105,7 @@ def test_folder_and_marker_decide_what_runs(tmp_path, arguments, expected):
 
 def test_the_rule_names_only_paths_and_tiers_that_exist():
     assert [name for name, tier in PATHS.items() if not (ROOT / name).exists() or tier not in {*TIERS, SPLIT}] == []
+    assert [name for name in ONCE_ON_POSTGRES if not (ROOT / name).exists()] == []
 
 
 def test_a_quick_test_cannot_use_postgresql():

@@ -2,7 +2,7 @@
 
 The first line that applies to a test decides its tier:
 
-1. `long`: it has the `long` marker, or is a further variant of a fault on PostgreSQL.
+1. `long`: it has the `long` marker, or repeats on PostgreSQL what CI already runs on SQLite.
 2. `e2e`: it has the `e2e`, `browser` or `postgres` marker, or `PATHS` says so.
 3. `quick`: every other test.
 """
@@ -57,9 +57,16 @@ PATHS = {
     "tests/writers": SPLIT,
 }
 """The most specific path applies. The quick tier does not even import the files under an `e2e` path."""
+ONCE_ON_POSTGRES = (
+    "tests/faults/outgoing",
+    "tests/faults/test_lost_answers.py",
+    "tests/faults/test_undeliverable.py",
+    "tests/services",
+)
+"""These test something other than the database, so only the first test of each file on PostgreSQL is e2e."""
 
 _QUICK_TEST = pytest.StashKey[pytest.Item]()
-_POSTGRES_FUNCTIONS = pytest.StashKey[set[str]]()
+_RUN_ON_POSTGRES = pytest.StashKey[set[str]]()
 _running_tier: str | None = None
 
 
@@ -124,12 +131,14 @@ def pytest_itemcollected(item):
 
 
 def _mark_repeat_on_postgres(item: pytest.Item) -> None:
-    """A test with `database_url` runs every variant on SQLite, so only its first on PostgreSQL is e2e."""
-    if "database_url" in item.callspec.params and get_tier(item) != LONG:
-        functions = item.parent.stash.setdefault(_POSTGRES_FUNCTIONS, set())
-        if item.originalname in functions:
+    """Keep one run on PostgreSQL in e2e for each test with `database_url`, or each file in `ONCE_ON_POSTGRES`."""
+    is_by_file = any(item.path.is_relative_to(item.config.rootpath / path) for path in ONCE_ON_POSTGRES)
+    if (is_by_file or "database_url" in item.callspec.params) and get_tier(item) != LONG:
+        group = item.path.name if is_by_file else item.originalname
+        seen = item.getparent(pytest.Module).stash.setdefault(_RUN_ON_POSTGRES, set())
+        if group in seen:
             item.add_marker("long")
-        functions.add(item.originalname)
+        seen.add(group)
 
 
 def _names_postgres(value: object) -> bool:

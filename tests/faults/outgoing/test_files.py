@@ -20,6 +20,7 @@ from tests.faults.outbox_harness import PEOPLE, post_office
 from tests.faults.slack_requests import rows
 from tests.services.world import Query
 from tests.stories.workspace import shown
+from tests.tiers import vary
 from tests.waiting import until
 
 STEPS = ("files.getUploadURLExternal", "upload", "files.completeUploadExternal")
@@ -85,12 +86,15 @@ async def test_both_languages_come_as_two_files_in_one_message(database_url, soo
 @pytest.mark.parametrize("step", STEPS)
 @pytest.mark.parametrize(
     "weather",
-    [
-        {"kind": "answer_lost"},
-        {"kind": "dropped"},
-        {"kind": "server_error", "accepted": True},
-        {"kind": "rate_limited"},
-    ],
+    vary(
+        [
+            {"kind": "answer_lost"},
+            {"kind": "dropped"},
+            {"kind": "server_error", "accepted": True},
+            {"kind": "rate_limited"},
+        ],
+        in_ci=2,
+    ),
     ids=lambda one: one["kind"],
 )
 async def test_a_lost_answer_before_or_after_each_step_makes_no_second_message(database_url, soon, step, weather):

@@ -16,6 +16,7 @@ from tests.services.duties.test_home_shortcuts import GP, LEAD, load
 from tests.services.duties.test_years import busy, carried
 from tests.services.meeting_world import called
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, SIGNATORY, Query
+from tests.tiers import vary
 
 
 async def list_tasks(world, person):
@@ -85,7 +86,7 @@ async def leave_unattended(world):
 
 @pytest.mark.e2e
 @pytest.mark.parametrize("scene", [busy, leave_unattended])
-@pytest.mark.parametrize("person", [LEAD, GP, SECRETARY, COLLEAGUE])
+@pytest.mark.parametrize("person", vary([LEAD, SECRETARY, GP, COLLEAGUE], in_ci=2))
 async def test_no_task_changes_while_an_entry_is_in_use(world, monkeypatch, scene, person):
     """Step through 40 days from one expiry to the next, without the hourly limit that would hide a missed moment."""
     monkeypatch.setattr(task_cache, "MAX_AGE", timedelta(days=2))
