@@ -120,6 +120,10 @@ class Sitting:
     """When the agenda was last edited, if that change has not been sent to the members yet."""
     consent: str | None = None
     """The seats that consent to short notice, separated by spaces. None if the meeting had full notice."""
+    start_time: str | None = None
+    """The local time (HH:MM) given for the minutes. Empty if it was left blank, or None if no one has been asked."""
+    end_time: str | None = None
+    """Like `start_time`. If it is the earlier of the two, the meeting passed midnight."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -180,6 +184,8 @@ class AgendaItem:
     """When each line of `papers` was added, in ISO format and separated by spaces. A hyphen means unknown."""
     papers_withdrawn: str | None = None
     """The time of each withdrawal of a paper after the agenda was sent, in ISO format and separated by spaces."""
+    first_settled_at: datetime | None = None
+    """The earliest `settled_at`, if the meeting has since gone back to the item."""
 
     @property
     def titles(self) -> tuple[str, ...]:

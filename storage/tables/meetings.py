@@ -42,6 +42,8 @@ class Sittings(Row, table=True):
     agenda_posts: str | None = None
     agenda_edited_at: datetime | None = column(Instant(), nullable=True)
     consent: str | None = None
+    start_time: str | None = None
+    end_time: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),
@@ -87,6 +89,7 @@ class AgendaItems(Row, table=True):
     uploads: str = Field(default="", sa_column=Column(String(), nullable=False, server_default=text("''")))
     link_dates: str | None = None
     papers_withdrawn: str | None = None
+    first_settled_at: datetime | None = column(Instant(), nullable=True)
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),

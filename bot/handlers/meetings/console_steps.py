@@ -60,6 +60,7 @@ from bot.views.console.parts import get_item, get_motion
 from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_step
 from bot.views.decisions.money import MONEY
 from bot.views.meetings.consensus_question import read_reply, render_questions
+from bot.views.meetings.times import read_times
 from bot.views.minutes import drafted
 from bot.views.votes.decision_forms import describe_proxies_against, field_errors
 from bot.views.votes.refused import knowing
@@ -383,10 +384,9 @@ def _plan_confirmation(console: Console, tap: Interaction, _words: Words) -> Pla
 
 
 def _plan_end(_console: Console, tap: Interaction, _words: Words) -> Plan:
-    confirmed = tap.entered("confirmed") == "yes"
-    return Call(
-        close_meeting, CloseMeeting(act=tap.act, meeting=tap.value, confirmed=confirmed, log=tap.entered("log"))
-    )
+    confirmed, times = tap.entered("confirmed") == "yes", read_times(tap.all_entered)
+    command = CloseMeeting(act=tap.act, meeting=tap.value, confirmed=confirmed, log=tap.entered("log"), times=times)
+    return Call(close_meeting, command)
 
 
 _PLANNERS: Mapping[Stage, Callable[[Console, Interaction, Words], Plan]] = {

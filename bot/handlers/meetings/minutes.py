@@ -36,6 +36,7 @@ from bot.text import words as get_words
 from bot.views.components import pages
 from bot.views.meetings import forms
 from bot.views.meetings.meeting import heading
+from bot.views.meetings.times import read_changed_times
 from bot.views.minutes import copy_forms, corrections, notes
 from bot.views.minutes.copies import copying_lines
 from bot.views.papers.documents import drawn
@@ -73,6 +74,7 @@ async def amend(desk: HandlerContext, tap: Interaction) -> Answer:
         elsewhere=notes_elsewhere(tap),
         summary=summary,
         shown=tap.prefilled,
+        times=read_changed_times(tap.all_entered, tap.view),
     )
     result = await desk.run(amend_and_store, command)
     redrafted = (
@@ -111,6 +113,7 @@ async def answer_asked(desk: HandlerContext, tap: Interaction) -> Answer:
         notes=notes_entered(tap),
         elsewhere=notes_elsewhere(tap),
         shown=tap.prefilled,
+        times=read_changed_times(tap.all_entered, tap.view),
     )
     return await respond_to_meeting_form(
         desk, tap, await desk.run(answer_and_store, command), "correction-answered-done", meeting

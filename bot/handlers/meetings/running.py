@@ -41,6 +41,7 @@ from bot.views.decisions.money import MONEY
 from bot.views.meetings import before_vote, closing, confidences
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import pages as meeting_pages
+from bot.views.meetings.times import read_times
 from bot.views.minutes import actions as points
 from bot.views.minutes import drafted
 from storage.facts import ItemState
@@ -237,8 +238,10 @@ async def actions(desk: HandlerContext, tap: Interaction) -> Answer:
 async def close(desk: HandlerContext, tap: Interaction) -> Answer:
     """Close a meeting, from the submitted form."""
     confirmed = tap.entered("confirmed") == "yes"
-    taken = tap.entered("taken") == "done"
-    command = CloseMeeting(act=tap.act, meeting=tap.value, confirmed=confirmed, log=tap.entered("log"), taken=taken)
+    taken, times = tap.entered("taken") == "done", read_times(tap.all_entered)
+    command = CloseMeeting(
+        act=tap.act, meeting=tap.value, confirmed=confirmed, log=tap.entered("log"), taken=taken, times=times
+    )
     return await respond_to_meeting_form(desk, tap, await desk.run(close_meeting, command), "meeting-closed-done")
 
 

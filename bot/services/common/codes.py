@@ -548,6 +548,8 @@ CODES: Mapping[str, str] = {
     "amount-too-large": "The amount is too large. Facts: digits (most that the amount in pence may have).",
     "zone-unknown": "There is no such time zone.",
     "deadline-missing": "A deadline is needed.",
+    "time-unreadable": "A time of day cannot be read.",
+    "ends-before-start": "A meeting's end is not after its start, even if it passed midnight.",
     "deadline-unreadable": "The date or the time cannot be read.",
     "deadline-does-not-exist": "Clocks skip that time. Facts: zone, first, second (nearest, ISO with offset).",
     "deadline-happens-twice": "Clocks show that time twice. Facts: zone, first, second (ISO with offset).",

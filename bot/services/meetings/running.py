@@ -43,6 +43,7 @@ from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.meeting_notices import show_as_over
+from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, check_times, record_times
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.missed_told import tell_missed
@@ -117,6 +118,7 @@ class CloseMeeting:
     confirmed: bool = False
     log: str = ""
     taken: bool = False
+    times: EnteredTimes = NO_TIMES
 
 
 @service_result
@@ -229,10 +231,14 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     if finding is not None:
         return refuse_at(tx, "meeting-closing", finding, meeting)
     log = clean_text(command.log, lines=True)
+    errors = check_times(meeting, command.times)
     if (error := check_words(log, name="note", limit=LOG_LIMIT, required=False)) is not None:
-        return FieldErrors(errors={"log": error})
+        errors["log"] = error
+    if errors:
+        return FieldErrors(errors=errors)
 
     now = tx.now()
+    meeting = record_times(tx, meeting, command.times)
     _complete_items(tx, meeting, taken=command.taken)
     _record_absentees(tx, meeting, now)
     meeting = change(

@@ -17,6 +17,7 @@ from bot.services.common.visibility import Shown, can_see
 from bot.services.minutes.minutes import approved_already
 from bot.services.people.at_meeting import load_meeting, members, refuse_at, retell_at, roles_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, amend_times, check_times
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, Correction, MinutesState
 from storage.queries.inbox import service_result
@@ -48,6 +49,7 @@ class AmendNotes:
     summary: str | None = None
     shown: Mapping[str, str] = field(default_factory=dict)
     """The text that each field of the form opened with, by field. Anything saved since is kept."""
+    times: EnteredTimes = NO_TIMES
 
 
 @service_result
@@ -84,6 +86,7 @@ class AnswerCorrection:
     elsewhere: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     shown: Mapping[str, str] = field(default_factory=dict)
     """The text that each field of the form opened with, by field. Anything saved since is kept."""
+    times: EnteredTimes = NO_TIMES
 
 
 @service_result
@@ -97,7 +100,7 @@ class CorrectionAnswered:
 def amend_notes(
     tx: Transaction, command: AmendNotes, store_copies: StoreCopies | None = None
 ) -> NotesAmended | Refusal | FieldErrors:
-    """Change the notes of a meeting that is over. The log keeps each version.
+    """Change the notes and times of a meeting that is over. The log keeps each version.
 
     Once the draft has been sent, a change is an accepted correction: it is listed, and members get the new draft.
     """
@@ -111,13 +114,15 @@ def amend_notes(
     if finding is not None:
         return refuse_at(tx, "minutes-noting", finding, meeting)
     notes, elsewhere, has_joined = _merge_with_saved(tx, command)
-    errors, summary = wrong_notes(notes, elsewhere), clean_text(command.summary or "", lines=True)
+    errors = wrong_notes(notes, elsewhere) | check_times(meeting, command.times)
+    summary = clean_text(command.summary or "", lines=True)
     if (error := check_words(summary, name="text", limit=WORDS_LIMIT, required=is_sent)) is not None:
         errors["summary"] = error
     if errors:
         return FieldErrors(errors=errors)
     changed = amended(tx, meeting, notes, elsewhere)
-    if is_sent and changed:
+    count = len(changed) + amend_times(tx, meeting, command.times)
+    if is_sent and count:
         request = _record_request(tx, meeting, summary)
         answer = _record_answer(tx, meeting, request, "", taken=True)
         if store_copies is not None:
@@ -129,7 +134,7 @@ def amend_notes(
             answer,
             changed,
         )
-    return NotesAmended(meeting=meeting.meeting.id, changed=len(changed), has_joined_notes=has_joined)
+    return NotesAmended(meeting=meeting.meeting.id, changed=count, has_joined_notes=has_joined)
 
 
 def _merge_with_saved(
@@ -245,13 +250,15 @@ def answer_correction(
         return refuse_at(tx, "minutes-noting", finding, meeting)
     words = clean_text(command.words, lines=True)
     notes, elsewhere, has_joined = _merge_with_saved(tx, command)
-    errors = wrong_notes(notes, elsewhere) if command.taken else {}
+    errors = wrong_notes(notes, elsewhere) | check_times(meeting, command.times) if command.taken else {}
     if (error := check_words(words, name="text", limit=WORDS_LIMIT, required=not command.taken)) is not None:
         errors["words"] = error
     if errors:
         return FieldErrors(errors=errors)
 
     changed = amended(tx, meeting, notes, elsewhere) if command.taken else ()
+    if command.taken:
+        amend_times(tx, meeting, command.times)
     answer_id = _record_answer(tx, meeting, request.id, words, taken=command.taken)
 
     tell_at(tx, "minutes-corrected", meeting, request.person, answer_id, correction=request.id)

@@ -431,6 +431,8 @@ action-late = ⚠️ Yn hwyr:
 ## Close meeting
 
 closing-ties = Os byddwch yn cau’r cyfarfod nawr, daw’r bleidlais fwrw i ben ac ni chaiff y cynigion hyn eu derbyn:
+closing-started = Dechreuodd
+closing-ended = Daeth i ben
 closing-left = Yn symud i’r cyfarfod nesaf:
 closing-taken = Canlyniad yr eitem dan sylw: { $item }
 closing-taken-done = Wedi’i thrafod
@@ -476,7 +478,7 @@ notes-amended-done = Mae’r nodiadau wedi’u cadw. Bydd yr aelodau’n eu gwel
 notes-summary = Beth ydych wedi’i newid?
     .hint = Caiff yr aelodau ddrafft newydd, a rhestrir hyn gyda’r cywiriadau.
 notes-redrafted-done = Mae’r nodiadau wedi’u cadw. Caiff yr aelodau’r drafft newydd.
-notes-unchanged-done = Ni newidiwyd unrhyw nodiadau, felly nid oes drafft newydd.
+notes-unchanged-done = Ni newidiwyd dim, felly nid oes drafft newydd.
 send-minutes-title = Anfon y drafft at yr aelodau?
 send-minutes-sure = Gall aelodau ofyn am gywiriadau wedyn. Os golygwch y nodiadau’n ddiweddarach, cânt ddrafft newydd.
 send-minutes-yes = Anfon y drafft
@@ -509,7 +511,7 @@ correction-became-right = Byddaf, eu cywiro
 correction-became-left = Na fyddaf, eu gadael heb eu newid
 correction-words = Eich ateb
     .hint = Bydd yr aelod yn gweld hwn, a bydd yn y cofnodion. Rhaid ateb os nad ydych yn newid dim.
-correction-notes = Golygwch unrhyw nodiadau y mae angen eu cywiro
+correction-notes = Golygwch unrhyw amseroedd neu nodiadau y mae angen eu cywiro
 correction-answered-done = Mae’r ateb wedi’i anfon a’i ychwanegu at y cofnodion.
 headline-correction-accepted = Mae eich cywiriad wedi’i dderbyn
 headline-correction-declined = Nid yw eich cywiriad wedi’i dderbyn

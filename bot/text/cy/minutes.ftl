@@ -25,6 +25,8 @@ download-both-parts = Rhannau I a II
 
 ## Attendance
 
+minute-called-for = { $day }, galwyd ar gyfer { $time }
+minute-ended-at = { $from }, daeth i ben am { $until }
 minute-list-present = Yn bresennol:
 minute-list-attending = Hefyd yn bresennol:
 minute-list-apologies = Ymddiheuriadau:

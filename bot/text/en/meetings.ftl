@@ -432,6 +432,8 @@ action-late = ⚠️ Overdue:
 ## Close meeting
 
 closing-ties = If you close the meeting now, the casting vote lapses and these motions are not carried:
+closing-started = Started
+closing-ended = Ended
 closing-left = Moving to the next meeting:
 closing-taken = Outcome of the current item: { $item }
 closing-taken-done = Completed
@@ -483,7 +485,7 @@ notes-amended-done = Notes saved. Members will see them when you send the draft.
 notes-summary = What have you changed?
     .hint = Members get a new draft, and this is listed with the corrections.
 notes-redrafted-done = Notes saved. Members will get the new draft.
-notes-unchanged-done = No notes were changed, so there is no new draft.
+notes-unchanged-done = Nothing was changed, so there is no new draft.
 send-minutes-title = Send the draft to the members?
 send-minutes-sure = Members can then ask for corrections. If you edit the notes later, they get a new draft.
 send-minutes-yes = Send draft
@@ -516,7 +518,7 @@ correction-became-right = Yes, correct them
 correction-became-left = No, leave them unchanged
 correction-words = Your reply
     .hint = The member will see this, and it goes in the minutes. Required if you make no change.
-correction-notes = Edit any notes that need correcting
+correction-notes = Edit any times or notes that need correcting
 correction-answered-done = Reply sent and added to the minutes.
 headline-correction-accepted = Your correction was accepted
 headline-correction-declined = Your correction was not accepted

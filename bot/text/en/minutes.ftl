@@ -31,6 +31,8 @@ download-both-parts = Parts I and II
 
 ## Attendance
 
+minute-called-for = { $day }, called for { $time }
+minute-ended-at = { $from }, ended at { $until }
 minute-list-present = Present:
 minute-list-attending = In attendance:
 minute-list-apologies = Apologies:

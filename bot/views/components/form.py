@@ -166,12 +166,12 @@ def day(field: Field, *, entered: str = "", at_once: bool = False) -> Block:
     return _build_input(field, element, at_once=at_once)
 
 
-def clock_time(field: Field, *, entered: str = "") -> Block:
-    """Render a time picker whose changes Slack sends immediately. `entered` is HH:MM."""
+def clock_time(field: Field, *, entered: str = "", at_once: bool = True) -> Block:
+    """Render a time picker. `entered` is HH:MM. With `at_once`, Slack sends each change immediately."""
     element: Block = {"type": "timepicker", "action_id": _get_action_id(field)}
     if entered:
         element["initial_time"] = entered
-    return _build_input(field, element, at_once=True)
+    return _build_input(field, element, at_once=at_once)
 
 
 def somebody(field: Field, *, entered: str = "") -> Block:

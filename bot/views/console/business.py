@@ -24,6 +24,7 @@ from bot.views.meetings.meeting import state_of
 from bot.views.meetings.pages import waiting
 from bot.views.meetings.recalled import mark_line, missing_lines
 from bot.views.meetings.show_of_hands import render_optional_hands, render_show_of_hands
+from bot.views.meetings.times import render_times
 from bot.views.meetings.who_is_there import describe_shortfall, presence, who
 from bot.views.minutes.actions import point
 from bot.views.votes.decision_forms import describe_proxies_against
@@ -275,6 +276,7 @@ def render_end(console: Console, _entered: Entered, words: Words) -> Middle:
     decisions += sum(settled_by([motion.outcome]) for item in brief.items for motion in item.put)
     counts = words.say("console-counts", decisions=decisions, actions=len(brief.actions))
     blocks = [section(strong(words.say("console-items-left" if left else "console-all-taken")), plainly(counts))]
+    blocks += render_times(brief, words)
     if brief.terms.meetings.closing.financial_log:
         blocks += render_log(brief, words)
     blocks += [*render_ties(brief, words), *waiting(brief, words)]

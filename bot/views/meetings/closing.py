@@ -14,6 +14,7 @@ from bot.views.decisions.funding import describe_status, list_balances
 from bot.views.decisions.one_line import put_line
 from bot.views.meetings.items import TITLE, item_title
 from bot.views.meetings.meeting import which
+from bot.views.meetings.times import render_times
 
 if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief, PutBrief
@@ -29,8 +30,8 @@ ASKED = frozenset({"matter", "declarations", "noting"})
 def closing(brief: MeetingBrief, words: Words) -> Block:
     """Render the form that closes a meeting.
 
-    It asks whether the current item is finished, asks for the financial log if the terms require one, and lists the
-    unfinished items.
+    It asks whether the current item is finished, asks for the times and any financial log that the terms require, and
+    lists the unfinished items.
     """
     unfinished = [
         entry for entry in brief.items if entry.item.state == "accepted" and not (entry.decided or entry.item.standing)
@@ -43,6 +44,7 @@ def closing(brief: MeetingBrief, words: Words) -> Block:
         field = Field(name="taken", label=words.say("closing-taken", item=item_title(current, words)))
         choices = [(name, words.say(f"closing-taken-{name}"), "") for name in ("done", "later")]
         blocks.append(form.picked(field, choices, entered="later"))
+    blocks += render_times(brief, words)
     if brief.terms.meetings.closing.financial_log:
         blocks += render_log(brief, words)
     if unfinished:

@@ -14,6 +14,7 @@ from bot.views.components.form import Field, question
 from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.partners_away import partners_away
+from bot.views.meetings.times import render_times
 from bot.views.papers.head import OTHER
 from bot.views.papers.runs import tongue_of
 
@@ -31,7 +32,7 @@ OTHER_ITEM = "other-item"
 
 
 def notes(brief: MeetingBrief, words: Words) -> Block:
-    """Render the form for the notes under each item. Once the draft has been sent, it asks what has changed."""
+    """Render the form for the times and each item's notes. Once the draft has been sent, it asks what has changed."""
     summary = form.typed(question("summary", "notes-summary", words), lines=True, most=NOTE)
     return form.sheet(
         "minutes.notes",
@@ -40,6 +41,7 @@ def notes(brief: MeetingBrief, words: Words) -> Block:
             rich(paragraph(heading(brief, words), bold=True)),
             *partners_away(brief, "", words),
             *([summary] if brief.sitting.minutes == "draft" else []),
+            *render_times(brief, words),
             *note_fields(brief, words),
         ],
         words,

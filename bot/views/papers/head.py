@@ -2,24 +2,25 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-from datetime import timedelta
+from datetime import time, timedelta
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
 from bot.papers import Paper, Para
+from bot.rules.days.local_times import moment_at
 from bot.rules.parsing.links import PLACE_LIMIT
-from bot.services.people.meeting_hours import was_observed
+from bot.services.people.meeting_times import find_times
 from bot.text import body_words, kind_of_meeting, linked, own, title_of, words
 from bot.views.papers.corrected import list_redrafts
 from bot.views.papers.runs import NAME, labelled, runs
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
     from datetime import datetime
 
     from bot.papers.paper import Part, Runs
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
+    from storage.facts import Meeting, Sitting
 
 HALF_A_DAY = timedelta(hours=12)
 """If a meeting is closed later than this, it was recorded afterwards and its end time is unknown."""
@@ -74,25 +75,37 @@ def describe_moment(moment: datetime, zone: str, words: Words) -> str:
 
 
 def list_time_and_venue(brief: MeetingBrief, words: Words) -> list[Part]:
-    start = describe_moment(brief.meeting.held_at, brief.meeting.zone, words)
-    closed_at = brief.sitting.closed_at
-    if closed_at is not None and not was_observed(brief.meeting, brief.sitting, closed_at):
-        brief = replace(brief, sitting=replace(brief.sitting, closed_at=None))
-    return _list_time_and_venue(brief, start, words.clock, words)
+    """Return the time and venue paragraphs. A closed meeting has its real times, as far as they are known."""
+    meeting, sitting = brief.meeting, brief.sitting
+    if sitting.closed_at is None:
+        return _list_time_and_venue(sitting, describe_moment(meeting.held_at, meeting.zone, words), words)
+    times, day = find_times(meeting, sitting, sitting.closed_at), words.date(meeting.held_at, meeting.zone)
+    if times.started:
+        moment = words.say("day-and-time", day=day, time=_format_time(times.started, meeting, words))
+    else:
+        moment = words.say("minute-called-for", day=day, time=words.clock(meeting.held_at, meeting.zone))
+    if times.ended:
+        end = _format_time(times.ended, meeting, words, is_next_day=times.ended < times.started)
+        moment = words.say("paper-from-until" if times.started else "minute-ended-at", **{"from": moment, "until": end})
+    return _list_time_and_venue(sitting, moment, words)
+
+
+def _format_time(local_time: str, meeting: Meeting, words: Words, *, is_next_day: bool = False) -> str:
+    zone = ZoneInfo(meeting.zone)
+    day = meeting.held_at.astimezone(zone).date() + timedelta(days=is_next_day)
+    return words.clock(moment_at(day, time.fromisoformat(local_time), zone), meeting.zone)
 
 
 def held(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return the time and venue paragraphs for the original layout, with 24-hour times and their zone."""
-    return _list_time_and_venue(brief, words.moment(brief.meeting.held_at, brief.meeting.zone), words.time, words)
-
-
-def _list_time_and_venue(
-    brief: MeetingBrief, moment: str, format_time: Callable[[datetime, str], str], words: Words
-) -> list[Part]:
-    sitting, zone = brief.sitting, brief.meeting.zone
-    closed_at = sitting.closed_at
+    closed_at, zone = brief.sitting.closed_at, brief.meeting.zone
+    moment = words.moment(brief.meeting.held_at, zone)
     if closed_at is not None and brief.meeting.held_at < closed_at < brief.meeting.held_at + HALF_A_DAY:
-        moment = words.say("paper-from-until", **{"from": moment, "until": format_time(closed_at, zone)})
+        moment = words.say("paper-from-until", **{"from": moment, "until": words.time(closed_at, zone)})
+    return _list_time_and_venue(brief.sitting, moment, words)
+
+
+def _list_time_and_venue(sitting: Sitting, moment: str, words: Words) -> list[Part]:
     parts: list[Part] = [Para(runs=labelled(words.say("paper-when"), moment, words))]
     if sitting.place:
         parts.append(Para(runs=labelled(words.say("paper-where"), linked(own(sitting.place, PLACE_LIMIT)), words)))

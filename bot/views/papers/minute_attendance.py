@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.papers import Para
-from bot.services.people.meeting_hours import was_observed
+from bot.services.people.meeting_times import was_during
 from bot.text import body_words, person, title_of
 from bot.views.meetings.who_is_there import doubts, quorum_line
 from bot.views.papers.minute_names import find_occupant, is_named, is_own_chair, name_member, name_person
@@ -132,7 +132,7 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
 
 def _say_with_time(key: str, entered_at: datetime, brief: MeetingBrief, words: Words, **facts: int) -> str:
     """Give the time of an arrival or departure only if it was entered as it happened."""
-    if was_observed(brief.meeting, brief.sitting, entered_at):
+    if was_during(brief.meeting, brief.sitting, entered_at):
         return words.say(key, time=words.clock(entered_at, brief.meeting.zone), **facts)
     return words.say(f"{key}.untimed", **facts)
 
