@@ -51,6 +51,8 @@ class Para:
     look: Look = ""
     pages_after: int = 0
     """In a PDF, the number of pages of an uploaded paper that follow this paragraph."""
+    keep_with_next: bool = False
+    """Stay on the same page as the next part, unless the paragraph is too long for that."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -76,7 +76,7 @@
       ..part.rows.map(row => row.cells.map(one => table.cell(breakable: row.tall, say(one)))).flatten(),
     ))
   } else if part.look == "decision" {
-    block(breakable: part.tall, stroke: (left: 2.2pt + teal), inset: (left: 9pt, y: 2pt), say(part.runs))
+    block(breakable: part.tall, sticky: part.keep_with_next, stroke: (left: 2.2pt + teal), inset: (left: 9pt, y: 2pt), say(part.runs))
   } else if part.look == "signature" {
     block(above: 2em, sticky: part.stays, grid(columns: (auto, 1fr), column-gutter: 8pt, say(part.runs),
       align(bottom, pdf.artifact(line(length: 100%, stroke: 0.6pt + grey)))))

@@ -118,7 +118,7 @@ def _convert_part(part: Part, after: Part | None) -> dict[str, Any]:
         case Para():
             return {
                 "kind": "para", "look": part.look, "runs": _convert_runs(part.runs, WIDTH - 20),
-                "stays": leads_to(part, after),
+                "stays": leads_to(part, after), "keep_with_next": part.keep_with_next and leads_to(part, after),
                 "tall": len(said(part.runs)) >= TALL, "pages_after": part.pages_after,
             }  # fmt: skip
         case Bullets():

@@ -110,7 +110,9 @@ def long(paper: Paper, across: float = 482) -> bool:
 
 def leads_to(part: Part, after: Part | None) -> bool:
     """Return whether a paragraph must stay on the same page as the part after it."""
-    return isinstance(part, Para) and getattr(after, "look", "") in CLINGING and len(said(part.runs)) < TALL
+    if not isinstance(part, Para) or len(said(part.runs)) >= TALL:
+        return False
+    return part.keep_with_next or getattr(after, "look", "") in CLINGING
 
 
 def said(runs: Runs) -> str:

@@ -21,7 +21,6 @@ from bot.text.catalogue import languages
 
 ROOT = Path(bot.__file__).parent.parent
 NEVER_RENDERED = {
-    "agenda-purpose-{}": {"nothing"},  # A report that asks nothing gets no agenda item.
     "balance-{}": {"complete"},  # A complete total needs no note.
     "balances-{}": {"complete"},
     "button-casting-{}": {"abstain"},

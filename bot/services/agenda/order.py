@@ -26,13 +26,13 @@ def list_part(items: Sequence[AgendaItem], item: AgendaItem) -> list[AgendaItem]
 def place_item(tx: Transaction, item: AgendaItem) -> None:
     """Put an item that has joined or left a part in its usual position there.
 
-    Once the meeting has begun, the business keeps the numbers that it has on the agenda that people hold.
+    Once the meeting has begun, the business before "Any other business" keeps its numbers.
     """
     sitting, items = tx.sitting(item.meeting), tx.items(item.meeting)
     item = next(other for other in items if other.id == item.id)
     if sitting is not None and sitting.state is not SittingState.CALLED:
         if sitting.state is SittingState.SITTING and item.state is ItemState.ACCEPTED and item.confidential is None:
-            _place_before_other_business(tx, items, item, sitting.item)
+            _place_before_other_business(tx, items, item)
         return
     others = sorted((other for other in items if other.id != item.id), key=_get_group)
     position = sum(_get_group(other) <= _get_group(item) for other in others)
@@ -44,13 +44,13 @@ def place_item(tx: Transaction, item: AgendaItem) -> None:
     store_order(tx, [*others[:position], item, *others[position:]])
 
 
-def _place_before_other_business(tx: Transaction, items: Sequence[AgendaItem], item: AgendaItem, current: str) -> None:
-    """Put a new item before "Any other business", if that ends the agenda and has not been reached."""
+def _place_before_other_business(tx: Transaction, items: Sequence[AgendaItem], item: AgendaItem) -> None:
+    """Put a new item before "Any other business", if that ends Part I and has not been finished."""
     others = [other for other in items if other.id != item.id]
-    earlier = [other for other in others if is_listed(other) and other.place < item.place]
+    earlier = [other for other in others if _get_group(other) == 0 and other.place < item.place]
     if not earlier or (last := earlier[-1]).standing != StandingItem.OTHER_BUSINESS:
         return
-    if last.state is ItemState.ACCEPTED and last.id != current:
+    if last.state is ItemState.ACCEPTED:
         position = others.index(last)
         store_order(tx, [*others[:position], item, *others[position:]])
 

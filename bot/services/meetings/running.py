@@ -182,7 +182,8 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
         return refuse_at(tx, "item", finding, meeting)
 
     if is_reopened:
-        tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None)
+        first_settled_at = item.first_settled_at or item.settled_at
+        tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None, first_settled_at=first_settled_at)
     meeting = return_seats(tx, change(tx, meeting, item=item.id), item.id)
     tx.log(meeting.body.id, "slack:agenda:item-taken", {"item": item.id, **({"reopened": True} if is_reopened else {})})
     if is_reopened:

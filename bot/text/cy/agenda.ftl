@@ -83,16 +83,9 @@ agenda-papers = Papurau: { $count }
 
 ## The agenda and the pack as documents
 
-column-purpose = Diben
 column-presenter = Cyflwynydd
 column-time = Amser
 agenda-table-about = Yr eitemau yn eu trefn
-agenda-purpose-approve = I’w chymeradwyo
-agenda-purpose-decide = I’w phenderfynu
-agenda-purpose-note = I’w nodi
-agenda-purpose-review = I’w hadolygu
-agenda-purpose-discuss = I’w thrafod yn unig
-agenda-purpose-consider = I’w thrafod neu ei phenderfynu
 agenda-time = { $start } ({ $allowed })
 agenda-with-papers = Agenda a phapurau
 agenda-confidential-number = Trafodir eitem { $number } yn Rhan II.

@@ -16,7 +16,6 @@ paper-next = Dyddiad y cyfarfod nesaf
 paper-approval = Cymeradwyo
 paper-items = Agenda
 paper-items-none = Nid oes dim ar yr agenda eto.
-paper-brought-by = Cyflwynwyd gan { $who }.
 paper-papers = Papurau
 paper-papers-about = Papurau ar gyfer y cyfarfod hwn, yn nhrefn yr agenda
 paper-papers-none = Nid oes papurau ar gyfer y cyfarfod hwn.

@@ -62,10 +62,20 @@ minute-left = gadawodd am { $time }
     .untimed = gadawodd yn gynnar
 minute-left-after = gadawodd am { $time }, ar ôl eitem { $number }
     .untimed = gadawodd ar ôl eitem { $number }
+minute-left-during = gadawodd am { $time }, yn ystod eitem { $number }
+    .untimed = gadawodd yn ystod eitem { $number }
+minute-until-during = tan { $time }, yn ystod eitem { $number }
+    .untimed = tan ran o’r ffordd drwy eitem { $number }
 minute-until = tan { $time }
     .untimed = am ran o’r cyfarfod
 minute-until-after = tan { $time }, ar ôl eitem { $number }
     .untimed = tan ddiwedd eitem { $number }
+minute-quorum-differs = { $met ->
+    [yes] Roedd cworwm yn y cyfarfod
+    [no] Nid oedd cworwm yn y cyfarfod
+    [was-yes] Roedd cworwm ar ddiwedd y cyfarfod
+   *[was-no] Nid oedd cworwm ar ddiwedd y cyfarfod
+} ({ $present } yn bresennol, yn cyfrif fel { $counted } tuag at y cworwm; angen { $needed }).
 minute-quorum = { $met ->
     [yes] Roedd cworwm yn y cyfarfod ({ $counted } yn bresennol, angen { $needed }).
    *[no] Nid oedd cworwm yn y cyfarfod ({ $counted } yn bresennol, angen { $needed }).
@@ -134,13 +144,14 @@ minute-result-not-ratified = HEB EI GADARNHAU
 minute-result-no-decision = DIM PENDERFYNIAD
 minute-result-noted = NODWYD
 minute-result-disputed = ANGHYDFOD
-minute-result-deferred = GOHIRIWYD tan y cyfarfod nesaf
+minute-result-deferred = GOHIRIWYD
 minute-result-referred = CYFEIRIWYD at y cyfarfod nesaf
 minute-withdrawn = TYNNWYD YN ÔL:
 minute-vote-open = PLEIDLAIS YN DAL AR AGOR:
 minute-no-decision-on = DIM PENDERFYNIAD ynghylch cadarnhau
+minute-order-changed = Cofnodir yr eitemau yn y drefn y cawsant eu trafod, gyda’u rhifau ar yr agenda.
 minute-noted = NODWYD.
-minute-deferred = GOHIRIWYD tan y cyfarfod nesaf.
+minute-deferred = GOHIRIWYD.
 minute-referred = CYFEIRIWYD.
 minute-by-consensus = { $result }, drwy gonsensws:
 minute-no-one-against = { $result }, heb neb yn erbyn:
@@ -165,6 +176,7 @@ minute-signed = Llofnod ({ CAP($chair) }):
 paper-short-unsigned = Cadarnhawyd, yn aros am lofnod:
 paper-short-disputed = Mewn anghydfod:
 paper-short-reopened = Wedi’i ailagor:
+paper-short-referred = Cyfeiriwyd:
 paper-short-vetoed = Rhoddwyd feto:
 minute-log-unsigned = Cadarnhawyd, yn aros am lofnod
 minute-log-reopened = Cadarnhawyd, yna ailagorwyd

@@ -86,16 +86,9 @@ agenda-papers = { $count ->
 
 ## The agenda and the pack as documents
 
-column-purpose = Purpose
 column-presenter = Presenter
 column-time = Time
 agenda-table-about = Items in the order in which they will be taken
-agenda-purpose-approve = For approval
-agenda-purpose-decide = For decision
-agenda-purpose-note = To note
-agenda-purpose-review = For review
-agenda-purpose-discuss = For discussion only
-agenda-purpose-consider = For discussion or decision
 agenda-time = { $start } ({ $allowed })
 agenda-with-papers = Agenda and papers
 agenda-confidential-number = Item { $number } will be taken in Part II.

@@ -16,7 +16,6 @@ paper-next = Date of next meeting
 paper-approval = Approval
 paper-items = Agenda
 paper-items-none = There are no items on the agenda yet.
-paper-brought-by = Submitted by { $who }.
 paper-papers = Papers
 paper-papers-about = Papers for this meeting, in agenda order
 paper-papers-none = There are no papers for this meeting.

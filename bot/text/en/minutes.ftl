@@ -67,10 +67,20 @@ minute-left = left at { $time }
     .untimed = left early
 minute-left-after = left at { $time }, after item { $number }
     .untimed = left after item { $number }
+minute-left-during = left at { $time }, during item { $number }
+    .untimed = left during item { $number }
+minute-until-during = until { $time }, during item { $number }
+    .untimed = until part of the way through item { $number }
 minute-until = until { $time }
     .untimed = for part of the meeting
 minute-until-after = until { $time }, after item { $number }
     .untimed = until the end of item { $number }
+minute-quorum-differs = { $met ->
+    [yes] The meeting was quorate
+    [no] The meeting was not quorate
+    [was-yes] The meeting was quorate when it closed
+   *[was-no] The meeting was not quorate when it closed
+} ({ $present } present, counting as { $counted } towards the quorum; { $needed } required).
 minute-quorum = { $met ->
     [yes] The meeting was quorate ({ $counted } present, { $needed } required).
    *[no] The meeting was not quorate ({ $counted } present, { $needed } required).
@@ -139,13 +149,14 @@ minute-result-not-ratified = NOT RATIFIED
 minute-result-no-decision = NO DECISION
 minute-result-noted = NOTED
 minute-result-disputed = DISPUTED
-minute-result-deferred = DEFERRED to the next meeting
+minute-result-deferred = DEFERRED
 minute-result-referred = REFERRED to the next meeting
 minute-withdrawn = WITHDRAWN:
 minute-vote-open = VOTE STILL OPEN:
 minute-no-decision-on = NO DECISION on ratifying
+minute-order-changed = Items are minuted in the order in which they were taken, with their numbers on the agenda.
 minute-noted = NOTED.
-minute-deferred = DEFERRED to the next meeting.
+minute-deferred = DEFERRED.
 minute-referred = REFERRED.
 minute-by-consensus = { $result }, by consensus:
 minute-no-one-against = { $result }, with no one against:
@@ -170,6 +181,7 @@ minute-signed = Signed ({ CAP($chair) }):
 paper-short-unsigned = Ratified, awaiting signature:
 paper-short-disputed = Disputed:
 paper-short-reopened = Reopened:
+paper-short-referred = Referred:
 paper-short-vetoed = Vetoed:
 minute-log-unsigned = Ratified, awaiting signature
 minute-log-reopened = Ratified, then reopened

@@ -27,7 +27,7 @@ def blocks_of(paper: Paper, *, label_cells: bool = False) -> list[Block]:
     status: Block = {"type": "rich_text_section", "elements": [_render_text(paper.status, bold=True)]}
     blocks = [header(f"{paper.body}: {paper.subtitle}"), *([rich(status)] if paper.status else [])]
     pending: list[Block] = []
-    for part in _drop_unshown(paper.parts):
+    for part in drop_signing(paper.parts):
         if isinstance(part, Heading) and pending:
             blocks.append(rich(*pending))
             pending = []
@@ -35,12 +35,13 @@ def blocks_of(paper: Paper, *, label_cells: bool = False) -> list[Block]:
     return [*blocks, rich(*pending)] if pending else blocks
 
 
-def _drop_unshown(parts: Sequence[Part]) -> list[Part]:
-    """Leave out a heading that has only lines to sign on beneath it."""
+def drop_signing(parts: Sequence[Part]) -> list[Part]:
+    """Leave out the lines to sign on, a heading that has nothing else beneath it, and the small print."""
     return [
         part
         for part, following in zip_longest(parts, parts[1:])
         if not (isinstance(part, Heading) and isinstance(following, Para) and following.look == "signature")
+        and not (isinstance(part, Para) and part.look in UNSHOWN)
     ]
 
 

@@ -87,13 +87,25 @@ def quorum_line(
     line = words.say("meeting-quorum", met=met, **_get_counts(quorum, words))
     if throughout and quorum.met is not None:
         line = words.say("minute-quorum", met="yes" if quorum.met else "no", **_get_counts(quorum, words))
-    lacking = [f for f in quorum.findings if f.met is False and f.code not in ("inquorate", "quorum-heads")]
+    line = add_unmet_conditions(line, brief, quorum, words)
     without = next((f for f in quorum.findings if f.code == "inquorate"), None)
-    for finding in lacking:
-        line = words.say("pair", first=line, second=words.finding(finding, brief.terms))
     if without is not None and not over:
         line = words.say("pair", first=line, second=words.say("meeting-inquorate", cited=words.cited(without.clause)))
     return line
+
+
+def add_unmet_conditions(line: str, brief: MeetingBrief, quorum: Quorum, words: Words) -> str:
+    """Follow a sentence about the quorum with each condition that is unmet, other than the head count."""
+    for finding in quorum.findings:
+        if finding.met is False and finding.code not in ("inquorate", "quorum-heads"):
+            line = words.say("pair", first=line, second=words.finding(finding, brief.terms))
+    return line
+
+
+def counts_partners(quorum: Quorum) -> bool:
+    """Return whether a quorum's figures are of partner organisations, rather than of people."""
+    codes = {finding.code for finding in quorum.findings if finding.facts.get("needed") == quorum.needed}
+    return "quorum-organisations" in codes and "quorum-heads" not in codes
 
 
 def describe_shortfall(quorum: Quorum, words: Words) -> str:
@@ -111,6 +123,5 @@ def describe_quorum(quorum: Quorum, words: Words) -> str:
 
 def _get_counts(quorum: Quorum, words: Words) -> dict[str, object]:
     """Return the message arguments for a quorum: the members or partners present, and the number needed."""
-    counts = {f.code for f in quorum.findings if f.facts.get("needed") == quorum.needed}
-    of = "partners" if "quorum-organisations" in counts and "quorum-heads" not in counts else "members"
+    of = "partners" if counts_partners(quorum) else "members"
     return {"counted": words.say("quorum-counted", count=quorum.present, of=of), "needed": quorum.needed or 0}

@@ -129,7 +129,7 @@ def approved(brief: MeetingBrief, _data: Data, words: Words) -> Message:
 
 def over(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Give the channel a summary of the meeting, with the note of decisions to download."""
-    headline, summary = words.say("headline-summary"), in_short(brief, words)
+    headline, summary = words.say("headline-summary"), in_short(brief, words, is_abridged=True)
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
     row = actions("minutes", file_button("note", brief.meeting.id, words), show)
     text = [words.say("colon", label=headline, said=heading(brief, words)), *lines_of(summary)]

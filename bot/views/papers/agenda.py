@@ -12,9 +12,10 @@ from bot.rules.parsing.links import get_host
 from bot.services.agenda.paper_dates import list_links
 from bot.services.read_models.report import ReportBrief
 from bot.text import own, person
-from bot.views.meetings.items import find_proposer, item_title, list_summary
+from bot.views.components.from_paper import drop_signing
+from bot.views.meetings.items import item_title, list_summary
 from bot.views.meetings.papers import describe_added, describe_withdrawals
-from bot.views.papers.head import also_here, by_name, list_time_and_venue, paper_of
+from bot.views.papers.head import also_here, build_lead, by_name, list_time_and_venue, paper_of
 from bot.views.papers.minute_actions import build_action_table
 from bot.views.papers.minutes import add_part_two
 from bot.views.papers.report import report
@@ -37,7 +38,7 @@ if TYPE_CHECKING:
 
 TITLE, REASON = 150, 500
 _PAPER = re.compile(r"(?:(?P<title>.*?):? +)?(?P<link>https?://\S+)")
-_WIDTHS = {"number": 7, "item": 0, "purpose": 19, "presenter": 20, "time": 14}
+_WIDTHS = {"number": 7, "item": 0, "presenter": 20, "time": 14}
 """Column widths as percentages of the page. The item's title takes the rest."""
 
 
@@ -88,7 +89,7 @@ def _build(brief: MeetingBrief, kind: str, enclosures: dict[str, Paper], uploade
 
     Part I gives only the number and reason of a confidential item.
     """
-    parts: list[Part] = [Para(runs=also_here(words), look="lead"), *list_time_and_venue(brief, words)]
+    parts: list[Part] = [*build_lead(brief.body, words), *list_time_and_venue(brief, words)]
     if chair := brief.holders.get(brief.stand_in or brief.terms.chair or ""):
         parts.append(Para(runs=labelled(words.say("paper-chair"), person(chair), words)))
     parts.append(_make_heading("items", words))
@@ -134,7 +135,6 @@ def _tabulate(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
         {
             "number": str(number),
             "item": _describe(entry, words),
-            "purpose": _describe_purpose(entry, words),
             "presenter": person(entry.item.presenter) if entry.item.presenter else "",
             "time": _describe_time(entry, starts.get(entry.item.id, ""), words),
         }
@@ -155,20 +155,11 @@ def _tabulate(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
 
 def _describe(entry: ItemBrief, words: Words) -> str:
     title = item_title(entry, words)
+    if entry.asks:
+        title = words.say("item-asks", title=title, asks=words.say(f"item-asks-{entry.asks}"))
     if entry.about is not None and entry.about.amount_pence:
         return words.say("item-sum", title=title, amount=words.money(entry.about.amount_pence))
     return title
-
-
-def _describe_purpose(entry: ItemBrief, words: Words) -> str:
-    """Say what the meeting is asked to do. An item that someone typed may or may not lead to a motion."""
-    kind = entry.item.kind.value
-    if kind == "matter":
-        is_discussion = entry.unnamed is not None or (entry.in_dispute is not None and entry.in_dispute.ended is None)
-        purpose = "discuss" if is_discussion else entry.asks or ("decide" if entry.item.decision else "consider")
-    else:
-        purpose = {"minutes": "approve", "ratification": "decide", "noting": "note"}.get(kind, "")
-    return words.say(f"agenda-purpose-{purpose}") if purpose else ""
 
 
 def _list_start_times(brief: MeetingBrief, words: Words) -> dict[str, str]:
@@ -227,7 +218,7 @@ def _build_pack(
 
 def _build_item_details(number: int, entry: ItemBrief, words: Words, *, is_enclosed: bool) -> list[Part]:
     """Return an item's details under its title, or nothing if its row on the agenda says everything."""
-    item, about = entry.item, entry.about
+    about = entry.about
     parts: list[Part] = []
     for label, text in () if is_enclosed else list_summary(entry, words):
         lead = (Run(words=f"{label} ", bold=True),) if label else ()
@@ -239,8 +230,6 @@ def _build_item_details(number: int, entry: ItemBrief, words: Words, *, is_enclo
     if entry.invited:
         names = words.listing([person(guest) for guest in entry.invited])
         parts.append(Para(runs=runs(f"{words.say('item-invited', names=names)}.", words)))
-    if item.kind == "matter" and (proposer := find_proposer(entry)):
-        parts.append(Para(runs=runs(words.say("paper-brought-by", who=person(proposer)), words)))
     if is_enclosed:
         parts.append(_make_sentence("agenda-enclosed-below", words))
     elif entry.minutes_of is not None and not entry.minutes_sent:
@@ -302,9 +291,8 @@ def _enclose(number: int, paper: Paper, words: Words) -> list[Part]:
     title = words.say("agenda-enclosure-title", number=number, title=paper.title)
     lines = (Para(runs=runs(line, words)) for line in (paper.body, paper.subtitle, paper.status) if line)
     language_note = Para(runs=also_here(words), look="lead")
-    parts = (_as_subsection(part) for part in paper.parts if part != language_note)
-    # The pack has small print of its own.
-    content = (part for part in parts if not (isinstance(part, Para) and part.look == "quiet"))
+    # The pack has small print of its own, and its copy of the minutes is not the one that is signed.
+    content = (_as_subsection(part) for part in drop_signing(paper.parts) if part != language_note)
     return [Heading(level=1, runs=runs(title, words), new_page=True), *lines, *content]
 
 

@@ -32,8 +32,9 @@ def mark_approved(paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | No
     day = words.date(approved_at, brief.meeting.zone)
     parts: list[Part] = list(paper.parts)
     if isinstance(lead := parts[0], Para) and lead.look == "lead":
-        # Drop the invitation to request corrections, and keep the line in the other language.
-        parts[0] = replace(lead, runs=tuple(run for run in lead.runs if run.lang))
+        # Drop the invitation to request corrections, and keep any line in the other language.
+        kept = tuple(run for run in lead.runs if run.lang)
+        parts[:1] = [replace(lead, runs=kept)] if kept else []
     approval = Para(runs=runs(words.say("paper-approved-on", day=day), words))
     # Each part of the minutes has its own lines to sign on.
     groups = groupby(parts, key=lambda part: isinstance(part, Para) and part.look == "signature")

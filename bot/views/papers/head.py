@@ -6,7 +6,7 @@ from datetime import time, timedelta
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.papers import Paper, Para
+from bot.papers import Paper, Para, Run
 from bot.rules.days.local_times import moment_at
 from bot.rules.parsing.links import PLACE_LIMIT
 from bot.services.people.meeting_times import find_times
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from bot.papers.paper import Part, Runs
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
-    from storage.facts import Meeting, Sitting
+    from storage.facts import Body, Meeting, Sitting
 
 HALF_A_DAY = timedelta(hours=12)
 """If a meeting is closed later than this, it was recorded afterwards and its end time is unknown."""
@@ -67,6 +67,17 @@ def also_here(said: Words) -> Runs:
     """Return a sentence, in the other language, saying that the document is available in that language."""
     other_words = words(OTHER.get(said.language, "en"))
     return runs(other_words.say("paper-also-here"), other_words, lang=f"{other_words.language}-GB")
+
+
+def build_lead(body: Body, words: Words, sentence: str = "") -> list[Part]:
+    """Return a document's opening paragraph, if it has one: `sentence`, then the offer of the other language.
+
+    A committee that uses only English makes no such offer.
+    """
+    lead = runs(sentence, words) if sentence else ()
+    if body.language not in ("", "en"):
+        lead = (*lead, Run(words=" "), *also_here(words)) if lead else also_here(words)
+    return [Para(runs=lead, look="lead")] if lead else []
 
 
 def describe_moment(moment: datetime, zone: str, words: Words) -> str:

@@ -10,6 +10,7 @@ from bot.services.read_models.minutes_editions import without_later_disputes
 from bot.text import own
 from bot.views.meetings.items import item_title
 from bot.views.papers.minute_actions import select_actions
+from bot.views.papers.minute_order import sort_as_taken
 from bot.views.papers.minute_results import classify_dispute, classify_ratification, is_unanswered
 from bot.views.papers.runs import labelled, runs
 
@@ -26,18 +27,22 @@ if TYPE_CHECKING:
 TITLE, MAX_TITLES = 80, 4
 ORDER = (
     *("carried", "waiting", "ratified", "unsigned", "disputed", "reopened"),
-    *("lost", "refused", "vetoed", "undecided", "deferred"),
+    *("lost", "refused", "vetoed", "undecided", "deferred", "referred"),
 )
 STOPPED = {Result.NOT_RATIFIED: "refused", Result.VETOED: "vetoed"}
 PUT_OFF = frozenset({Result.DEFERRED, Result.REFERRED, Result.NO_CONSENSUS})
 UNDECIDED = frozenset({Result.INQUORATE, Result.UNDETERMINED, Result.DISPUTED})
 
 
-def in_short(brief: MeetingBrief, words: Words) -> list[Part]:
-    """Summarise Part I's decisions and actions, and say how many confidential items that leaves out."""
+def in_short(brief: MeetingBrief, words: Words, *, is_abridged: bool = False) -> list[Part]:
+    """Summarise Part I's decisions and actions, and say how many confidential items that leaves out.
+
+    With `is_abridged`, each line names only its first few items, to fit in a message.
+    """
     unanswered = {item.item.id for item in brief.items if is_unanswered(item, brief)}
     actions = select_actions(brief.actions, brief, part_two=False)
-    lines = list_outcomes(without_later_disputes(brief).part_one, len(actions), words, unanswered)
+    titles = _group_titles(sort_as_taken(without_later_disputes(brief).part_one, brief), words, unanswered)
+    lines = _make_lines(titles, len(actions), words, is_abridged=is_abridged)
     if not brief.part_two:
         return [Bullets(items=lines) if lines else Para(runs=runs(words.say("paper-short-none"), words))]
     left_out = words.say("minute-summary-part-two-items", count=len(brief.part_two))
@@ -48,36 +53,42 @@ def in_short(brief: MeetingBrief, words: Words) -> list[Part]:
 def list_outcomes(
     items: Iterable[tuple[int, ItemBrief]], actions: int, words: Words, unanswered: Container[str] = ()
 ) -> tuple[Runs, ...]:
-    """Return a summary line for each type of outcome among the items, then the number of actions.
+    """Return the summary in the original layout, which is abridged and lists referred items as deferred."""
+    return _make_lines(_group_titles(items, words, unanswered, referred="deferred"), actions, words, is_abridged=True)
 
-    The result is empty if no item had an outcome.
-    """
+
+def _group_titles(
+    items: Iterable[tuple[int, ItemBrief]], words: Words, unanswered: Container[str], referred: str = "referred"
+) -> dict[str, list[str]]:
+    """Return the titles for each type of outcome. Referred business is listed under `referred`."""
     titles: dict[str, list[str]] = {}
     for number, item in items:
         outcomes = list(_list_item_outcomes(item, words))
         if not outcomes and item.about is not None and item.item.id in unanswered:
             outcomes.append(("undecided", _format_title(item.about, item.spending, words)))
         for outcome, title in outcomes:
-            titles.setdefault(outcome, []).append(words.say("paper-short-item", title=title, number=number))
-    lines = [
-        labelled(words.say(f"paper-short-{outcome}"), f"{_join_titles(titles[outcome], words)}.", words)
-        for outcome in ORDER
-        if outcome in titles
-    ]
+            line = words.say("paper-short-item", title=title, number=number)
+            titles.setdefault(referred if outcome == "referred" else outcome, []).append(line)
+    return titles
+
+
+def _make_lines(titles: dict[str, list[str]], actions: int, words: Words, *, is_abridged: bool) -> tuple[Runs, ...]:
+    """Return a line for each type of outcome, then the number of actions. There are none if no item had an outcome."""
+    lines = []
+    for outcome in (outcome for outcome in ORDER if outcome in titles):
+        shown = _abridge(titles[outcome], words) if is_abridged else titles[outcome]
+        lines.append(labelled(words.say(f"paper-short-{outcome}"), f"{'; '.join(shown)}.", words))
     if lines and actions:
         count = words.say("paper-short-actions-count", count=actions)
         lines.append(labelled(words.say("paper-short-actions"), f"{count}.", words))
     return tuple(lines)
 
 
-def _join_titles(titles: list[str], words: Words) -> str:
-    """Join the first few titles, and say how many more there are."""
-    shown = (
-        titles
-        if len(titles) <= MAX_TITLES
-        else [*titles[: MAX_TITLES - 1], words.say("paper-more", count=len(titles) - MAX_TITLES + 1)]
-    )
-    return "; ".join(shown)
+def _abridge(titles: list[str], words: Words) -> list[str]:
+    """Keep the first few titles, and say how many more there are."""
+    if len(titles) <= MAX_TITLES:
+        return titles
+    return [*titles[: MAX_TITLES - 1], words.say("paper-more", count=len(titles) - MAX_TITLES + 1)]
 
 
 def _list_item_outcomes(entry: ItemBrief, words: Words) -> Iterator[tuple[str, str]]:
@@ -94,7 +105,7 @@ def _list_item_outcomes(entry: ItemBrief, words: Words) -> Iterator[tuple[str, s
             _format_title(entry.about, entry.spending, words),
         )
     if not entry.put and entry.item.state.value in ("deferred", "referred"):
-        yield "deferred", item_title(entry, words)
+        yield entry.item.state.value, item_title(entry, words)
 
 
 def _classify_result(result: Result, *, waits: bool) -> str:
@@ -103,7 +114,7 @@ def _classify_result(result: Result, *, waits: bool) -> str:
     if result in STOPPED:
         return STOPPED[result]
     if result in PUT_OFF:
-        return "deferred"
+        return "referred" if result is Result.REFERRED else "deferred"
     return "undecided" if result in UNDECIDED or waits else "lost"
 
 

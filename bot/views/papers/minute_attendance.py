@@ -7,8 +7,9 @@ from typing import TYPE_CHECKING
 from bot.papers import Para
 from bot.services.people.meeting_times import was_during
 from bot.text import body_words, person, title_of
-from bot.views.meetings.who_is_there import doubts, quorum_line
+from bot.views.meetings.who_is_there import add_unmet_conditions, counts_partners, doubts, quorum_line
 from bot.views.papers.minute_names import find_occupant, is_named, is_own_chair, name_member, name_person
+from bot.views.papers.minute_order import list_moments
 from bot.views.papers.runs import labelled, runs
 
 if TYPE_CHECKING:
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
 def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return a line for each group that has anyone in it, and then whether the meeting was quorate."""
     groups = {
-        "present": _list_present(brief, words),
+        "present": [_describe_member(stays, brief, words) for stays in _group_present(brief)],
         "attending": _list_attending(brief, words),
         "apologies": _list_apologies(brief, words),
         "absent": [name_member(seat, brief, words) for seat in _find_absent(brief)],
@@ -54,13 +55,13 @@ def _group_stays(stays: Iterable[Stay], order: Sequence[str]) -> list[list[Stay]
     return list(groups.values())
 
 
-def _list_present(brief: MeetingBrief, words: Words) -> list[str]:
-    """List the members and deputies, starting with the person in the chair."""
+def _group_present(brief: MeetingBrief) -> list[list[Stay]]:
+    """Return the stays of each member and deputy, starting with the person in the chair."""
     stays = [stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids]
     deputies = {stay.person for stay in stays if stay.is_deputy}
     counted = (stay for stay in stays if stay.is_deputy or stay.person not in deputies)
     order = [brief.sitting.presiding, *(seat.id for seat in brief.terms.seats)]
-    return [_describe_member(group, brief, words) for group in _group_stays(counted, order)]
+    return _group_stays(counted, order)
 
 
 def _describe_member(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> str:
@@ -103,30 +104,28 @@ def _add_details(name: str, details: Sequence[str], words: Words) -> str:
 
 def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> list[str]:
     """Say from which item someone was present, which items they missed, and when they left."""
-    began = brief.sitting.began_at or brief.meeting.held_at
-    moments = ((entry.item.settled_at, number) for number, entry in brief.agenda)
-    finished = sorted((moment, number) for moment, number in moments if moment is not None and moment >= began)
-    since, until = stays[0].since, stays[-1].until
+    since, until, moments = stays[0].since, stays[-1].until, list_moments(brief)
     details = []
-    if since is not None and any(moment < since for moment, _ in finished):
-        first = next((number for moment, number in finished if moment >= since), None)
+    if since is not None and any(moment.at < since and not moment.is_vote_open for moment in moments):
+        first = next((moment.number for moment in moments if moment.at >= since), None)
         details.append(
             words.say("minute-from-item", number=first) if first else _say_with_time("minute-from", since, brief, words)
         )
     between = [
-        (moment, number)
-        for moment, number in finished
-        if (since is None or since <= moment) and (until is None or moment <= until)
+        moment for moment in moments if (since is None or since <= moment.at) and (until is None or moment.at <= until)
     ]
-    if missed := [str(number) for moment, number in between if not any(stay.covers(moment) for stay in stays)]:
+    attended = {moment.number for moment in between if any(stay.covers(moment.at) for stay in stays)}
+    if missed := list(dict.fromkeys(str(moment.number) for moment in between if moment.number not in attended)):
         details.append(words.say("minute-missed-items", count=len(missed), numbers=words.listing(missed)))
     if until is not None:
         key = "minute-until" if stays[-1].handed_over else "minute-left"
-        details.append(
-            _say_with_time(f"{key}-after", until, brief, words, number=between[-1][1])
-            if between
-            else _say_with_time(key, until, brief, words)
-        )
+        if between:
+            number = between[-1].number
+            goes_on = next((moment.number for moment in moments if moment.at > until), None) == number
+            key = f"{key}-during" if goes_on else f"{key}-after"
+            details.append(_say_with_time(key, until, brief, words, number=number))
+        else:
+            details.append(_say_with_time(key, until, brief, words))
     return details
 
 
@@ -171,8 +170,21 @@ def _list_proxies(brief: MeetingBrief, words: Words) -> list[str]:
 def _describe_quorum(brief: MeetingBrief, words: Words) -> str:
     """Return the sentence on whether the meeting was quorate.
 
-    The quorum is counted at the close. The sentence says so if it depended on someone who came late or left.
+    The quorum is counted at the close. The sentence says so if it depended on someone who came late or left, and
+    then counts only those who stayed. Otherwise it counts everyone who is listed as present.
     """
     stays = (stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids)
     throughout = brief.minuted.was_always_quorate or not any(_describe_times([stay], brief, words) for stay in stays)
-    return quorum_line(brief, brief.quorum, words, over=True, throughout=throughout)
+    quorum, present = brief.quorum, _group_present(brief)
+    stayed = sum(group[-1].until is None for group in present)
+    if not present or quorum.met is None or counts_partners(quorum):
+        return quorum_line(brief, quorum, words, over=True, throughout=throughout)
+    if stayed == quorum.present:
+        quorum = quorum._replace(present=len(present) if throughout else stayed)
+        return quorum_line(brief, quorum, words, over=True, throughout=throughout)
+    # The quorum can count a proxy, or leave out a member who has no vote.
+    met = f"{'' if throughout and stayed == len(present) else 'was-'}{'yes' if quorum.met else 'no'}"
+    line = words.say(
+        "minute-quorum-differs", met=met, present=stayed, counted=quorum.present, needed=quorum.needed or 0
+    )
+    return add_unmet_conditions(line, brief, quorum, words)

@@ -360,8 +360,8 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
     elif state in (ItemState.DEFERRED, ItemState.REFERRED):
         key = "minute-deferred" if state is ItemState.DEFERRED else "minute-referred"
     elif state is ItemState.DONE:
-        is_empty = bool(item.item.standing) and not item.item.note
-        key = "" if item.put or item.about is not None or is_empty else "minute-noted"
+        # A note may record the outcome itself, which NOTED could contradict.
+        key = "" if item.put or item.about is not None or item.item.standing or item.item.note else "minute-noted"
     elif is_closed and not item.decided and item.answer is None and not item.item.standing:
         key = "minute-deferred" if item.put else "item-became-not-taken"
     else:

@@ -9,31 +9,31 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.papers import Bullets, Heading, Para, Run
+from bot.papers import Bullets, Heading, Para
 from bot.text import body_words, own
 from bot.views.decisions.funding import list_balances
 from bot.views.meetings.items import item_title
 from bot.views.meetings.papers import describe_changes, papers_lines
 from bot.views.papers.corrected import corrections, list_redrafts
-from bot.views.papers.head import also_here, by_name, describe_moment, list_time_and_venue, paper_of
+from bot.views.papers.head import build_lead, by_name, describe_moment, list_time_and_venue, paper_of
 from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_actions import build_action_table, list_action_lines
 from bot.views.papers.minute_attendance import list_attendance
 from bot.views.papers.minute_interests import describe_interests, list_declarations, recall_interests
 from bot.views.papers.minute_money import build_spending_table
 from bot.views.papers.minute_names import find_occupant, name_person
+from bot.views.papers.minute_order import sort_as_taken
 from bot.views.papers.minute_results import list_results
 from bot.views.papers.runs import runs, typed
 from storage.facts import ItemKind, ItemState, MinutesState, SittingState
 
 if TYPE_CHECKING:
-    from bot.papers.paper import Paper, Part, Runs
+    from bot.papers.paper import Paper, Part
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
 REASON = 500
-SPACE = Run(words=" ")
 PLACES = {"there": "present", "discussed": "items"}
 """The names that a letterhead template uses for these sections."""
 
@@ -45,11 +45,9 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
         reason = Para(runs=typed(brief.sitting.reason, words), look="note")
         notice: list[Part] = [_make_sentence("paper-stood-down", words), reason]
         return paper_of(brief, "minutes", words.say("paper-status-stood-down"), notice, words)
-    lead: Runs = also_here(words)
-    if brief.sitting.minutes is not MinutesState.APPROVED:
-        lead = (*runs(words.say("paper-until-approved"), words), SPACE, *lead)
+    lead = "" if brief.sitting.minutes is MinutesState.APPROVED else words.say("paper-until-approved")
     late_papers = papers_lines(brief, words) if brief.around.papers.late else []
-    parts: list[Part] = [Para(runs=lead, look="lead"), *list_time_and_venue(brief, words)]
+    parts: list[Part] = [*build_lead(brief.body, words, lead), *list_time_and_venue(brief, words)]
     parts += _make_paragraphs(_describe_short_notice(brief, words), words)
     parts += _build_section("there", [*list_attendance(brief, words), *_make_paragraphs(late_papers, words)], words)
     parts += _build_section("short", in_short(brief, words), words)
@@ -58,7 +56,7 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     parts += _build_section("money", _list_spending(brief, words), words)
     parts += _build_section("corrections", [] if brief.part_two else _list_corrections(brief, words), words)
     parts += _build_section("next", [_describe_next_meeting(brief, words)], words)
-    parts += _build_section("approval", _list_approval(brief, words), words)
+    parts = [*_keep_last_with_next(parts), *_build_section("approval", _list_approval(brief, words), words)]
     paper = paper_of(brief, "minutes", status(brief, words), parts, words)
     return add_part_two(paper, _build_part_two(brief, words) if brief.has_part_two else [], brief, words)
 
@@ -66,7 +64,7 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
 def note(brief: MeetingBrief, words: Words) -> Paper:
     """Return the note of decisions, which has the results, actions and attendance but no discussion."""
     words = by_name(brief, words)
-    parts: list[Part] = [Para(runs=(*runs(words.say("paper-note-only"), words), SPACE, *also_here(words)), look="lead")]
+    parts = build_lead(brief.body, words, words.say("paper-note-only"))
     parts += [*list_time_and_venue(brief, words), *_build_section("short", in_short(brief, words), words)]
     parts += _build_section("discussed", _list_decisions(brief.part_one, brief, words), words)
     parts += _build_section("actions", _list_actions(brief, words), words)
@@ -139,9 +137,11 @@ def _make_heading(number: int, title: str, words: Words) -> Heading:
 
 
 def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
-    """Return Part I's items, with a line in place of each confidential one."""
-    parts = _list_views("", brief, words)
-    for number, item in brief.agenda:
+    """Return Part I's items in the order taken, with a line in place of each confidential one."""
+    parts, items = _list_views("", brief, words), sort_as_taken(brief.agenda, brief)
+    if [number for number, _ in items] != [number for number, _ in brief.agenda]:
+        parts.insert(0, _make_sentence("minute-order-changed", words))
+    for number, item in items:
         if item.confidential is None:
             parts += _minute_item(number, item, brief, words)
             continue
@@ -209,7 +209,7 @@ def _list_views(item_id: str, brief: MeetingBrief, words: Words) -> list[Part]:
 
 def _list_decisions(items: list[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:
     parts: list[Part] = []
-    for number, item in items:
+    for number, item in sort_as_taken(items, brief):
         if item.put or item.about is not None:
             parts.append(_make_heading(number, item_title(item, words), words))
             parts += list_results(item, brief, words, in_full=False)
@@ -258,9 +258,15 @@ def _list_approval(brief: MeetingBrief, words: Words) -> list[Part]:
     return [*_make_paragraphs(sentences, words), *(Para(runs=runs(label, words), look="signature") for label in labels)]
 
 
+def _keep_last_with_next(parts: list[Part]) -> list[Part]:
+    """Tie the last paragraph to the lines to sign on, so that they never have a page to themselves."""
+    last = parts[-1]
+    return [*parts[:-1], replace(last, keep_with_next=True) if isinstance(last, Para) else last]
+
+
 def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:
     parts: list[Part] = []
-    for number, item in brief.part_two:
+    for number, item in sort_as_taken(brief.part_two, brief):
         if item.is_withheld:
             parts += [
                 _make_heading(number, item_title(item, words), words),
@@ -273,4 +279,4 @@ def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:
     spending += [*_make_paragraphs(list_balances(brief.reader_budgets, words), words), *_quote_added_text(brief, words)]
     parts += _build_subsection("minute-part-two-money", spending, words)
     parts += _build_subsection("paper-corrections", _list_corrections(brief, words), words)
-    return [*parts, *_build_subsection("paper-approval", _list_approval(brief, words), words)]
+    return [*_keep_last_with_next(parts), *_build_subsection("paper-approval", _list_approval(brief, words), words)]

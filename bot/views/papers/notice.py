@@ -20,7 +20,7 @@ from bot.views.decisions.presence import silent
 from bot.views.decisions.result import reasons
 from bot.views.decisions.tallies import describe_show_of_hands, tally
 from bot.views.decisions.wording import describe_decision_time, following, when_closed, withdrawn
-from bot.views.papers.head import also_here
+from bot.views.papers.head import build_lead
 from bot.views.papers.minute_interests import describe_nature
 from bot.views.papers.runs import NAME, labelled, runs, typed
 from storage.facts import InError
@@ -36,6 +36,7 @@ TITLE, REASON = 150, 500
 SAYS_CHOICES = frozenset({"consensus", "position-noted", "lacks-authority"})
 """Findings that reveal how someone voted or answered. Readers outside the body get only the totals."""
 SAYS_CONFLICTS = frozenset({"recusals", "many-recused"})
+INSTRUCTIONS = ("hold-signature", "hold-veto", "hold-yet", "hold-stop")
 
 
 def notice(found: NoticeBrief, words: Words) -> Paper:
@@ -44,7 +45,7 @@ def notice(found: NoticeBrief, words: Words) -> Paper:
     words = words.naming(brief.held)
     body, title = own(brief.body.name, NAME), words.say("document-notice")
     parts: list[Part] = [
-        Para(runs=also_here(words), look="lead"),
+        *build_lead(brief.body, words),
         *_build_warning(brief, words),
         *_list_facts(brief, words),
     ]
@@ -108,7 +109,9 @@ def _describe_closing(brief: DecisionBrief, words: Words) -> str:
 def _build_outcome(notice_brief: NoticeBrief, outcome: Outcome, words: Words) -> list[Part]:
     brief, within = notice_brief.decision, notice_brief.asked.within
     since = [*history(brief, words), *(following(brief, outcome, words) if within or not brief.dispute else ())]
-    parts = _build_section("next", [_make_bullets(since, brief, words)], words)
+    if notice_brief.asked.readers is Readers.PUBLIC:
+        since = _drop_instructions(since, words)
+    parts = _build_section("next", [_make_bullets(since, brief, words)], words) if any(since) else []
     by_hands = describe_show_of_hands(brief, words, named=within)
     why = [tally(brief, outcome, words), by_hands, *reasons(brief, _redact_outcome(notice_brief, outcome), words)]
     why.append(who_was(brief.consulted, words) if within else "")
@@ -118,6 +121,12 @@ def _build_outcome(notice_brief: NoticeBrief, outcome: Outcome, words: Words) ->
     if brief.conflicts:
         parts += _build_section("interests", [_build_interests(notice_brief, words)], words)
     return parts
+
+
+def _drop_instructions(sentences: list[str], words: Words) -> list[str]:
+    """Leave out sentences such as "Do not spend", which are addressed to the committee's own staff."""
+    instructions = {words.say(key, money=money) for key in INSTRUCTIONS for money in ("yes", "no")}
+    return [sentence for sentence in sentences if sentence not in instructions]
 
 
 def _redact_outcome(notice_brief: NoticeBrief, outcome: Outcome) -> Outcome:

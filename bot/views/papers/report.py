@@ -8,7 +8,7 @@ from bot.papers import Bullets, Heading, Paper, Para, Run, Table
 from bot.text import own
 from bot.views.decisions.funding import describe_coverage, describe_disputed, describe_unbudgeted, facts_of
 from bot.views.papers.books import days, describe_result, status, title_of_line
-from bot.views.papers.head import also_here
+from bot.views.papers.head import build_lead
 from bot.views.papers.runs import NAME, labelled, runs, typed
 
 if TYPE_CHECKING:
@@ -25,7 +25,7 @@ def report(found: ReportBrief, words: Words) -> Paper:
     query, last = found.asked, found.own
     body, title = own(query.body.name, NAME), words.say("report-paper-title", to=own(found.to, NAME))
     parts: list[Part] = [
-        Para(runs=also_here(words), look="lead"),
+        *build_lead(query.body, words),
         *_build_section("asked", _build_request(found, words), words),
     ]
     parts += _build_section(

@@ -13,7 +13,7 @@ from tests.services.between.test_sending_up import two
 from tests.services.meeting_world import LEAD, add, called
 from tests.services.minutes import stored_world as minutes
 from tests.services.planning import CHAIR
-from tests.services.world import PEOPLE, SECRETARY
+from tests.services.world import SECRETARY
 from tests.views.papers.reading import lines
 
 __all__ = ["two"]
@@ -35,8 +35,8 @@ async def test_the_agenda_gives_presenters_and_times(world):
     await edit(world, ids[FLU], presenter=LEAD)
     table = next(part for part in (await download(world, meeting, Document.AGENDA)).parts if isinstance(part, Table))
     assert [["".join(run.words for run in cell) for cell in row] for row in table.rows[2:]] == [
-        ["3", FLU, "For discussion or decision", f"Person {LEAD}", "2:05pm (20 min)"],
-        ["4", "Any other business", "", "", "2:25pm"],
+        ["3", FLU, f"Person {LEAD}", "2:05pm (20 min)"],
+        ["4", "Any other business", "", "2:25pm"],
     ]
 
 
@@ -69,12 +69,13 @@ async def test_the_pack_has_part_one_of_the_minutes_as_they_were_sent_and_the_op
     pack = said_in(await download(world, following))
     assert minutes.OPEN_NOTE in pack
     assert "Approved on" in pack
+    assert "Signed" not in pack
     assert not any(text in pack for text in ("objected strongly", minutes.DISPUTE_NOTE, "Ring the solicitor"))
 
 
-async def test_the_pack_has_a_report_with_its_labels_and_its_sender(two):
+async def test_the_pack_has_a_report_with_its_labels(two):
     await sending.send(two, attention="District nursing cover.", concern="None so far.")
     pack = list(lines(await download(two, two.meeting, person=CHAIR)))
     attention = next(at for at, line in enumerate(pack) if "Matters for attention" in line)
     assert pack[attention + 1] == "District nursing cover."
-    assert f"Submitted by Person {PEOPLE['lead']}." in pack
+    assert not any("Submitted by" in line for line in pack)

@@ -124,7 +124,7 @@ async def test_a_matter_that_was_put_without_a_quorum_was_taken_and_goes_on_the_
         await here(world, meeting, seat, PresenceState.LEFT)
     assert (await close(world, decision)).result == "inquorate"
     await end(world, meeting)
-    assert "DEFERRED to the next meeting." in under(await minuted(world, meeting), "Winter pressures")
+    assert "DEFERRED." in under(await minuted(world, meeting), "Winter pressures")
     assert len(await matters(world, await following(world))) == 2
 
 

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.jobs import sweep
+from bot.papers.kept import said_in
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.bodies.publishing import SetPublic, set_public
 from bot.services.common.visibility import Readers
@@ -32,6 +33,7 @@ from bot.services.registers.published import preview_site
 from bot.text import words
 from bot.views.papers.documents import drawn
 from tests.services.meeting_world import LEAD, gathered, matters
+from tests.services.meetings.test_following import carried
 from tests.services.world import PEOPLE, SECRETARY, Query, refused
 
 GP, NATURE, WEEK = PEOPLE["gp"], "My daughter is a service user", timedelta(days=7)
@@ -210,3 +212,12 @@ async def test_the_preview_lists_what_is_to_follow_and_is_for_officers_only(worl
     preview = await world.ask(preview_site, BodyRequest, SECRETARY, body=world.body)
     assert [entry.declaration.nature for entry in preview.pending] == [NATURE]
     refused(await world.ask(preview_site, BodyRequest, GP, body=world.body), "not-in-charge")
+
+
+@pytest.mark.parametrize(("readers", "is_told"), [(Readers.MEMBERS, True), (Readers.PUBLIC, False)])
+async def test_the_public_is_not_told_not_to_spend(world, readers, is_told):
+    await start(world)
+    facts = {"document": Document.NOTICE, "body": world.body, "about": await carried(world), "readers": readers}
+    text = said_in(drawn(await world.ask(document, DocumentQuery, owed=True, **facts), words()))
+    assert ("Do not spend until this is signed." in text) is is_told
+    assert "to sign by" in text

@@ -1,0 +1,71 @@
+"""What a secretary would otherwise change by hand before sending a document."""
+
+from __future__ import annotations
+
+import io
+from dataclasses import replace
+
+import pytest
+from pypdf import PdfReader
+
+from bot.papers import Para
+from bot.papers.kept import said_in
+from bot.services.read_models.items import ItemBrief
+from bot.text import words
+from bot.views.papers import agenda, first_minutes, minutes
+from bot.views.papers.approval import mark_approved
+from bot.writers import pdf
+from storage.facts import ItemState, MinutesState
+from tests.views.meetings import meeting_briefs as at
+
+EN = words("en")
+WELSH_LINE = "Mae’r ddogfen hon ar gael yn Gymraeg hefyd."
+
+
+def in_language(brief, language):
+    return replace(brief, body=replace(brief.body, language=language))
+
+
+def with_items(count, state):
+    items = (at.item(f"I{number}", own=f"Topic {number}", state=state, note="") for number in range(1, count + 1))
+    return replace(at.closed(), items=tuple(ItemBrief(item=item, put=()) for item in items))
+
+
+@pytest.mark.parametrize(("language", "is_offered"), [("", False), ("en", False), ("cy", True), ("both", True)])
+def test_welsh_is_offered_unless_the_committee_uses_only_english(language, is_offered):
+    brief = in_language(at.closed(), language)
+    for render in (minutes.minutes, minutes.note, agenda.agenda, agenda.pack):
+        assert (WELSH_LINE in said_in(render(brief, EN))) is is_offered
+    approved = mark_approved(minutes.minutes(brief, EN), in_language(at.closed(state=MinutesState.APPROVED), ""), None)
+    assert (WELSH_LINE in said_in(approved)) is is_offered
+    assert all(part.runs for part in approved.parts if isinstance(part, Para))
+
+
+def test_the_summary_names_every_item_but_the_first_layout_is_unchanged():
+    brief = with_items(7, ItemState.REFERRED)
+    titles = [f"Topic {number} (item {number})" for number in range(1, 8)]
+    assert f"Referred: {'; '.join(titles)}." in said_in(minutes.minutes(brief, EN))
+    earlier = said_in(first_minutes.minutes(brief, EN))
+    assert f"Deferred: {'; '.join(titles[:3])}; and 4 more." in earlier
+    assert WELSH_LINE in earlier
+
+
+def test_a_quorum_that_is_not_a_count_of_the_names_gives_both_figures():
+    brief = at.closed()
+    names = sum(stay.seat in brief.terms.seat_ids for stay in brief.attendance.stays)
+    brief = replace(brief, quorum=brief.quorum._replace(met=True, present=names + 1, needed=6))
+    assert f"({names} present, counting as {names + 1} towards the quorum; 6 required)." in said_in(
+        minutes.minutes(brief, EN)
+    )
+
+
+def test_the_lines_to_sign_on_never_have_a_page_to_themselves():
+    paper = minutes.minutes(with_items(1, ItemState.DONE), EN)
+    ending = paper.parts[-6:]
+    page_counts = set()
+    for length in range(18, 30, 2):
+        filler = (Para(runs=ending[1].runs),) * length
+        pages = PdfReader(io.BytesIO(pdf.write(replace(paper, parts=(*filler, *ending))))).pages
+        page_counts.add(len(pages))
+        assert EN.say("paper-next") in next(text for page in pages if "Signed" in (text := page.extract_text()))
+    assert page_counts == {1, 2}
