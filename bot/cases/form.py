@@ -9,7 +9,7 @@ from typing import Annotated, Literal, Self
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, PlainValidator, model_validator
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.rules.facts.record import Channel, Choice
+from bot.rules.facts.record import Channel, Choice, Entry
 
 DAY = re.compile(r"(19\d{2}|2\d{3})-\d{2}-\d{2}")
 LOCAL = re.compile(r"(19\d{2}|2\d{3})-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2})?")
@@ -214,7 +214,8 @@ class DecisionCase(Case):
     `missed` gives the meetings or votes that members had missed in a row. `conflicts` lists the seats recused by a
     ruling, and `unruled` those with a declared interest and no ruling. `without_reason` lists the seats that gave no
     reason for a vote against or a block. `had_quorum` means that the meeting was quorate earlier. `stands_in` means
-    that the chair named the presiding member to stand in.
+    that the chair named the presiding member to stand in. `entry` says that a second person has not confirmed the
+    record, or has refused to.
     """
 
     decision: DecisionFacts
@@ -234,6 +235,7 @@ class DecisionCase(Case):
     objects: tuple[Seat, ...] | None = None
     ballots: dict[Seat, Choice] = Field(default_factory=dict)
     casting: Choice | Literal["declined", "lapsed"] | None = None
+    entry: Entry | None = None
     signed: bool | None = None
     unopposed: bool = False
     ratified: bool | None = None

@@ -96,6 +96,7 @@ def record_of(case: DecisionCase, terms: Terms | None = None) -> Record:
         ballots=_build_ballots(case),
         casting=case.casting if isinstance(case.casting, Choice) else None,
         casting_ended=None if case.casting is None or isinstance(case.casting, Choice) else CastingEnd(case.casting),
+        entry=case.entry,
         signed=case.signed,
         unopposed=case.unopposed,
         ratified=case.ratified,

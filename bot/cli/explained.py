@@ -245,6 +245,8 @@ def _render_votes(terms: Terms, record: Record, wording: Words) -> Iterator[str]
         yield wording.say("case-casting", choice=wording.say(f"choice-{record.casting}"))
     if record.casting_ended is not None:
         yield wording.say("case-casting-ended", why=record.casting_ended.value)
+    if record.entry is not None:
+        yield wording.say(f"case-entry-{record.entry}")
 
 
 def _sort_seats(terms: Terms, seats: Iterable[str]) -> list[str]:

@@ -378,3 +378,8 @@ colon = { $label }: { $said }
 dash = { $first } – { $second }
 full-stop = { $sentence }.
 pair = { $first } { $second }
+
+# Results that 0.2.0 did not have.
+result-not-confirmed = Dim penderfyniad: cofnod heb ei gadarnhau
+result-undetermined-heading-confirmation = I’w gadarnhau
+waits-confirmation = cadarnhad bod y cofnod yn gywir

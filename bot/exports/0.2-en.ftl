@@ -381,3 +381,8 @@ colon = { $label }: { $said }
 dash = { $first } – { $second }
 full-stop = { $sentence }.
 pair = { $first } { $second }
+
+# Results that 0.2.0 did not have.
+result-not-confirmed = No decision: not confirmed
+result-undetermined-heading-confirmation = To be confirmed
+waits-confirmation = confirmation of the record

@@ -53,7 +53,10 @@ _ABOUT_A_ROLE = frozenset(
     }
 )
 """Findings whose sentence speaks of a role itself, so the name of its holder would be wrong there."""
-_ORDER = (Waiting.MEMBER, Waiting.RULING, Waiting.CASTING_VOTE, Waiting.SIGNATURE, Waiting.RATIFICATION)
+_ORDER = (
+    *(Waiting.MEMBER, Waiting.RULING, Waiting.CASTING_VOTE, Waiting.CONFIRMATION),
+    *(Waiting.SIGNATURE, Waiting.RATIFICATION),
+)
 
 
 class Words(Tongue):
@@ -223,6 +226,8 @@ def _choose_share_key(finding: Finding, *, has_sum: bool) -> str:
 
 def _choose_result_key(outcome: Outcome) -> str:
     """Return the key of the message that describes how a decision ended."""
+    if outcome.is_refused_entry:
+        return "result-not-confirmed"
     if any(finding.code == "class-not-here" for finding in outcome.findings):
         return "not-to-be-taken-so"
     if any(finding.code == "urgent-authority" and finding.met is False for finding in outcome.findings):

@@ -9,6 +9,7 @@ from bot.views.bodies import by_email, changes, channels, handovers, matters, pu
 from bot.views.components.blocks import Message
 from bot.views.components.both import both
 from bot.views.console.requests import render_close_request
+from bot.views.decisions.entries import render_entry_refused
 from bot.views.decisions.result import result
 from bot.views.decisions.translation import read_in
 from bot.views.duties import pages as duty_pages
@@ -193,6 +194,7 @@ RENDER: Mapping[str, Render] = {
     "statement-shared": _require_decision(steps.statement_shared),
     "casting-request": _require_decision(steps.casting_request),
     "casting-given": _require_decision(steps.casting_given),
+    "entry-refused": _require_decision(render_entry_refused),
     "confirmation-request": _require_decision(steps.confirmation_request),
     "nudge": _require_decision(requests.nudge),
     "urgent-decided": _require_decision(urgent.urgent),

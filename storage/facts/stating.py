@@ -40,6 +40,12 @@ class StepKind(StrEnum):
     CASTING_NO_VOTER = "casting-no-voter"
     AGREED = "agreed"
     """A motion that was put to a show of hands was agreed by consensus instead."""
+    TO_CONFIRM = "to-confirm"
+    """The step's person recorded the result, and a second person has to confirm it."""
+    CASTING_RECORDED = "casting-recorded"
+    """The step's person recorded a casting vote for its seat. It is given only when that seat's holder confirms it."""
+    ENTRY_CONFIRMED = "entry-confirmed"
+    ENTRY_REFUSED = "entry-refused"
 
 
 class ReceivedBy(StrEnum):

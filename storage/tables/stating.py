@@ -53,10 +53,11 @@ class Steps(Row, table=True):
         holds(
             "kind",
             "kind IN ('vote', 'casting', 'confirmed', 'money',"
-            " 'casting-declined', 'casting-lapsed', 'casting-no-voter', 'agreed')",
+            " 'casting-declined', 'casting-lapsed', 'casting-no-voter', 'agreed',"
+            " 'to-confirm', 'casting-recorded', 'entry-confirmed', 'entry-refused')",
         ),
         holds("choice", "choice IN ('for', 'against')"),
-        holds("casting", "(kind = 'casting') = (choice IS NOT NULL)"),
+        holds("casting", "(kind IN ('casting', 'casting-recorded')) = (choice IS NOT NULL)"),
     )
 
 

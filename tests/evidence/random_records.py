@@ -6,7 +6,7 @@ import json
 from dataclasses import asdict, replace
 from datetime import UTC, datetime, timedelta
 
-from bot.rules.facts.record import Alternate, Ballot, Capacity, CastingEnd, Channel, Choice, Proxy, Record
+from bot.rules.facts.record import Alternate, Ballot, Capacity, CastingEnd, Channel, Choice, Entry, Proxy, Record
 from storage.canonical import canonical
 
 CLOSES = datetime(2026, 12, 1, 17, 0, tzinfo=UTC)
@@ -80,6 +80,7 @@ def record(draw, terms):
         ratified=draw.choice([None, True, False]),
         opened_at=CLOSES - timedelta(days=draw.choice([1, 5, 30])),
         closes_at=CLOSES,
+        entry=draw.choice([None] * 18 + [*Entry]),
         vote_called=len(ballots) % 4 == 1,
     )
 

@@ -37,6 +37,7 @@ _STORIES = {
         signature.decline signature.decline+ view.share vote.object+ vote.record+ vote.remind vote.check vote.change decision.correct decision.correct+
         /practice practice.for practice.end agenda.bring
     """,
+    "test_the_chair_confirms_one_recorded_casting_vote_and_refuses_another": "entry.confirm entry.refuse",
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """
         /alternate /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms
         interest.change interest.change+ interest.declare interest.end+ interests.show

@@ -16,6 +16,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.closing import CloseDecision, close_decision
+from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.meetings.attendance import NoteOthers, note_others
@@ -25,6 +26,8 @@ from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision, put_decision
+from bot.services.record.entries import list_confirmers
+from bot.services.record.rules_input import load_facts
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
@@ -113,7 +116,15 @@ def enter_meeting(described: Meeting, gap: Gap | None = None) -> Entry:
         database.now += ITEM_LENGTH if gap is None else timedelta(minutes=1)
         _enter_motion(entry, motion)
     entry.require(close_meeting, CloseMeeting, entry.chair, meeting=entry.meeting, confirmed=True)
+    _give_confirmations(entry)
     return entry
+
+
+def _give_confirmations(entry: Entry) -> None:
+    for tabled in entry.database.read().tabled_at(entry.meeting):
+        tx = entry.database.read()
+        for person in list_confirmers(tx, load_facts(tx, tx.decision(tabled.decision)))[:1]:
+            entry.require(answer_entries, AnswerEntries, person, decisions=(tabled.decision,), is_correct=True)
 
 
 def prepare_meeting(described: Meeting) -> Entry:

@@ -52,7 +52,10 @@ def read_record(entry: Entry) -> dict[str, Any]:
             for line in register_lines(tx, [body], DecisionState.CLOSED, 10)
         },
         "cards": {shown.title: _DAY.findall(str(card(shown, english).blocks)) for shown in briefs},
-        "timelines": {shown.title: list_events(shown, english) for shown in briefs},
+        "timelines": {
+            shown.title: [event for event in list_events(shown, english) if not event.startswith("Record confirmed")]
+            for shown in briefs
+        },
         "attendance": came(tx, entry.meeting),
         "minutes": [_drop_observed_times(line) for line in read_attendance_lines(entry)],
         "budgets": {budget.budget.name: budget.left for budget in budgets_of(tx, body)},

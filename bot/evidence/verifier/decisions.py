@@ -22,6 +22,8 @@ CASTING_ENDS = {
     "clock:casting:no-voter": "no-voter",
 }
 """The log entries that end a tie without a casting vote."""
+TO_CONFIRM = ("slack:entry:to-confirm", "slack:casting:recorded")
+"""The log entries that a second person has to confirm."""
 UNREADABLE = (KeyError, TypeError, ValueError, IndexError, AttributeError, StopIteration, RecursionError)
 """The exceptions that a recount raises when a fact is missing or malformed."""
 ID_LENGTH = 200
@@ -39,6 +41,7 @@ class Decisions:
         self.records = Zipped((str(row.get("decision"))[:ID_LENGTH], row.get("record")) for row in records)
         self.open: dict[str, Any] = {}
         self.closed: dict[str, Any] = {}
+        self.authors: dict[str, set[str]] = {}
         self.absences = Absences()
         self.problems: list[str] = []
         self.uncounted: Counter[str] = Counter()
@@ -49,6 +52,7 @@ class Decisions:
         kind, data = said["type"], said["data"]
         ident = data.get("decision")
         self.absences.add(kind, data)
+        self.follow_entry(kind, ident, said)
         if kind == "slack:decision:opened":
             self.open[ident] = {"opened": data, "ballots": {}}
             self.electorate(ident, data)
@@ -117,6 +121,8 @@ class Decisions:
             self.problems.append(f"{ref}: the votes that were counted are not those in the log.")
         if not {*data["ballots"]} <= {*latest.values()}:
             self.problems.append(f"{ref}: a vote was counted that its member had changed.")
+        if bool(record.get("entry")) != (ident in self.authors):
+            self.problems.append(f"{ref}: the record and the log disagree on whether it had to be confirmed.")
         if record.get("vote_called", False) != known.get("called", False):
             self.problems.append(f"{ref}: the record and the log disagree on whether a vote was called.")
         self.void += len({*latest.values()} - {*data["ballots"]})
@@ -131,11 +137,7 @@ class Decisions:
         logged = Ended(data["result"], frozenset(data["waiting_for"]), (data["for"], data["against"], data["abstain"]))
         if ended._replace(quorate=True) != logged:
             self.problems.append(f"{ref}: announced as {said(logged)}, but counted again it is {said(ended)}.")
-        self.closed[ident]["result"] = ended.result
-        if ended.result == "tied":
-            self.closed[ident]["tie"] = record
-        if "ratification" in ended.waiting or ended.result == "undetermined":
-            self.closed[ident]["record"] = record
+        self.closed[ident] |= remember(terms, record, ended)
 
     def vote(self, data: Any) -> tuple[str, str, str]:
         """Return a ballot's seat, choice and capacity. The first releases logged the choice in clear."""
@@ -161,6 +163,18 @@ class Decisions:
                 self.problems.append(f"{ref}: without a casting vote it is {result}, and not {data.get('result')}.")
         known["casting_ended"] = why
 
+    def follow_entry(self, kind: str, ident: str, said: Any) -> None:
+        """Check that a result was confirmed once, not by its author, and as the votes that were recorded give it."""
+        if kind in TO_CONFIRM:
+            self.authors.setdefault(ident, set()).add(said["actor"]["user"])
+        if kind != "slack:entry:confirmed" or ident not in self.closed:
+            return
+        known, person, data = self.closed[ident], said["actor"]["user"], said["data"]
+        if person in self.authors.pop(ident, {person}):
+            self.problems.append(f"{known['ref']}: it was not confirmed by a second person.")
+        if data.get("result") not in (known.get("confirmed", data.get("result")), "undetermined"):
+            self.problems.append(f"{known['ref']}: confirmed as {data.get('result')}, but it is {known['confirmed']}.")
+
     def ratify(self, known: Any, data: Any) -> None:
         """Check that the meeting that ratified a decision was quorate and carried it, under the terms then in force."""
         vote = data.get("vote")
@@ -180,6 +194,18 @@ class Decisions:
             self.problems.append(f"{known['ref']}: the meeting that is said to have ratified it could not, or did not.")
         else:
             self.ratified += 1
+
+
+def remember(terms: Terms, record: Any, ended: Ended) -> dict[str, Any]:
+    """Return what later entries about a closed decision are checked against."""
+    known: dict[str, Any] = {"result": ended.result}
+    if "confirmation" in ended.waiting:
+        known["result"] = known["confirmed"] = decided(terms, {**record, "entry": None}).result
+    if ended.result == "tied":
+        known["tie"] = record
+    if "ratification" in ended.waiting or ended.result == "undetermined":
+        known["record"] = record
+    return known
 
 
 def at_meeting(terms: Terms, record: Any, kind: str, vote: Any) -> Any:
@@ -213,6 +239,7 @@ def at_meeting(terms: Terms, record: Any, kind: str, vote: Any) -> Any:
         "channel": "meeting",
         "attempt": 1,
         "vote_called": False,
+        "entry": None,
         "present": [seat for seat in vote["present"] if seat not in acting],
         "alternates": [details.get(seat, {"seat": seat, **plain}) for seat in acting],
         "presiding": vote.get("presiding") or None,

@@ -23,7 +23,12 @@ def decided(terms: Terms, record: Any) -> Ended:
     doubts = sum(len(unanswered(record, name)) for name in ("there", "sent", "ruled"))
     if doubts > MAX_DOUBTS:
         raise TooManyDoubtsError
-    return whatever(terms, record, ("there", "sent", "ruled"))
+    ended = whatever(terms, record, ("there", "sent", "ruled"))
+    if record.get("entry") == "refused":
+        return Ended("undetermined")
+    if record.get("entry") and not ended.waiting & {"ruling", "member", "casting-vote"}:
+        return ended._replace(result="undetermined", waiting=frozenset({"confirmation"}))
+    return ended
 
 
 def incomplete(terms: Terms, record: Any) -> bool:

@@ -1,4 +1,4 @@
-"""Slack handlers for the casting vote on a tie, and for the Chair's confirmation that a vote was properly taken."""
+"""Slack handlers for the casting vote on a tie, and for confirming a result."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from bot.services.decisions.casting_vote import (
     give_casting_vote,
     not_asked,
 )
+from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
 from bot.views.votes import statement_forms
 from bot.views.votes.refused import knowing
 from storage.facts import StepKind
@@ -43,6 +44,13 @@ async def confirm(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_form(desk, tap, await desk.run(confirm_result, command), "confirmation-settled")
 
 
+async def answer_entry(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Confirm the results that a request showed, or refuse or withdraw one."""
+    command = AnswerEntries(act=tap.act, decisions=tuple(tap.value.split()), is_correct=tap.name == "entry.confirm")
+    await desk.run(answer_entries, command)
+    return None
+
+
 def _make_chair_command(kind: StepKind, handler: Handler) -> Handler:
     """Return a subcommand that runs `handler` if the user has been asked to take this step in the chair.
 
@@ -61,7 +69,13 @@ def _make_chair_command(kind: StepKind, handler: Handler) -> Handler:
 
 ask_confirmation = make_modal_handler(statement_forms.confirm_result)
 
-ACTIONS = {**dict.fromkeys(_CHOICES, give), "casting.decline": decline, "result.confirm": ask_confirmation}
+ACTIONS = {
+    **dict.fromkeys(_CHOICES, give),
+    "casting.decline": decline,
+    "result.confirm": ask_confirmation,
+    "entry.confirm": answer_entry,
+    "entry.refuse": answer_entry,
+}
 VIEWS = {"result.confirm": confirm}
 VERBS = {
     "casting": _make_chair_command(StepKind.CASTING, make_message_handler("casting-request")),

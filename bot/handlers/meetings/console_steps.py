@@ -39,6 +39,7 @@ from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.guests_invited import NAME_LIMIT, InviteGuest, invite_guest
 from bot.services.meetings.ratification import Ratified, Ratify, ratify
 from bot.services.meetings.ratification_hands import add_hands, list_hands
+from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import CloseMeeting, MeetingClosed, close_meeting
 from bot.services.meetings.tabling import AGREED, VOTE, PutDecision, put_decision
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
@@ -370,11 +371,14 @@ def _plan_vote(console: Console, tap: Interaction, _words: Words) -> Plan:
 
 def _plan_tie(console: Console, tap: Interaction, _words: Words) -> Plan:
     choice, decision = tap.entered("casting"), console.step.decision
-    if choice == motions.NO_CASTING_VOTE:
-        return Call(decline_casting_vote, DeclineCastingVote(act=tap.act, decision=decision))
-    if choice not in (Choice.FOR, Choice.AGAINST):
+    if choice not in (Choice.FOR, Choice.AGAINST, motions.NO_CASTING_VOTE):
         return None
-    return Call(give_casting_vote, GiveCastingVote(act=tap.act, decision=decision, choice=Choice(choice)))
+    vote = None if choice == motions.NO_CASTING_VOTE else Choice(choice)
+    if console.records_casting:
+        return Call(record_casting_vote, RecordCastingVote(act=tap.act, decision=decision, choice=vote))
+    if vote is None:
+        return Call(decline_casting_vote, DeclineCastingVote(act=tap.act, decision=decision))
+    return Call(give_casting_vote, GiveCastingVote(act=tap.act, decision=decision, choice=vote))
 
 
 def _plan_confirmation(console: Console, tap: Interaction, _words: Words) -> Plan:

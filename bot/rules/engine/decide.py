@@ -19,8 +19,8 @@ from bot.rules.decision.outcome import decide_certain
 from bot.rules.decision.sufficiency import find_missing_facts
 from bot.rules.engine.alike import enumerate_distinct_subsets, make_seat_key
 from bot.rules.engine.ends import make_cached_decider
-from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
-from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Proxy, Record, Weighed
+from bot.rules.facts.findings import OPEN_QUESTIONS, Finding, Outcome, Result, Waiting
+from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Entry, Proxy, Record, Weighed
 from bot.rules.schema.basics import Said
 from bot.rules.terms.editions import in_edition
 from bot.rules.terms.parts import Terms
@@ -57,7 +57,19 @@ def decide(terms: Terms, record: Record, at: datetime | None = None) -> Outcome:
     if record.closes_at is not None and at is not None and at < record.closes_at:
         findings = (Finding(code="still-open", facts={"closes_at": record.closes_at.isoformat()}), *outcome.findings)
         return replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=findings)
-    return outcome
+    return outcome if record.entry is None else _withhold_result(outcome, record.entry)
+
+
+def _withhold_result(outcome: Outcome, entry: Entry) -> Outcome:
+    """Return the outcome of a record that is not confirmed. Other questions come first, as it is confirmed once."""
+    if entry is Entry.REFUSED:
+        return Outcome(result=Result.UNDETERMINED, findings=(Finding(code="entry-refused", met=False),))
+    if not outcome.waiting_for.isdisjoint(OPEN_QUESTIONS):
+        return outcome
+    findings = (Finding(code="entry-unconfirmed"), *outcome.findings)
+    return replace(
+        outcome, result=Result.UNDETERMINED, waiting_for=frozenset({Waiting.CONFIRMATION}), findings=findings
+    )
 
 
 def count_missing_answers(record: Record) -> int:

@@ -36,6 +36,12 @@ class Waiting(StrEnum):
     """A ruling on a declared interest. The result is undetermined until it is given."""
     MEMBER = "member"
     """A member's confirmation that they attended, or sent their alternate. The result is undetermined until then."""
+    CONFIRMATION = "confirmation"
+    """A second person's word that the result was recorded correctly. The result is undetermined until then."""
+
+
+OPEN_QUESTIONS = frozenset({Waiting.RULING, Waiting.MEMBER, Waiting.CASTING_VOTE, Waiting.CONFIRMATION})
+"""The pending answers that can change an announced result."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -90,6 +96,11 @@ class Outcome:
     findings: tuple[Finding, ...] = ()
 
     @property
+    def is_refused_entry(self) -> bool:
+        """Whether nothing was decided, because the record of the result was refused or withdrawn."""
+        return any(finding.code == "entry-refused" for finding in self.findings)
+
+    @property
     def cites(self) -> tuple[str, ...]:
         """The distinct clauses that the findings cite, in the order in which they were applied."""
         return tuple(dict.fromkeys(f.clause for f in self.findings if f.clause))
@@ -99,6 +110,8 @@ CODES: Mapping[str, str] = {
     # Whether anything could be decided here
     "record-incomplete": "A fact is missing or contradicts the terms, so nothing is determined. facts: what, names",
     "still-open": "The decision is still open. facts: closes_at",
+    "entry-unconfirmed": "One person recorded the result, and a second has yet to confirm it. facts: none",
+    "entry-refused": "The record of the result was not confirmed, so nothing was decided. met; facts: none",
     "blank-open": "A number that the terms leave blank has not been filled. facts: blank",
     "channel-not-allowed": "The terms give no power to decide in this channel. facts: channel",
     "decided-remotely": "The decision was taken outside a meeting. facts: channel",

@@ -38,6 +38,14 @@ class CastingEnd(StrEnum):
     NO_VOTER = "no-voter"
 
 
+class Entry(StrEnum):
+    """The state of a result that one person recorded, and that a second person has to confirm."""
+
+    UNCONFIRMED = "unconfirmed"
+    REFUSED = "refused"
+    """The second person said that it is wrong, or its author withdrew it."""
+
+
 class Channel(StrEnum):
     """How a decision is taken. `urgent` means by the chair alone, under the urgent clause of the terms."""
 
@@ -185,6 +193,8 @@ class Record:
     """A vote was called on a proposal that the plan had already agreed."""
     casting_ended: CastingEnd | None = None
     """Why no casting vote is awaited any more. A tie is then not carried."""
+    entry: Entry | None = None
+    """None if the record needs no confirmation, or has had it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -6,12 +6,12 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.outcome import is_referred_to_parent
-from bot.rules.facts.findings import Result
+from bot.rules.facts.findings import Result, Waiting
 from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
 from bot.services.agenda.leftovers import CARRIED, last_tried
 from bot.services.agenda.paper_dates import date_links
 from bot.services.record.dispute_stage import ended_dispute, goes_to_dispute
-from bot.services.record.outcomes import A_WORD, SETTLED, UNDECIDED, ended, list_motions, opened_again
+from bot.services.record.outcomes import A_WORD, SETTLED, UNDECIDED, ended, list_later_votes, list_motions, opened_again
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ItemState, SittingState, StepKind
 
@@ -80,11 +80,20 @@ def is_unfinished(tx: Transaction, item: AgendaItem, *, is_over: bool) -> bool:
         return False
     if outcome is not None and outcome.result in (Result.REFERRED, Result.DEFERRED):
         return True
+    if any(_lacks_confirmation(tx, motion) for motion in motions):
+        return is_over
     if lies_ahead(item) and not is_over:
         return False
     if outcome is not None and outcome.waiting_for.isdisjoint(A_WORD) and _is_result_late(tx, motions[-1], item):
         return outcome.result in UNDECIDED
     return item.state in CARRIED
+
+
+def _lacks_confirmation(tx: Transaction, motion: Decision) -> bool:
+    """Return whether the record of a motion is unconfirmed or refused, and the motion has not been put again."""
+    outcome = ended(tx, motion)
+    is_lacking = outcome is not None and (Waiting.CONFIRMATION in outcome.waiting_for or outcome.is_refused_entry)
+    return is_lacking and not list_later_votes(tx, motion)
 
 
 def _is_result_late(tx: Transaction, motion: Decision, item: AgendaItem) -> bool:
@@ -95,7 +104,7 @@ def _is_result_late(tx: Transaction, motion: Decision, item: AgendaItem) -> bool
     answered_at = [
         *(answer.at for answers in (facts.sendings, facts.denials) for answer in answers),
         # A casting vote that is declined or lapses settles nothing, so it does not undo a deferral.
-        *(step.at for step in facts.steps if step.kind is StepKind.CASTING),
+        *(step.at for step in facts.steps if step.kind in (StepKind.CASTING, StepKind.ENTRY_CONFIRMED)),
         *(conflict.ruled_at for conflict in facts.conflicts if conflict.ruled_at),
     ]
     return item.settled_at is None or any(at >= item.settled_at for at in answered_at)

@@ -13,6 +13,7 @@ from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
 from bot.services.meetings.quorum import out_of_reach
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
+from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.replacing import list_replaceable
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
@@ -68,13 +69,15 @@ class Console:
     """The outstanding seats in which no one can vote for themselves, because the meeting has ended."""
     can_hand_over: bool = True
     can_close_vote: bool = False
+    records_casting: bool = False
+    """The casting vote is someone else's, and the reader can record it."""
     welcome_draft: str = ""
     """The notes that the reader has typed before the start."""
 
     @property
     def is_waiting(self) -> bool:
         """Whether the step is someone else's to take."""
-        return self.step.actor not in ("", self.reader) and not self.can_close_vote
+        return self.step.actor not in ("", self.reader) and not (self.can_close_vote or self.records_casting)
 
 
 def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
@@ -122,6 +125,9 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
     if step.stage in _SHOWS_DECISION:
         about = BriefQuery(act=query.act, decision=step.decision, reader=reader, outlook=False, names=True)
         console = replace(console, decision=brief(tx, about))
+    if step.stage is Stage.TIE and (tie := tx.decision(step.decision)) is not None:
+        voter = find_voter_to_record(tx, meeting, load_facts(tx, tie), reader)
+        return replace(console, records_casting=not isinstance(voter, Finding))
     if step.stage in (Stage.HANDS, Stage.VOTE):
         listed = find_show_of_hands(tx, HandsQuery(act=query.act, decision=step.decision))
         console = replace(console, hands=listed if isinstance(listed, ShowOfHands) and listed.hands else None)

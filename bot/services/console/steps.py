@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.facts.findings import Waiting
 from bot.services.agenda.items import not_in_notice
-from bot.services.decisions.casting_vote import confirmation_of, wants_confirmation
+from bot.services.decisions.casting_vote import awaits_chair
 from bot.services.meetings.quorum import inquorate, inquorate_there, without_unsent
 from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.people.at_meeting import open_at
@@ -149,7 +149,7 @@ def _find_result_step(tx: Transaction, motion: Decision) -> MeetingStep:
     if is_waiting_tie(outcome):
         if not opened_again(tx, motion) and (voter := find_casting_voter(tx, facts)) is not None:
             return MeetingStep(stage=Stage.TIE, decision=motion.id, actor=voter.person)
-    elif wants_confirmation(terms, motion.outcome) and confirmation_of(facts) is None:
+    elif awaits_chair(tx, motion, terms, motion.outcome):
         chair = presider(tx, motion, terms)
         if chair is not None and disputed(tx, facts, "confirmation") is None:
             return MeetingStep(stage=Stage.CONFIRMATION, decision=motion.id, actor=chair.person)

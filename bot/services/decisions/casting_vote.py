@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_give_casting_vote
-from bot.rules.facts.findings import Refusal, Result
+from bot.rules.facts.findings import Refusal, Result, Waiting
 from bot.rules.facts.record import CastingEnd, Choice
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
@@ -17,7 +17,8 @@ from bot.services.common.roles import Role
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.presiding import Presider, presider
 from bot.services.record.awaited_rulings import ask_to_rule
-from bot.services.record.facts import CASTING_ENDS, DecisionFacts
+from bot.services.record.entries import request_confirmations
+from bot.services.record.facts import CASTING_ENDS, DecisionFacts, get_entry
 from bot.services.record.first_asked import send_request
 from bot.services.record.outcomes import A_WORD, opened_again, outcome_now, overtaken
 from bot.services.record.rules_input import load_facts
@@ -127,14 +128,31 @@ def not_asked(tx: Transaction, query: PresiderQuery) -> Refusal | None:
 
 
 def ask_presider(tx: Transaction, decision: Decision, terms: Terms, outcome: Outcome) -> None:
-    """Request the casting vote on a result that has just become a tie, or else the confirmation that the terms need.
+    """Request the casting vote on a result that has just become a tie, or else any confirmation that it needs.
 
     If the casting vote cannot be given, the tie ends at once. The caller announces the result.
     """
     if is_waiting_tie(outcome):
         _request_casting_vote(tx, tx.decision(decision.id) or decision)
-    elif wants_confirmation(terms, outcome) and (presiding := presider(tx, decision, terms)) is not None:
+    else:
+        ask_to_confirm(tx, decision, terms, outcome)
+
+
+def ask_to_confirm(tx: Transaction, decision: Decision, terms: Terms, outcome: Outcome | None) -> None:
+    """Ask a second person to confirm what was recorded, or else the chair to confirm the vote, if the terms say so."""
+    if outcome is not None and Waiting.CONFIRMATION in outcome.waiting_for and (tabled := tx.tabled(decision.id)):
+        request_confirmations(tx, tabled.meeting)
+    elif awaits_chair(tx, decision, terms, outcome) and (presiding := presider(tx, decision, terms)) is not None:
         send_request(tx, "confirmation-request", decision, [presiding.person])
+        tx.redraw(key=f"confirmation-request:{decision.id}:{presiding.person}")
+
+
+def awaits_chair(tx: Transaction, decision: Decision, terms: Terms, outcome: Outcome | None) -> bool:
+    """Return whether the terms require the chair's confirmation, and it is due. An unconfirmed record comes first."""
+    if not wants_confirmation(terms, outcome):
+        return False
+    steps = tx.steps(decision.id)
+    return get_entry(steps) is None and all(step.kind is not StepKind.CONFIRMED for step in steps)
 
 
 def _request_casting_vote(tx: Transaction, decision: Decision) -> None:
@@ -186,7 +204,7 @@ def _ask_or_end(tx: Transaction, facts: DecisionFacts, now: datetime, *, announc
     """Ask for the casting vote on a waiting tie, or end the tie and return True."""
     decision = facts.decision
     if (why := find_casting_end(tx, facts, now)) is not None:
-        _end_tie(tx, facts, why, min(now, decision.casting_until or now))
+        end_tie(tx, facts, why, min(now, decision.casting_until or now))
         return True
     if not opened_again(tx, decision) and (voter := find_casting_voter(tx, facts)) is not None:
         send_request(tx, "casting-request", decision, [voter.person])
@@ -197,7 +215,7 @@ def _ask_or_end(tx: Transaction, facts: DecisionFacts, now: datetime, *, announc
     return False
 
 
-def _end_tie(
+def end_tie(
     tx: Transaction,
     facts: DecisionFacts,
     why: CastingEnd,
@@ -210,22 +228,19 @@ def _end_tie(
     kind = next(kind for kind, end in CASTING_ENDS.items() if end is why)
     seat, person = (by.seat, by.person) if by else ("", "")
     tx.add_step(Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=person, at=at))
-    result = _follow_casting_step(tx, decision, person)
+    result = follow_step(tx, decision, person)
     tx.log(decision.body, CASTING_EVENTS[kind], {"seat": seat, "result": result.value}, decision=decision.id)
     return result
 
 
-def _follow_casting_step(tx: Transaction, decision: Decision, person: str) -> Result:
-    """Refresh what shows the tie, request whatever the decision needs next, and return its result."""
+def follow_step(tx: Transaction, decision: Decision, person: str) -> Result:
+    """Refresh what shows a closed decision, request whatever it needs next, and return its result."""
     facts, terms = load_facts(tx, decision), tx.terms_on(decision)
     outcome = outcome_now(tx, facts)
     _redraw_requests(tx, facts)
     if person:
         refresh_notification(tx, "casting-request", decision, person, decision.id)
-    presiding = presider(tx, decision, terms)
-    if presiding is not None and wants_confirmation(terms, outcome) and confirmation_of(facts) is None:
-        send_request(tx, "confirmation-request", decision, [presiding.person])
-        tx.redraw(key=f"confirmation-request:{decision.id}:{presiding.person}")
+    ask_to_confirm(tx, decision, terms, outcome)
     refresh_card(tx, decision)
     refresh_result(tx, decision)
     ask_signatories(tx, facts)
@@ -265,7 +280,7 @@ def give_casting_vote(tx: Transaction, command: GiveCastingVote) -> CastingGiven
     tx.add_step(replace(_build_step(tx, decision, StepKind.CASTING, voter, tx.now()), choice=command.choice))
     data = {"seat": voter.seat, "choice": command.choice.value}
     tx.log(decision.body, CASTING_EVENTS[StepKind.CASTING], data, decision=decision.id)
-    result = _follow_casting_step(tx, decision, voter.person)
+    result = follow_step(tx, decision, voter.person)
     return CastingGiven(decision=decision.id, ref=decision.ref, seat=voter.seat, choice=command.choice, result=result)
 
 
@@ -278,7 +293,7 @@ def decline_casting_vote(tx: Transaction, command: DeclineCastingVote) -> Castin
     voter = _admit_casting_voter(tx, facts)
     if isinstance(voter, Refusal):
         return voter
-    result = _end_tie(tx, facts, CastingEnd.DECLINED, tx.now(), by=voter)
+    result = end_tie(tx, facts, CastingEnd.DECLINED, tx.now(), by=voter)
     return CastingDeclined(decision=decision.id, ref=decision.ref, result=result)
 
 
@@ -313,6 +328,8 @@ def _check_tie(tx: Transaction, facts: DecisionFacts, now: datetime) -> Finding 
     tied = is_waiting_tie(outcome)
     if (why := find_casting_end(tx, facts, now) if tied else facts.casting_ended) is not None:
         return not_met(terms, "casting-ended", "tie", why=why.value)
+    if facts.recorded_casting is not None:
+        return not_met(terms, "casting-to-confirm", "tie")
     if facts.casting is not None:
         return not_met(terms, "casting-given", "tie", choice=facts.casting.choice.value if facts.casting.choice else "")
     if tied:
@@ -362,7 +379,7 @@ def _check_confirmation(
     terms, step = tx.terms_on(facts.decision), confirmation_of(facts)
     if step is not None:
         return not_met(terms, "already-confirmed", "confirmation", person=step.person)
-    if not wants_confirmation(terms, facts.decision.outcome):
+    if not awaits_chair(tx, facts.decision, terms, facts.decision.outcome):
         return not_met(terms, "no-confirmation-wanted", "confirmation", ref=facts.decision.ref)
     return _check_presiding(tx, "confirmation", facts, presiding, now)
 

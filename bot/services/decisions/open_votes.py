@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.money import find_money_class
 from bot.rules.facts.findings import Finding, Result
+from bot.services.record.entries import is_being_written_up
 from bot.services.record.lost_before import bare
 from bot.services.record.outcomes import ended, list_versions, opened_again
 from bot.services.record.spending import is_spending
@@ -45,5 +46,6 @@ def _can_become_spending(tx: Transaction, decision: Decision) -> bool:
 
 def _is_undecided(tx: Transaction, decision: Decision) -> bool:
     outcome = ended(tx, decision)
-    is_pending = outcome is not None and outcome.result is Result.UNDETERMINED and not opened_again(tx, decision)
-    return is_pending or decision.state is DecisionState.OPEN
+    if outcome is None or outcome.is_refused_entry or is_being_written_up(tx, decision):
+        return decision.state is DecisionState.OPEN
+    return outcome.result is Result.UNDETERMINED and not opened_again(tx, decision)

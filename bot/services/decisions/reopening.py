@@ -15,7 +15,7 @@ from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.lost_before import LOOKED_THROUGH, bare
-from bot.services.record.outcomes import ended, list_versions, opened_again
+from bot.services.record.outcomes import A_WORD, ended, is_unconfirmed, list_versions, opened_again
 from bot.services.record.rules_input import load_facts
 from bot.services.record.similar_matters import has_conflict
 from storage.facts import Act, DecisionState, Step, StepKind
@@ -70,7 +70,7 @@ def _find_repeated(tx: Transaction, body: str, text: str, under: str) -> Decisio
     """
     for closed in tx.decisions(body=body, state=DecisionState.CLOSED, limit=LOOKED_THROUGH):
         is_undecided = closed.outcome is not None and not closed.outcome.waiting_for.isdisjoint(_UNDECIDED)
-        if (closed.id == under or is_undecided) and bare(closed.text) == bare(text):
+        if bare(closed.text) == bare(text) and (closed.id == under or is_undecided or is_unconfirmed(tx, closed)):
             return closed
     return None
 
@@ -83,7 +83,7 @@ def check_free_to_restart(tx: Transaction, earlier: Decision | None, person: str
     code = "ruled-out-of-withdrawing" if is_ruled_out else "ruling-before-withdrawing"
     for version in list_versions(tx, earlier):
         outcome = ended(tx, version)
-        if outcome is not None and not outcome.waiting_for.isdisjoint(_UNDECIDED) and not opened_again(tx, version):
+        if outcome is not None and not outcome.waiting_for.isdisjoint(A_WORD) and not opened_again(tx, version):
             return not_met(tx.terms_on(version), code, "conflicts")
     return None
 

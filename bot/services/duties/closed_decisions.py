@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
-from bot.services.decisions.casting_vote import confirmation_of, wants_confirmation
+from bot.services.decisions.casting_vote import awaits_chair
 from bot.services.decisions.signature import signatories
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, on_decision
 from bot.services.duties.disputed_results import list_dispute_tasks
@@ -19,6 +19,7 @@ from bot.services.record.approvals import APPROVAL, approvals_missing
 from bot.services.record.awaited_rulings import answered, awaited, to_rule, unanswered
 from bot.services.record.dispute_stage import END, NOTICE, goes_to_dispute
 from bot.services.record.disputes import waits_for
+from bot.services.record.entries import list_confirmers
 from bot.services.record.first_asked import find_first_asked
 from bot.services.record.ratification_meetings import list_free_recorders, passed_over, recorders
 from bot.services.record.rules_input import apply_denials, load_facts
@@ -42,6 +43,7 @@ _DUTY_NAMES = {
     "sign": "signature",
     "casting": "casting-vote",
     "confirm": "result-confirmation",
+    "confirm-entry": "result-confirmation",
     "rule-after-close": "rule-on-conflict",
     "were-you-there": "presence",
     "call-meeting": "ratifying-meeting",
@@ -96,7 +98,9 @@ def _list_decision_duties(here: BodyThatDay, terms: Terms, facts: DecisionFacts)
         yield replace(duty, key=f"{duty.name}:{decision.id}:{seat}")
     if Waiting.CASTING_VOTE in waiting:
         yield from _list_casting_duty(here, terms, facts)
-    if wants_confirmation(terms, decision.outcome) and confirmation_of(facts) is None:
+    if Waiting.CONFIRMATION in waiting and (confirmers := list_confirmers(here.tx, facts)):
+        yield _build_duty(here, decision, "confirm-entry", confirmers, "")
+    if awaits_chair(here.tx, decision, terms, decision.outcome):
         clause = "" if terms.confirmation is None else terms.confirmation.clause
         presiding = presider(here.tx, decision, terms)
         yield _build_duty(here, decision, "confirm", () if presiding is None else (presiding.person,), clause)

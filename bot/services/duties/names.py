@@ -58,7 +58,7 @@ SETTLED_BY: Mapping[str, tuple[str, ...]] = {
     "disputed-motion": ("meeting-run", "explain"),
     "signatory": ("appoint",),
     "casting-vote": ("casting",),
-    "result-confirmation": ("confirm",),
+    "result-confirmation": ("confirm", "confirm-entry"),
     "ratification": ("ratify", "ratify-later"),
     **{name: (name,) for name in ("answer-mandate", "answer-mandate-proxy", "action")},
     "action-earlier": ("action",),

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
-from bot.services.decisions.casting_vote import confirmation_of, wants_confirmation
+from bot.services.decisions.casting_vote import awaits_chair
 from bot.services.record.approvals import approvals_missing
 from bot.services.record.disputes import is_disputed
 from bot.services.record.outcomes import opened_again, outcome_now
@@ -36,7 +36,7 @@ def is_settled(tx: Transaction, decision: Decision) -> bool:
     if decision.state is not DecisionState.CLOSED:
         return decision.state is DecisionState.WITHDRAWN
     facts = load_facts(tx, decision)
-    if wants_confirmation(tx.terms_on(decision), decision.outcome) and confirmation_of(facts) is None:
+    if awaits_chair(tx, decision, tx.terms_on(decision), decision.outcome):
         return False
     if is_committed_amount_due(tx, decision) or is_disputed(tx, decision):
         return False

@@ -11,9 +11,8 @@ from bot.rules.decision.money import find_money_class
 from bot.rules.facts.findings import Fact, Finding
 from bot.services.common.messages import notify
 from bot.services.common.permissions import not_met
-from bot.services.matters.interests import has_interest
 from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.people.meeting_hours import dispersed
+from bot.services.record.entries import has_personal_votes, needs_second_person
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
@@ -56,20 +55,11 @@ def check_consensus(roll: MeetingRoll) -> Finding | None:
 def check_may_close(tx: Transaction, meeting: MeetingFacts, decision: Decision, person: str) -> Finding | None:
     """Return why a person can't close a vote, or None. The secretary records that the person in the chair closed it."""
     finding = unfit_at(tx, "vote-closing", meeting, person)
-    if finding is None and person != meeting.presider and _needs_the_chair(tx, meeting, decision, person):
-        return not_met(meeting.terms, "chair-must-close", "meeting")
-    return finding
-
-
-def _needs_the_chair(tx: Transaction, meeting: MeetingFacts, decision: Decision, recorder: str) -> bool:
-    """One person's word is not enough if they have an interest, or would release money that no one else checks."""
-    if meeting.presider is None or has_interest(tx, decision.matter, recorder):
-        return True
-    terms = tx.terms_on(decision)
-    kind = terms.decision_class(decision.judged_as)
-    is_spending = kind.financial or bool(decision.amount_pence)
-    is_signed_for = kind.needs_signature and terms.signature is not None
-    return is_spending and not is_signed_for and dispersed(terms, meeting.meeting, tx.now()) is not None
+    if finding is not None or person == meeting.presider:
+        return finding
+    # Members' own votes must not depend on an entry that could be refused.
+    is_unchecked = needs_second_person(tx, meeting, decision, person) and has_personal_votes(tx, decision)
+    return not_met(meeting.terms, "chair-must-close", "meeting") if meeting.presider is None or is_unchecked else None
 
 
 def tell_earlier_voters(tx: Transaction, house: MeetingFacts, decision: Decision) -> None:

@@ -17,6 +17,7 @@ from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.people.at_meeting import JUST_AFTER, load_meeting, refresh_panel, refuse_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.ruling_requests import redraw_item_requests
+from bot.services.record.entries import hold_if_unchecked
 from bot.services.record.roll import take_roll
 from storage.facts import Act, ItemState
 
@@ -41,7 +42,7 @@ class CloseVote:
 
 
 def close_vote(tx: Transaction, command: CloseVote) -> Closed | Refusal:
-    """Close a vote at a meeting and announce its result, which is final."""
+    """Close a vote at a meeting and announce its result."""
     tabled = tx.tabled(command.decision)
     meeting = load_meeting(tx, tabled.meeting) if tabled else None
     decision = tx.lock_decision(command.decision, exclusive=True)
@@ -60,7 +61,9 @@ def close_vote(tx: Transaction, command: CloseVote) -> Closed | Refusal:
 def close_now(tx: Transaction, house: MeetingFacts, decision: Decision, item: AgendaItem, now: datetime) -> Closed:
     """Close the vote and update its agenda item. It closes after the last ballot and the last attendance change."""
     cast = [ballot.cast_at + JUST_AFTER for ballot in tx.ballots(decision.id)]
-    closed = close_and_announce(tx, decision, now, early=max([now, *cast, *tx.last_noted(house.meeting.id)]))
+    closes_at = max([now, *cast, *tx.last_noted(house.meeting.id)])
+    hold_if_unchecked(tx, house, decision, closes_at)
+    closed = close_and_announce(tx, decision, now, early=closes_at)
     tell_earlier_voters(tx, house, decision)
     state = AFTER_A_VOTE.get(closed.result)
     if (ended := tx.decision(decision.id)) and ended.outcome and is_referred_to_parent(ended.outcome):

@@ -12,6 +12,7 @@ from bot.services.decisions.reopening import find_reopened
 from bot.services.decisions.replaced_spending import check_spending_kept
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import is_in_force
+from bot.services.record.entries import is_being_written_up, will_be_in_force
 from bot.services.record.lost_before import bare
 from bot.services.record.outcomes import put_before
 from storage.facts import DecisionState, ItemKind, ItemState
@@ -26,8 +27,12 @@ if TYPE_CHECKING:
 
 
 def list_replaceable(tx: Transaction, item: AgendaItem) -> tuple[Decision, ...]:
-    """Return the decisions in force on an item's matter."""
-    return tuple(decision for decision in tx.matter_decisions(item.matter) if is_in_force(tx, decision))
+    """Return the decisions in force on an item's matter, and those of this meeting that will be once confirmed."""
+    return tuple(
+        decision
+        for decision in tx.matter_decisions(item.matter)
+        if is_in_force(tx, decision) or (is_being_written_up(tx, decision) and will_be_in_force(tx, decision))
+    )
 
 
 def check_replaces(tx: Transaction, item: AgendaItem, replaces: str) -> FieldErrors | None:

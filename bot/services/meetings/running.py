@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_close_meeting
-from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.services.agenda.agreement import redraw_questions
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.from_below import answer_below
@@ -201,8 +201,8 @@ def can_reopen(item: AgendaItem, outcomes: Iterable[Outcome | None]) -> bool:
     """
     if item.state is not ItemState.DONE or item.kind not in (ItemKind.MATTER, ItemKind.STANDING):
         return False
-    results = filter(None, outcomes)
-    return all(result.result not in AFTER_A_VOTE and result.waiting_for.isdisjoint(A_WORD) for result in results)
+    results, questions = filter(None, outcomes), A_WORD - {Waiting.CONFIRMATION}
+    return all(result.result not in AFTER_A_VOTE and result.waiting_for.isdisjoint(questions) for result in results)
 
 
 def _can_go_back(tx: Transaction, item: AgendaItem) -> bool:

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.facts.findings import Outcome
-    from bot.rules.facts.record import Channel, Choice, Ruling
+    from bot.rules.facts.record import Channel, Choice, Entry, Ruling
     from bot.rules.forecast.standing import Outlook
     from bot.rules.terms.parts import Terms
     from bot.services.decisions.chairs_action import DeniedLink
@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from bot.services.record.awaited_rulings import Answered
     from bot.services.record.budgets import FundingBrief
     from bot.services.record.disputes import Dispute
+    from bot.services.record.entries import WaitingEntry
     from bot.services.record.signatories import Naming
     from bot.services.record.spending import SpendingStatus
     from storage.facts import (
@@ -250,6 +251,14 @@ class DecisionBrief:
     """The member who proposed it, if someone else started the vote. It is read with the outlook or result."""
     meeting_at: datetime | None = None
     """For a motion with recorded votes, when its meeting was held."""
+    entry: Entry | None = None
+    """Whether its record is still to be confirmed by a second person, or was refused."""
+    entered_by: tuple[str, ...] = ()
+    """Who recorded it, while that can be confirmed or withdrawn."""
+    can_withdraw_entry: bool = False
+    confirmers: tuple[str, ...] = ()
+    to_confirm: tuple[WaitingEntry, ...] = ()
+    """The results that the reader is asked to confirm in the same request as this one, which is among them."""
 
     @property
     def is_being_recorded(self) -> bool:

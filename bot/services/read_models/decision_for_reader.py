@@ -26,6 +26,7 @@ from bot.services.record.budgets import funding_of, list_running_budgets
 from bot.services.record.checkpoints import words_at_close
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import dispute_of, is_in_force, list_successors
+from bot.services.record.entries import is_answerable, list_authors, list_confirmers, list_requests, list_withdrawers
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.first_asked import find_first_asked
 from bot.services.record.outcomes import outcome_now
@@ -92,6 +93,7 @@ def brief_of(
         dispute=dispute_of(tx, facts),
         **signing,
         **_describe_casting(tx, facts, outcome, now),
+        **_describe_entry(tx, facts, reader),
         **_find_later_meetings(tx, facts, outcome),
         ratified_by=_name_ratifiers(tx, facts.ratification) if names and facts.ratification else {},
         room=facts.room,
@@ -178,6 +180,22 @@ def _describe_casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | 
         return {}
     voter = find_casting_voter(tx, facts) if find_casting_end(tx, facts, now) is None else None
     return {"casting_by": voter.person if voter else "", "casting_until": facts.decision.casting_until}
+
+
+def _describe_entry(tx: Transaction, facts: DecisionFacts, reader: str | None) -> dict[str, Any]:
+    """Return who recorded a result that is to be confirmed, and who is asked to confirm what."""
+    if facts.entry is None or facts.room is None or not is_answerable(tx, facts.decision):
+        return {"entry": facts.entry}
+    confirmers = list_confirmers(tx, facts)
+    requests = list_requests(tx, facts.room.meeting)[reader] if reader and reader in confirmers else []
+    own = (request for request in requests if any(entry.decision.id == facts.decision.id for entry in request))
+    return {
+        "entry": facts.entry,
+        "entered_by": list_authors(facts),
+        "confirmers": confirmers,
+        "can_withdraw_entry": reader in list_withdrawers(tx, facts),
+        "to_confirm": tuple(next(own, ())),
+    }
 
 
 def _name_ratifiers(tx: Transaction, answer: Ratification) -> dict[str, str]:

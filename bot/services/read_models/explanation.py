@@ -13,6 +13,7 @@ from bot.services.decisions import money
 from bot.services.decisions.casting_vote import CASTING_EVENTS
 from bot.services.decisions.closing import check_early_close
 from bot.services.read_models.decision_for_reader import brief_of
+from bot.services.record.entries import ENTRY_EVENTS
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.frozen import electorate_digest, text_digest
 from bot.services.record.outcomes import outcome_at_close, outcome_now
@@ -29,7 +30,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
     from bot.rules.terms.parts import Terms
     from bot.services.read_models.decision import DecisionBrief
-    from storage.facts import CastBallotFact, Decision
+    from storage.facts import CastBallotFact, Decision, StepKind
     from storage.transaction import Transaction
 
 ALL = 1_000_000
@@ -170,7 +171,8 @@ def _find_problems(tx: Transaction, decision: Decision, events: list[Mapping[str
     if len(closings) != 1:
         yield f"the log closes it {len(closings)} times"
     yield from _check_outcome(tx, facts, closings)
-    yield from _check_casting(facts, events)
+    yield from _check_steps(facts, events, CASTING_EVENTS, "its casting vote is not what the log says")
+    yield from _check_steps(facts, events, ENTRY_EVENTS, "its confirmation is not what the log says")
     yield from _check_signature(tx, decision, [event["data"] for event in events if event["type"] in SIGNED])
     if (decision.unopposed_at is not None) is not any(event["type"] == UNOPPOSED for event in events):
         yield "whether the time for a veto has passed is not what the log says"
@@ -220,18 +222,18 @@ def _check_outcome(tx: Transaction, facts: DecisionFacts, closings: list[Mapping
             yield "the log counts other ballots"
 
 
-def _check_casting(facts: DecisionFacts, events: list[Mapping[str, Any]]) -> Iterator[str]:
-    """Check that the casting vote, or the end of the tie without one, is stored as it was logged."""
-    stored = {
-        (CASTING_EVENTS[step.kind], step.seat, step.choice) for step in facts.steps if step.kind in CASTING_EVENTS
-    }
+def _check_steps(
+    facts: DecisionFacts, events: list[Mapping[str, Any]], types: Mapping[StepKind, str], problem: str
+) -> Iterator[str]:
+    """Check that the steps of some kinds are stored as they were logged. `types` has each kind's event."""
+    stored = {(types[step.kind], step.seat, step.choice) for step in facts.steps if step.kind in types}
     logged = {
         (event["type"], event["data"]["seat"], event["data"].get("choice"))
         for event in events
-        if event["type"] in CASTING_EVENTS.values()
+        if event["type"] in types.values()
     }
     if stored != logged:
-        yield "its casting vote is not what the log says"
+        yield problem
 
 
 def _check_signature(tx: Transaction, decision: Decision, logged: list[Mapping[str, Any]]) -> Iterator[str]:

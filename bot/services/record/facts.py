@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.missed import NO_LAPSES, Lapses
-from bot.rules.facts.record import THIRD_EDITION, Capacity, CastingEnd, Channel, Choice, Ruling, Weighed
+from bot.rules.facts.record import THIRD_EDITION, Capacity, CastingEnd, Channel, Choice, Entry, Ruling, Weighed
 from bot.services.people.recusals import Recusals, find_stopped_deputies, possible_recusals, recusals
 from bot.services.people.room import Room
 from bot.services.people.unconfirmed_alternates import latest
@@ -37,6 +37,16 @@ CASTING_ENDS = {
     StepKind.CASTING_NO_VOTER: CastingEnd.NO_VOTER,
 }
 """The steps that end a tie without a casting vote."""
+ENTRY_STEPS = frozenset({StepKind.TO_CONFIRM, StepKind.CASTING_RECORDED})
+"""The steps that a second person has to confirm."""
+
+
+def get_entry(steps: Iterable[Step]) -> Entry | None:
+    """Return whether a result is still to be confirmed, or was refused. Refusing only a casting vote leaves a tie."""
+    kinds = {step.kind for step in steps}
+    if StepKind.ENTRY_REFUSED in kinds:
+        return Entry.REFUSED if StepKind.TO_CONFIRM in kinds else None
+    return None if StepKind.ENTRY_CONFIRMED in kinds or kinds.isdisjoint(ENTRY_STEPS) else Entry.UNCONFIRMED
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -119,6 +129,25 @@ class DecisionFacts:
     def casting(self) -> Step | None:
         """The casting vote, if one has been given."""
         return next((step for step in self.steps if step.kind is StepKind.CASTING), None)
+
+    @property
+    def entry(self) -> Entry | None:
+        return get_entry(self.steps)
+
+    @property
+    def recorded_casting(self) -> Step | None:
+        """The casting vote that someone else recorded, until it is confirmed or refused."""
+        recorded = (step for step in self.steps if step.kind is StepKind.CASTING_RECORDED)
+        return next(recorded, None) if self.entry is Entry.UNCONFIRMED else None
+
+    @property
+    def as_confirmed(self) -> DecisionFacts:
+        """The facts as they will be if what is waiting for confirmation gets it."""
+        if self.entry is not Entry.UNCONFIRMED:
+            return self
+        steps = (step for step in self.steps if step.kind not in ENTRY_STEPS)
+        given = [replace(step, kind=StepKind.CASTING) for step in filter(None, [self.recorded_casting])]
+        return replace(self, steps=(*steps, *given))
 
     @property
     def casting_ended(self) -> CastingEnd | None:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.engine.decide import decide
-from bot.rules.facts.findings import Result, Waiting
+from bot.rules.facts.findings import OPEN_QUESTIONS, Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.services.common.permissions import not_met
 from bot.services.record.rules_input import build_record, load_facts
@@ -23,8 +23,7 @@ if TYPE_CHECKING:
 
 SETTLED = frozenset({Result.CARRIED, Result.LOST, Result.TIED, Result.DISPUTED, Result.NOT_RATIFIED, Result.VETOED})
 """Results after which a matter is no longer for a meeting to decide."""
-A_WORD = frozenset({Waiting.RULING, Waiting.MEMBER, Waiting.CASTING_VOTE})
-"""The pending answers that can change an announced result."""
+A_WORD = OPEN_QUESTIONS
 UNDECIDED = frozenset({Result.INQUORATE, Result.NO_CONSENSUS, Result.REFERRED, Result.DEFERRED})
 """Results that leave a matter as it was before."""
 
@@ -52,7 +51,7 @@ def opened_again(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
     """
     if decision.again_of is None and not tx.opened_again(decision.id):
         return ()
-    if _find_result(tx, decision) is Result.CARRIED:
+    if _find_result(tx, decision, as_confirmed=True) is Result.CARRIED and not _is_left_unconfirmed(tx, decision):
         return list_replacements(tx, decision)
     return list_later_votes(tx, decision)
 
@@ -96,7 +95,8 @@ def list_later_votes(tx: Transaction, decision: Decision) -> tuple[Decision, ...
     later: list[Decision] = []
     for vote in tx.opened_again(decision.id):
         outcome = ended(tx, vote)
-        undecided = vote.state is DecisionState.WITHDRAWN or (outcome is not None and outcome.result in UNDECIDED)
+        undecided = outcome is not None and (outcome.result in UNDECIDED or outcome.is_refused_entry)
+        undecided = undecided or vote.state is DecisionState.WITHDRAWN
         if undecided or vote.channel is Channel.URGENT:
             later += list_later_votes(tx, vote)
         else:
@@ -104,9 +104,25 @@ def list_later_votes(tx: Transaction, decision: Decision) -> tuple[Decision, ...
     return tuple(later)
 
 
-def _find_result(tx: Transaction, decision: Decision) -> Result | None:
-    outcome = outcome_now(tx, load_facts(tx, decision)) if decision.state is DecisionState.CLOSED else None
+def _find_result(tx: Transaction, decision: Decision, *, as_confirmed: bool = False) -> Result | None:
+    facts = load_facts(tx, decision) if decision.state is DecisionState.CLOSED else None
+    outcome = None if facts is None else outcome_now(tx, facts.as_confirmed if as_confirmed else facts)
     return outcome.result if outcome else None
+
+
+def is_unconfirmed(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a result waits only for a second person's confirmation."""
+    outcome = ended(tx, decision)
+    return outcome is not None and Waiting.CONFIRMATION in outcome.waiting_for
+
+
+def _is_left_unconfirmed(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a result that is still to be confirmed was put again outside its own meeting."""
+    tabled = tx.tabled(decision.id) if is_unconfirmed(tx, decision) else None
+    if tabled is None:
+        return False
+    at_meeting = {motion.decision for motion in tx.tabled_at(tabled.meeting)}
+    return any(vote.id not in at_meeting for vote in list_later_votes(tx, decision))
 
 
 def heard_in_time(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:

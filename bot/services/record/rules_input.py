@@ -22,6 +22,7 @@ from bot.services.record.facts import (
     DecisionFacts,
     find_barred_seats,
     find_stopped_seats,
+    get_entry,
     is_casting_vote_disowned,
 )
 from bot.services.record.presence_denials import fallen
@@ -134,6 +135,7 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         edition=decision.edition,
         vote_called=facts.vote_called,
         casting_ended=None if at_close else facts.casting_ended,
+        entry=get_entry(step for step in facts.steps if not at_close or step.kind is StepKind.TO_CONFIRM),
     )
     return exclude_lapsed(record, facts.lapses)
 
@@ -145,8 +147,9 @@ def _find_deputising(room: Room, decision: Decision) -> frozenset[str]:
 
 def _find_casting_vote(facts: DecisionFacts, *, at_close: bool) -> tuple[Choice | None, str | None]:
     """Return the casting vote, if any, and the presiding seat, which is the one that gave it."""
-    if facts.casting is not None and not at_close and not is_casting_vote_disowned(facts):
-        return facts.casting.choice, facts.casting.seat
+    casting = facts.casting or facts.recorded_casting
+    if casting is not None and not at_close and not is_casting_vote_disowned(facts):
+        return casting.choice, casting.seat
     return None, (facts.room.presiding or None) if facts.room else None
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Waiting
+from bot.rules.facts.findings import OPEN_QUESTIONS, Waiting
 from bot.services.common.permissions import check_role, not_met
 from bot.services.people.places import in_charge, roles_in
 from bot.services.people.seats import signing_office
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from storage.facts import Body, Decision, Draft
     from storage.transaction import Transaction
 
-_MAY_BE_SIGNED = frozenset({Waiting.SIGNATURE, Waiting.CASTING_VOTE, Waiting.RULING, Waiting.MEMBER})
+_MAY_BE_SIGNED = OPEN_QUESTIONS | {Waiting.SIGNATURE}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -158,7 +158,7 @@ TABLE: tuple[Told, ...] = (
             *("alternate-answered", "proxy-answered", "mandate-answered", "return-answered", "alternate-confirmed"),
             "meeting-request-answered",
             *("ruling-given", "activation-answered", "proposal-answered", "item-left-out", "minutes-corrected"),
-            "report-answered",
+            *("report-answered", "entry-refused"),
         ),
     ),
     Told(

@@ -79,6 +79,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "casting-request": (OWED, "tie"),
     "casting-given": (ACTED, "tie"),
     "confirmation-request": (OWED, "confirmation"),
+    "entry-refused": (ACTED, "meeting"),
     "confirmation-prompt": (OWED, "going-on"),
     **dict.fromkeys(("confirmations-missing", "member-stops"), (TIME, "going-on")),
     **dict.fromkeys(("meeting-notice", "meeting-panel", "meeting-stood-down", "agenda"), (ACTED, "meeting")),

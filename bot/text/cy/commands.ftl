@@ -33,6 +33,8 @@ case-objected = { $count ->
 case-proxy = Rhoddodd { $seat } brocsi ({ $holder } sy’n ei ddal): { $choice }
 case-proxy-free = Rhoddodd { $seat } brocsi, â rhyddid i ddewis ({ $holder } sy’n ei ddal)
 case-voted = { $choice } ({ $count }): { $seats }
+case-entry-unconfirmed = Nid yw’r cofnod wedi’i gadarnhau
+case-entry-refused = Gwrthodwyd y cofnod, neu fe’i tynnwyd yn ôl
 case-casting = Pleidlais fwrw: { $choice }
 case-casting-ended = { $why ->
     [declined] Pleidlais fwrw: gwrthodwyd ei rhoi

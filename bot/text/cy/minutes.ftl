@@ -144,6 +144,7 @@ minute-result-not-ratified = HEB EI GADARNHAU
 minute-result-no-decision = DIM PENDERFYNIAD
 minute-result-noted = NODWYD
 minute-result-disputed = ANGHYDFOD
+minute-result-unconfirmed = I’W GADARNHAU
 minute-result-deferred = GOHIRIWYD
 minute-result-referred = CYFEIRIWYD at y cyfarfod nesaf
 minute-withdrawn = TYNNWYD YN ÔL:
@@ -174,6 +175,7 @@ minute-signed = Llofnod ({ CAP($chair) }):
 ## Disputes, signatures and corrections
 
 paper-short-unsigned = Cadarnhawyd, yn aros am lofnod:
+paper-short-unconfirmed = I’w gadarnhau:
 paper-short-disputed = Mewn anghydfod:
 paper-short-reopened = Wedi’i ailagor:
 paper-short-referred = Cyfeiriwyd:

@@ -17,6 +17,8 @@ outcome-is-dispute-procedure = Dim cytundeb: y weithdrefn anghydfod sydd nesaf
 outcome-is-ruling = Canlyniad yn aros am ddyfarniad
 outcome-is-member = Canlyniad yn aros am ateb aelod
 outcome-is-signature = Canlyniad yn aros am lofnod
+outcome-is-confirmation = I’w gadarnhau
+outcome-is-not-confirmed = Dim penderfyniad: cofnod heb ei gadarnhau
 outcome-is-invalid = Dim penderfyniad dilys
 outcome-is-declined = Gwrthodwyd llofnodi
 outcome-is-vetoed = Rhoddwyd feto
@@ -79,6 +81,9 @@ step-ratify = { $body } i gadarnhau yn y cyfarfod nesaf
 step-ratification-ruling = { $ruling }, cyn bod ateb y cyfarfod yn cyfrif
 step-ratify-again = Y cyfarfod nesaf i gadarnhau, gan na all neb ddyfarnu ar y buddiant ({ $seats })
 step-confirm = { CAP($who) } i gadarnhau’r canlyniad
+step-confirm-entry = { $who } i gadarnhau’r hyn a gofnododd { $author }
+step-confirm-entry-any = Aelod arall a oedd yn bresennol i gadarnhau’r hyn a gofnododd { $author }
+step-confirm-entry-none = Ni all neb gadarnhau hyn, felly bydd yn mynd i’r cyfarfod nesaf
 step-ruling = { $who } i ddyfarnu ar fuddiant { $member }
 step-ruling-none = Ni all neb ddyfarnu ar y buddiant, felly mae angen pleidlais newydd
 step-presence = { $seats } i ddweud a oeddent yn bresennol, ynteu a yw’r procsi’n cyfrif
@@ -96,6 +101,8 @@ next-tie-falls = { $why ->
  }
 next-signature-declined = Gwrthododd { $who } lofnodi { MEDDAL($date) }, ond gall lofnodi o hyd.
 next-earlier-stands = Nid yw hyn yn newid y penderfyniad cynharach, { $ref }.
+next-not-confirmed = Cofnodwyd y canlyniad hwn ar gam. Oni chaiff ei gofnodi eto cyn cau’r cyfarfod, bydd yn mynd ar yr agenda nesaf.
+result-casting-recorded = Roedd y bleidlais yn gyfartal, a chofnodwyd pleidlais fwrw.
 next-incomplete = Mae gwybodaeth ar goll o’r cofnod.
 next-if-inquorate = Gall y cynnig fynd i’r cyfarfod nesaf neu i bleidlais newydd.
 next-if-inquorate-on = Gall y cynnig fynd i’r cyfarfod { MEDDAL($date) } neu i bleidlais newydd.
@@ -117,6 +124,9 @@ event-closed-early = Caewyd yn gynnar { $date }, gan fod { $why ->
  }
 event-casting = Pleidlais fwrw { $who }, { $date }: { $choice }
 event-casting-declined = Gwrthododd { $who } roi’r bleidlais fwrw, { $date }
+event-casting-recorded = Cofnododd { $who } y bleidlais fwrw ({ $choice }), { $date }
+event-entry-confirmed = Cadarnhaodd { $who } y cofnod, { $date }
+event-entry-refused = Nododd { $who } fod y cofnod yn anghywir, { $date }
 event-confirmed = Cadarnhaodd { $who } y canlyniad, { $date }
 event-signed = Llofnodwyd: { $who }, { $date }
 event-declined = Gwrthododd { $who } lofnodi, { $date }
@@ -455,6 +465,26 @@ casting-decline-title = Peidio â rhoi’r bleidlais fwrw?
 casting-decline-sure = { $decision }: bydd y cynnig yn methu. Ni allwch newid hyn wedyn.
 casting-settled = Rydych wedi rhoi’r bleidlais fwrw: { $choice }.
 casting-recorded = Pleidlais fwrw wedi’i chofnodi.
+entry-asked = { $count ->
+    [one] Cadarnhewch y canlyniad hwn
+   *[other] Cadarnhewch { $count } canlyniad
+}
+entry-intro = { $count ->
+    [one] Cofnododd { $who } hyn ar gyfer y cyfarfod ar { $date }. Ni fydd mewn grym nes i chi ei gadarnhau.
+   *[other] Cofnodwyd y rhain ar gyfer y cyfarfod ar { $date }. Ni fyddant mewn grym nes i chi eu cadarnhau.
+}
+entry-casting = Eich pleidlais fwrw: { $choice }
+entry-result = Os caiff ei gadarnhau: { $result }
+button-entry-confirm = { $count ->
+    [one] Cadarnhau’r canlyniad
+   *[other] Cadarnhau’r { $count }
+}
+button-entry-refuse = Mae hyn yn anghywir
+button-entry-withdraw = Tynnu’r cofnod yn ôl
+entry-refuse-title = A gofnodwyd hyn ar gam?
+entry-refuse-sure = Ni fydd yn cyfrif, ac ni allwch ddadwneud hyn. Os yw’r cyfarfod wedi’i gau, dim ond penderfyniad newydd all dderbyn y cynnig.
+entry-refused = Mae { $who } yn dweud bod eich cofnod yn anghywir.
+entry-refused-casting = Nid yw’r bleidlais fwrw yn cyfrif.
 confirmation-asked = Cadarnhewch y canlyniad
 confirmation-how = Cadarnhewch fod y bleidlais yn unol â’r rheolau. Os oes rhywbeth o’i le, rhowch wybod i’r ysgrifennydd yn gyntaf.
 confirmation-settled = Mae’r canlyniad wedi’i gadarnhau.

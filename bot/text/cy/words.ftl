@@ -30,6 +30,8 @@ result-undetermined = Heb ei dderbyn, gan fod gwybodaeth ar goll
 result-undetermined-waiting = Heb ei benderfynu eto. Mae angen hyn o hyd: { $waits }
 result-undetermined-heading-member = Heb ei benderfynu eto, yn aros am ateb aelod
 result-undetermined-heading-signature = Heb ei benderfynu eto, yn aros am lofnod
+result-undetermined-heading-confirmation = I’w gadarnhau
+result-not-confirmed = Dim penderfyniad: cofnod heb ei gadarnhau
 result-undetermined-heading = Heb ei benderfynu eto, yn aros am ddyfarniad
 button-about = { $label } ({ $ref })
 button-count-in = Cyfrif yr aelod
@@ -137,6 +139,7 @@ role-secretariat = yr ysgrifennydd
 waits-signature = llofnod
 waits-ratification = y cadarnhad yn y cyfarfod nesaf
 waits-casting-vote = pleidlais fwrw
+waits-confirmation = cadarnhad bod y cofnod yn gywir
 waits-member = ateb aelod ynghylch presenoldeb
 waits-ruling = dyfarniad ar fuddiant
 

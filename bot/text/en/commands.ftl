@@ -33,6 +33,8 @@ case-objected = { $count ->
 case-proxy = { $seat } gave a proxy to { $holder }: { $choice }
 case-proxy-free = { $seat } gave a proxy to { $holder }, who is free to choose
 case-voted = { $choice } ({ $count }): { $seats }
+case-entry-unconfirmed = The record has not been confirmed
+case-entry-refused = The record was refused or withdrawn
 case-casting = Casting vote: { $choice }
 case-casting-ended = { $why ->
     [declined] Casting vote: declined

@@ -149,6 +149,7 @@ minute-result-not-ratified = NOT RATIFIED
 minute-result-no-decision = NO DECISION
 minute-result-noted = NOTED
 minute-result-disputed = DISPUTED
+minute-result-unconfirmed = TO BE CONFIRMED
 minute-result-deferred = DEFERRED
 minute-result-referred = REFERRED to the next meeting
 minute-withdrawn = WITHDRAWN:
@@ -179,6 +180,7 @@ minute-signed = Signed ({ CAP($chair) }):
 ## Disputes, signatures and corrections
 
 paper-short-unsigned = Ratified, awaiting signature:
+paper-short-unconfirmed = To be confirmed:
 paper-short-disputed = Disputed:
 paper-short-reopened = Reopened:
 paper-short-referred = Referred:

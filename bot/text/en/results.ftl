@@ -17,6 +17,8 @@ outcome-is-dispute-procedure = Not agreed: dispute procedure applies
 outcome-is-ruling = Result awaiting a ruling
 outcome-is-member = Result awaiting a member’s answer
 outcome-is-signature = Result awaiting a signature
+outcome-is-confirmation = To be confirmed
+outcome-is-not-confirmed = No decision: not confirmed
 outcome-is-invalid = No valid decision
 outcome-is-declined = Signature declined
 outcome-is-vetoed = Vetoed
@@ -83,6 +85,9 @@ step-ratify = { $body } to ratify at its next meeting
 step-ratification-ruling = { $ruling }, before the meeting’s answer counts
 step-ratify-again = The next meeting to ratify, as no one can rule on the interest of { $seats }
 step-confirm = { CAP($who) } to confirm the result
+step-confirm-entry = { $who } to confirm what { $author } recorded
+step-confirm-entry-any = Another member who was present to confirm what { $author } recorded
+step-confirm-entry-none = No one can confirm this, so it goes to the next meeting
 step-ruling = { $who } to rule on { $member }’s interest
 step-ruling-none = No one can rule on the interest, so this needs a new vote
 step-presence = { $seats } to say whether they were present, or their proxy counts
@@ -100,6 +105,8 @@ next-tie-falls = { $why ->
  }
 next-signature-declined = { $who } declined to sign on { $date }, but can still sign.
 next-earlier-stands = This does not change the earlier decision, { $ref }.
+next-not-confirmed = This result was recorded in error. Unless it is entered again before the meeting is closed, it goes on the next agenda.
+result-casting-recorded = The vote was tied, and a casting vote was recorded.
 next-incomplete = Information is missing from the record.
 next-if-inquorate = The proposal can go to the next meeting or to a new vote.
 next-if-inquorate-on = The proposal can go to the meeting on { $date } or to a new vote.
@@ -121,6 +128,9 @@ event-closed-early = Closed early on { $date }, as { $why ->
  }
 event-casting = Casting vote by { $who } on { $date }: { $choice }
 event-casting-declined = Casting vote declined by { $who } on { $date }
+event-casting-recorded = Casting vote ({ $choice }) recorded by { $who } on { $date }
+event-entry-confirmed = Record confirmed by { $who } on { $date }
+event-entry-refused = Record marked as incorrect by { $who } on { $date }
 event-confirmed = Confirmed by { $who } on { $date }
 event-signed = Signed by { $who } on { $date }
 event-declined = Signature declined by { $who } on { $date }
@@ -483,6 +493,26 @@ casting-decline-title = Give no casting vote?
 casting-decline-sure = { $decision }: the proposal falls. You can’t change this afterwards.
 casting-settled = You gave the casting vote: { $choice }.
 casting-recorded = Casting vote recorded.
+entry-asked = { $count ->
+    [one] Confirm this result
+   *[other] Confirm { $count } results
+}
+entry-intro = { $count ->
+    [one] { $who } recorded this for the meeting on { $date }. It has no effect until you confirm it.
+   *[other] These were recorded for the meeting on { $date }. They have no effect until you confirm them.
+}
+entry-casting = Your casting vote: { $choice }
+entry-result = If confirmed: { $result }
+button-entry-confirm = { $count ->
+    [one] Confirm result
+   *[other] Confirm all { $count }
+}
+button-entry-refuse = This is incorrect
+button-entry-withdraw = Withdraw entry
+entry-refuse-title = Was this recorded in error?
+entry-refuse-sure = It will not count, and you can’t undo this. If the meeting has been closed, only a new decision can carry the motion.
+entry-refused = { $who } says that your record is incorrect.
+entry-refused-casting = The casting vote does not count.
 confirmation-asked = Confirm the result
 confirmation-how = Confirm that the vote was in order. If anything is wrong, tell the secretary first.
 confirmation-settled = The result is confirmed.

@@ -28,6 +28,8 @@ result-undetermined = Not carried: information is missing
 result-undetermined-waiting = Result awaiting { $waits }
 result-undetermined-heading-member = Result awaiting a member’s answer
 result-undetermined-heading-signature = Result awaiting a signature
+result-undetermined-heading-confirmation = To be confirmed
+result-not-confirmed = No decision: not confirmed
 result-undetermined-heading = Result awaiting a ruling
 button-about = { $label } ({ $ref })
 button-count-in = Count this member
@@ -134,6 +136,7 @@ role-secretariat = the secretary
 waits-signature = a signature
 waits-ratification = ratification at the next meeting
 waits-casting-vote = a casting vote
+waits-confirmation = confirmation of the record
 waits-member = a member’s answer about attendance
 waits-ruling = a ruling on an interest
 

@@ -205,8 +205,10 @@ def render_tie(console: Console, _entered: Entered, words: Words) -> Middle:
     against = motion.outcome.votes_against if motion.outcome else 0
     choices = [(choice.value, words.say(f"choice-{choice}"), "") for choice in (Choice.FOR, Choice.AGAINST)]
     choices.append((NO_CASTING_VOTE, words.say("button-casting-decline"), words.say("console-falls")))
-    field = Field(name="casting", label=words.say("console-casting"), hint=words.say("console-final"))
-    lead = section(strong(words.say("console-tied", ayes=votes, noes=against)))
+    suffix, who = "-of" if console.records_casting else "", name_person(console, console.step.actor, words)
+    hint = words.say("console-casting-confirmed" if console.records_casting else "console-final")
+    field = Field(name="casting", label=words.say(f"console-casting{suffix}"), hint=hint)
+    lead = section(strong(words.say(f"console-tied{suffix}", ayes=votes, noes=against, who=who)))
     return Middle(
         blocks=[render_quote(motion.decision.text), lead, form.picked(field, choices)], submit="console-confirm"
     )

@@ -161,7 +161,8 @@ def steps_taken(brief: DecisionBrief, words: Words) -> list[str]:
 
 def awaits_confirmation(brief: DecisionBrief) -> bool:
     """Return whether the terms require the chair to confirm that this vote was properly taken."""
-    return brief.terms.confirmation is not None and brief.announced is not None and brief.announced.present is not None
+    was_voted = brief.announced is not None and brief.announced.present is not None
+    return brief.terms.confirmation is not None and was_voted and brief.entry is None
 
 
 def _describe_step(step: Step, brief: DecisionBrief, words: Words) -> str:

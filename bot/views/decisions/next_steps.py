@@ -22,6 +22,8 @@ if TYPE_CHECKING:
     from bot.services.record.awaited_rulings import Answered
     from bot.text import Words
 
+MAX_CONFIRMERS = 2
+
 
 @dataclass(frozen=True, slots=True)
 class NextSteps:
@@ -49,8 +51,10 @@ class NextSteps:
         status, money = find_status(brief, outcome), "yes" if involves_spending(brief) else "no"
         if status == "not-ratified":
             return self.words.say("not-ratified-what")
-        if status in {"disputed", "replaced", "declined", "vetoed"}:
+        if status in {"disputed", "replaced", "declined", "vetoed", "not-confirmed"}:
             return self.words.say("hold-stop", money=money)
+        if status == "confirmation":
+            return self.words.say("hold-yet", money=money)
         if Waiting.SIGNATURE in outcome.waiting_for:
             return self.words.say("hold-veto" if brief.periods.veto_until else "hold-signature", money=money)
         if outcome.result is not Result.CARRIED:
@@ -82,6 +86,8 @@ class NextSteps:
         steps = self._list_member_steps() if Waiting.MEMBER in waits else []
         if Waiting.RULING in waits:
             steps += self._list_ruling_steps()
+        if Waiting.CONFIRMATION in waits:
+            steps.append(self._describe_confirmation())
         if self.outcome.result is Result.CARRIED and is_unconfirmed(brief):
             steps.append(self.words.say("step-confirm", who=presiding(brief, self.words)))
         if Waiting.SIGNATURE in waits and brief.unsigned is None:
@@ -111,6 +117,8 @@ class NextSteps:
         if status == "declined" and brief.signature is not None:
             day = (words.date if self.in_document else words.past)(brief.signature.at, brief.zone)
             return words.say("next-signature-declined", who=by_names(brief, [brief.signature.person], words), date=day)
+        if status == "not-confirmed":
+            return words.say("next-not-confirmed")
         if status == "invalid":
             unmet = next((finding for finding in self.outcome.findings if finding.met is False), None)
             return words.finding(unmet, brief.terms, marked=True) if unmet else words.say("next-incomplete")
@@ -147,6 +155,14 @@ class NextSteps:
             if conflict.asked
         ]
         return list(dict.fromkeys(steps)) or [words.say("step-ruling-none")]
+
+    def _describe_confirmation(self) -> str:
+        brief, words = self.brief, self.words
+        if not brief.confirmers:
+            return words.say("step-confirm-entry-none")
+        who = by_names(brief, brief.confirmers, words, of_choices=True)
+        key = "step-confirm-entry-any" if len(brief.confirmers) > MAX_CONFIRMERS else "step-confirm-entry"
+        return words.say(key, who=who, author=by_names(brief, brief.entered_by, words))
 
     def _describe_signature(self) -> str:
         brief, words = self.brief, self.words

@@ -14,6 +14,7 @@ from bot.views.components.blocks import (
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import to_next_agenda, to_open_again
 from bot.views.decisions.details import kept
+from bot.views.decisions.entries import list_entry_buttons
 from bot.views.decisions.layout import Quote, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.status import find_status, get_headline, has_casting_vote, is_declined
@@ -48,6 +49,7 @@ def result(brief: DecisionBrief, words: Words) -> Message:
         )
     further = (*to_next_agenda(brief, words), *to_open_again(brief, words))
     row += [button for block in further for button in block["elements"]]
+    row += list_entry_buttons(brief, words)
     has_no_card = brief.room is not None and brief.room.agreed
     return compose_about(
         brief,
@@ -76,6 +78,8 @@ def describe_downtime(brief: DecisionBrief, words: Words) -> str:
 
 def list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]:
     """Give the reason for a result that the headline and figures do not account for."""
+    if has_casting_vote(outcome) and find_status(brief, outcome) == "confirmation":
+        return [words.say("result-casting-recorded")]
     if has_casting_vote(outcome) and find_status(brief, outcome) != "casting-vote":
         return [words.say("result-on-casting-vote", **body_words(brief.terms))]
     is_short = outcome.present is not None and outcome.quorum is not None and outcome.present < outcome.quorum

@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 _ICONS = {
     **dict.fromkeys(("final", "casting-vote", "chairs-action"), "✅"),
     **dict.fromkeys(("not-final", "chairs-action-not-final", "tied", "ruling", "member", "signature"), "⏳"),
+    "confirmation": "⏳",
+    "not-confirmed": "⚠️",
     **dict.fromkeys(("not-carried", "tie-falls", "no-consensus"), "❌"),
     **dict.fromkeys(("inquorate", "disputed", "replaced", "deferred", "dispute-procedure", "invalid"), "⚠️"),
     **dict.fromkeys(("declined", "vetoed", "not-ratified"), "🛑"),
@@ -47,8 +49,7 @@ def find_status(brief: DecisionBrief, outcome: Outcome) -> str:
     if outcome.result is Result.CARRIED:
         return _find_carried_status(brief, outcome)
     if outcome.result is Result.UNDETERMINED:
-        awaited = (wait for wait in (Waiting.MEMBER, Waiting.RULING, Waiting.SIGNATURE) if wait in outcome.waiting_for)
-        return "declined" if is_declined(brief, outcome) else next((wait.value for wait in awaited), "invalid")
+        return _find_undetermined_status(brief, outcome)
     if outcome.result is Result.TIED:
         return "tied" if outcome.waiting_for and brief.casting_by != "" else "tie-falls"
     if any(
@@ -56,6 +57,14 @@ def find_status(brief: DecisionBrief, outcome: Outcome) -> str:
     ):
         return "invalid"
     return _BY_RESULT.get(outcome.result) or ("tie-falls" if _fell_on_tie(brief, outcome) else "not-carried")
+
+
+def _find_undetermined_status(brief: DecisionBrief, outcome: Outcome) -> str:
+    if is_declined(brief, outcome):
+        return "declined"
+    waits = (Waiting.MEMBER, Waiting.RULING, Waiting.CONFIRMATION, Waiting.SIGNATURE)
+    awaited = (wait.value for wait in waits if wait in outcome.waiting_for)
+    return next(awaited, "not-confirmed" if outcome.is_refused_entry else "invalid")
 
 
 def _find_carried_status(brief: DecisionBrief, outcome: Outcome) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result
+from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_proxy_votes
 from bot.text import holder_of, own
@@ -25,7 +25,8 @@ MAX_NAME = 100
 
 def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, needed: bool = True) -> str:
     """Return the figures for a screen: 9 for, 2 against (9 needed). Empty if no vote settled anything."""
-    if outcome.present is None or outcome.result is Result.UNDETERMINED:
+    is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for
+    if outcome.present is None or (outcome.result is Result.UNDETERMINED and not is_unconfirmed):
         return ""
     if outcome.result is Result.INQUORATE:
         how = "present" if brief.room is not None else "responded" if brief.consenting else "voted"

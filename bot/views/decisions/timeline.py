@@ -15,7 +15,10 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 MAX_NOTE = 1000
-_STEP_KEYS = {"casting": "event-casting", "casting-declined": "event-casting-declined", "confirmed": "event-confirmed"}
+_STEP_KEYS = {
+    kind: f"event-{kind}"
+    for kind in ("casting", "casting-declined", "confirmed", "casting-recorded", "entry-confirmed", "entry-refused")
+}
 
 
 def list_events(brief: DecisionBrief, words: Words) -> list[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Para
-from bot.rules.facts.findings import Result
+from bot.rules.facts.findings import Result, Waiting
 from bot.services.read_models.minutes_editions import without_later_disputes
 from bot.text import own
 from bot.views.meetings.items import item_title
@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from collections.abc import Container, Iterable, Iterator
 
     from bot.papers.paper import Part, Runs
+    from bot.rules.facts.findings import Outcome
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.spending import SpendingStatus
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
 
 TITLE, MAX_TITLES = 80, 4
 ORDER = (
-    *("carried", "waiting", "ratified", "unsigned", "disputed", "reopened"),
+    *("carried", "waiting", "ratified", "unsigned", "unconfirmed", "disputed", "reopened"),
     *("lost", "refused", "vetoed", "undecided", "deferred", "referred"),
 )
 STOPPED = {Result.NOT_RATIFIED: "refused", Result.VETOED: "vetoed"}
@@ -95,8 +96,7 @@ def _list_item_outcomes(entry: ItemBrief, words: Words) -> Iterator[tuple[str, s
     for put in entry.put:
         if put.outcome is not None:
             yield (
-                classify_dispute(put.dispute)
-                or _classify_result(put.outcome.result, waits=bool(put.outcome.waiting_for)),
+                classify_dispute(put.dispute) or _classify_result(put.outcome),
                 _format_title(put.decision, put.spending, words),
             )
     if entry.answer is not None and entry.about is not None:
@@ -108,7 +108,10 @@ def _list_item_outcomes(entry: ItemBrief, words: Words) -> Iterator[tuple[str, s
         yield entry.item.state.value, item_title(entry, words)
 
 
-def _classify_result(result: Result, *, waits: bool) -> str:
+def _classify_result(outcome: Outcome) -> str:
+    result, waits = outcome.result, outcome.waiting_for
+    if Waiting.CONFIRMATION in waits:
+        return "unconfirmed"
     if result is Result.CARRIED:
         return "waiting" if waits else "carried"
     if result in STOPPED:

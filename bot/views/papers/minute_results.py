@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.papers import Para, Run
-from bot.rules.facts.findings import Result
+from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel, Choice
 from bot.rules.forecast.ratified import count_proxy_votes, count_votes
 from bot.rules.terms.by_class import as_for
@@ -137,7 +137,8 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
         return [_quote_decision(label, "", decision, words)]
     dispute = find_dispute(put.dispute, put.disputed_at, brief)
     is_disputed = dispute is not None and not dispute.stands
-    result = _LABELS.get(outcome.result, "no-decision")
+    is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for
+    result = "unconfirmed" if is_unconfirmed else _LABELS.get(outcome.result, "no-decision")
     label = _make_result_label(
         "disputed" if classify_dispute(dispute) == "disputed" else result, put, outcome, brief, words
     )
@@ -145,7 +146,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     # "Agreed" is stored as a show of hands, so the minutes mention one only if the meeting was divided.
     by_hands = put.by_show_of_hands and bool(outcome.votes_against or outcome.abstentions or dispute)
     details = [_add_amount(decision, words), words.say("minute-show-of-hands") if by_hands else ""]
-    if classify_dispute(dispute) == "disputed" and has_casting_vote(outcome):
+    if (is_unconfirmed or classify_dispute(dispute) == "disputed") and has_casting_vote(outcome):
         details.append(words.say("minute-casting-vote-used"))
     details += _describe_objections(put, dispute, brief, words)
     if is_disputed or outcome.waiting_for or not is_plain:
@@ -183,12 +184,12 @@ def _make_result_label(result: str, put: PutBrief, outcome: Outcome, brief: Meet
     label = words.say(f"minute-result-{result}")
     if outcome.result is Result.INQUORATE:
         return words.say("minute-not-quorate", result=label)
-    if outcome.present is None or outcome.result is Result.UNDETERMINED:
+    if outcome.present is None or (outcome.result is Result.UNDETERMINED and result != "unconfirmed"):
         return words.say("paper-result", result=label)
     if put.agreed:
         return words.say("minute-by-consensus" if result == "resolved" else "paper-result", result=label)
     figures = _format_votes(outcome.votes_for, outcome.votes_against, outcome.abstentions, words)
-    if result == "disputed":
+    if result in ("disputed", "unconfirmed"):
         return words.say("minute-by-vote", result=label, figures=figures)
     if has_casting_vote(outcome):
         seat = next(str(finding.facts["presiding"]) for finding in outcome.findings if finding.code == "casting-vote")

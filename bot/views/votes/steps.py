@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.stages import is_consensus_first
 from bot.rules.facts.findings import Waiting
+from bot.services.record.facts import ENTRY_STEPS
 from bot.text import Words, body_words, own_lines, person, title_of
 from bot.views.components.blocks import (
     Block,
@@ -18,7 +19,8 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.consensus import answering, knows_block, move_on, recused, to_answer
+from bot.views.decisions.consensus import answering, awaits_confirmation, knows_block, move_on, recused, to_answer
+from bot.views.decisions.entries import render_entry_request
 from bot.views.decisions.hindrances import disputed, in_dispute
 from bot.views.decisions.layout import Heading, Part, Quote, compose_about, get_cost
 from bot.views.decisions.money import classes, how_much, money_told, overtaken, passed, said_by
@@ -238,9 +240,14 @@ def casting_given(brief: DecisionBrief, data: Data, words: Words) -> Message | N
 
 
 def confirmation_request(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
-    """Ask the Chair to confirm that a vote was in order."""
+    """Ask a second person to confirm what was recorded, or the Chair to confirm that a vote was in order."""
     if brief.outcome is None:
         return None
+    if brief.to_confirm:
+        return render_entry_request(brief, words)
+    is_chairs_step = awaits_confirmation(brief) and (brief.reader is None or brief.reader.person.id == brief.presiding)
+    if not is_chairs_step and any(step.kind in ENTRY_STEPS for step in brief.steps):
+        return result(brief, words)
     facts = [get_headline(brief, brief.outcome, words).text, describe_figures(brief, brief.outcome, words)]
     if any(step.kind == "confirmed" for step in brief.steps):
         return compose_about(brief, words, words.say("confirmation-settled"), facts=facts)

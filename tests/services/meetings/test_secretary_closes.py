@@ -37,7 +37,7 @@ async def record_all_for(world, decision):
 
 
 @pytest.mark.parametrize(
-    ("is_signed", "motion", "delay", "is_closed"),
+    ("is_signed", "motion", "delay", "is_enough"),
     [
         (True, SPENDING, LATER, True),
         (False, {}, LATER, True),
@@ -47,8 +47,8 @@ async def record_all_for(world, decision):
     ],
     ids=["signed for", "no cost", "live", "within 18 hours", "unsigned and later"],
 )
-async def test_her_record_closes_the_vote_unless_no_one_would_check_the_spending(
-    world, *, is_signed, motion, delay, is_closed
+async def test_her_record_decides_the_motion_unless_no_one_would_check_the_spending(
+    world, *, is_signed, motion, delay, is_enough
 ):
     def set_signature(terms):
         next(kind for kind in terms["classes"] if kind["id"] == "financial")["needs_signature"] = is_signed
@@ -57,24 +57,22 @@ async def test_her_record_closes_the_vote_unless_no_one_would_check_the_spending
     meeting = await gathered(world, MEMBERS)
     world.now = HELD + delay
     decision = (await put(world, meeting, SECRETARY, **motion)).decision
-    assert (await record_all_for(world, decision)).result == ("carried" if is_closed else "")
-    if not is_closed:
-        refused(await close(world, decision, SECRETARY), "chair-must-close")
-        assert (await close(world, decision)).result == "carried"
+    assert (await record_all_for(world, decision)).result == ("carried" if is_enough else "undetermined")
 
 
-async def test_a_secretary_with_an_interest_leaves_it_to_the_chair_even_if_she_can_vote(world):
+async def test_a_secretary_with_an_interest_leaves_an_online_vote_to_the_chair_even_if_she_can_vote(world):
     await change(world, lambda tx: tx.appoint(world.body, "nursing", SECRETARY))
     meeting = await gathered(world, MEMBERS)
     item = (await matters(world, meeting))[0].id
     declared = await world.do(declare_on_item, DeclareOnItem, SECRETARY, item=item, kind="personal", nature="Kin")
     accepted(await world.do(rule_on_item, RuleOnItem, LEAD, conflict=declared.conflict, ruling=Ruling.TAKE_PART))
     decision = accepted(await put(world, meeting)).decision
+    await world.vote(decision, "dental")
     assert (await record_all_for(world, decision)).result == ""
     refused(await close(world, decision, SECRETARY), "chair-must-close")
 
 
-async def test_no_vote_is_closed_for_an_empty_chair(world):
+async def test_no_vote_is_enough_for_an_empty_chair(world):
     meeting = await gathered(world, MEMBERS)
     decision = (await put(world, meeting)).decision
     await here(world, meeting, "lead", PresenceState.LEFT)

@@ -11,6 +11,7 @@ from storage.facts import Act
 from tests.services.deciding import casting_terms
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.stories.deciding.talks import GENERAL, SEATS, TEAM
+from tests.stories.meetings.recorded_tie import record_casting_vote, start_meeting
 from tests.stories.years import YEAR
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.usefixtures("swift")]
@@ -291,3 +292,19 @@ async def test_every_act_around_a_decision_is_done_on_the_page(demo, visit):
     meetings = [at for name, at in (await demo.moments()).items() if not name.endswith(":close")]
     await demo.move(to=max(meetings))
     await play(window, among_partners(day))
+
+
+async def test_the_chair_confirms_one_recorded_casting_vote_and_refuses_another(demo, visit):
+    chair, titles = "Dr Kwame Boateng", ("Falls service", "Stroke service")
+    secretary = await start_meeting(demo, *titles)
+    for title in titles:
+        await record_casting_vote(secretary, title)
+    await demo.slack.close("U0SECRETARY")
+    both, last = ("Confirm 2 results",), ("Confirm this result", titles[1])
+    steps = (
+        Step(who=chair, at=MESSAGES, on=both, row=titles[0], taps="entry.refuse", sure=True),
+        Step(who=SECRETARY, at=MESSAGES, sees=(titles[0], "your record is incorrect")),
+        Step(who=chair, at=MESSAGES, on=last, taps="entry.confirm"),
+        Step(who=chair, at="pcpg", sees=(titles[1], "Carried")),
+    )
+    await play(await visit(), steps)

@@ -344,13 +344,13 @@ async def test_the_casting_vote_and_the_confirmation_are_steps_for_the_chair(wor
     await chair.choose("abstain", organisations[len(organisations) // 2 * 2 :])
     assert "You have the casting vote." in await chair.submit()
     assert "initial_option" not in chair.field("casting")["element"]
-    assert "Waiting for Dr Kwame Boateng’s casting vote." in await secretary.open()
+    assert "Dr Kwame Boateng has the casting vote." in await secretary.open()
     assert "meeting.settle" not in str(secretary.view)
     assert chair.field("casting")["element"]["options"][-1]["description"]["text"] == "The motion falls"
     workspace.slack.weather.add(on="form", kind="stale_state", count=1)
     assert "Check this answer" in await chair.try_submit(casting=casting)
     assert result in await chair.submit()
-    assert "to confirm the result" in await secretary.submit()
+    assert "to confirm the result" in await secretary.open()
     assert chair.submit_label == "Confirm and move on"
     workspace.meeting, stays = chair.view["private_metadata"], casting == "Against"
     await (chair.press("console.discuss") if stays else chair.submit())

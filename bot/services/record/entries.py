@@ -1,0 +1,210 @@
+"""Results that are to be confirmed: which need a second person's word, whose word that is, and asking for it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.rules.decision.stages import needs_unanimity
+from bot.rules.engine.decide import decide
+from bot.rules.facts.findings import OPEN_QUESTIONS, Result
+from bot.rules.facts.record import Choice
+from bot.services.matters.interests import has_interest
+from bot.services.people.away import find_away
+from bot.services.people.meeting_hours import dispersed
+from bot.services.people.presiding import presides_there
+from bot.services.people.seats import seated_under
+from bot.services.record.facts import ENTRY_STEPS
+from bot.services.record.first_asked import send_request
+from bot.services.record.outcomes import is_unconfirmed, opened_again, outcome_now
+from bot.services.record.rules_input import build_record, load_facts
+from bot.services.record.ties import find_casting_voter, has_new_interest, is_tie_in_doubt
+from storage.facts import Step, StepKind
+
+if TYPE_CHECKING:
+    from datetime import datetime
+
+    from bot.rules.facts.findings import Outcome
+    from bot.rules.terms.parts import Terms
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.facts import DecisionFacts
+    from storage.facts import Decision
+    from storage.transaction import Transaction
+
+REQUEST = "confirmation-request"
+MAX_IN_REQUEST = 8
+ENTRY_EVENTS = {
+    StepKind.TO_CONFIRM: "slack:entry:to-confirm",
+    StepKind.CASTING_RECORDED: "slack:casting:recorded",
+    StepKind.ENTRY_CONFIRMED: "slack:entry:confirmed",
+    StepKind.ENTRY_REFUSED: "slack:entry:refused",
+}
+"""The audit log entry for each step."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WaitingEntry:
+    """A result that is to be confirmed. `outcome` is what it will then be."""
+
+    decision: Decision
+    outcome: Outcome
+    agreed: bool
+    casting: Choice | None
+
+
+def add_entry_step(
+    tx: Transaction, decision: Decision, kind: StepKind, *, seat: str = "", choice: Choice | None = None
+) -> None:
+    step = Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=tx.act.person, at=tx.now())
+    tx.add_step(replace(step, choice=choice))
+
+
+def hold_if_unchecked(tx: Transaction, meeting: MeetingFacts, motion: Decision, closes_at: datetime) -> None:
+    """Mark a motion that is being closed as to be confirmed, if the actor's word is not enough for its result."""
+    person, terms = tx.act.person, tx.terms_on(motion)
+    if not needs_second_person(tx, meeting, motion, person):
+        return
+    is_interested = has_interest(tx, motion.matter, person)
+    facts = load_facts(tx, replace(motion, closed_at=closes_at))
+    has_recorded = any(vote.recorded_by == person for vote in tx.recorded_votes(motion.id))
+    if person == meeting.presider and not (has_recorded or (facts.room and facts.room.agreed)):
+        return  # Other people gave or recorded every vote.
+    outcome = decide(terms, build_record(facts, at_close=True), at=closes_at)
+    may_carry = outcome.result is Result.CARRIED or not outcome.waiting_for.isdisjoint(OPEN_QUESTIONS)
+    if may_carry or (is_interested and outcome.result is not Result.INQUORATE):
+        add_entry_step(tx, motion, StepKind.TO_CONFIRM)
+        data = {"seat": "", "why": "interest" if is_interested else "spending"}
+        tx.log(motion.body, ENTRY_EVENTS[StepKind.TO_CONFIRM], data, decision=motion.id)
+
+
+def has_personal_votes(tx: Transaction, motion: Decision) -> bool:
+    recorded = {vote.ballot for vote in tx.recorded_votes(motion.id)}
+    return any(ballot.id not in recorded for ballot in tx.ballots(motion.id))
+
+
+def needs_second_person(tx: Transaction, meeting: MeetingFacts, motion: Decision, person: str) -> bool:
+    """One person's word is not enough if they have an interest, or later enter spending that no signatory will see."""
+    if has_interest(tx, motion.matter, person):
+        return True
+    terms = tx.terms_on(motion)
+    kind = terms.decision_class(motion.judged_as)
+    is_spending = kind.financial or bool(motion.amount_pence)
+    is_signed_for = kind.needs_signature and terms.signature is not None
+    return is_spending and not is_signed_for and dispersed(terms, meeting.meeting, tx.now()) is not None
+
+
+def list_authors(facts: DecisionFacts) -> tuple[str, ...]:
+    """Return who recorded what is to be confirmed."""
+    return tuple(dict.fromkeys(step.person for step in facts.steps if step.kind in ENTRY_STEPS))
+
+
+def list_withdrawers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
+    """Return the authors who can withdraw an entry. No one can withdraw votes that members cast themselves."""
+    if not has_personal_votes(tx, facts.decision):
+        return list_authors(facts)
+    is_only_casting = all(step.kind is not StepKind.TO_CONFIRM for step in facts.steps)
+    return list_authors(facts) if is_only_casting else ()
+
+
+def is_answerable(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a result can be confirmed or refused now."""
+    return is_unconfirmed(tx, decision) and not opened_again(tx, decision)
+
+
+def list_confirmers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
+    """Return who is asked to confirm a result: its chair, or else the next officer, or else every member present.
+
+    Someone who is away is still asked, and so are those next in that order.
+    """
+    if facts.room is None or not is_answerable(tx, facts.decision):
+        return ()
+    if facts.recorded_casting is not None:
+        return _list_casting_confirmer(tx, facts, facts.recorded_casting)
+    terms, eligible = tx.terms_on(facts.decision), _map_eligible(tx, facts)
+    chair = presides_there(tx, facts.decision)
+    ranked = [eligible[seat] for seat in (chair[0] if chair else "", *terms.may_preside) if seat in eligible]
+    away = find_away(tx, facts.decision.body)
+    available = next((person for person in ranked if person not in away), None)
+    return tuple(dict.fromkeys((*ranked[:1], *([available] if available else eligible.values()))))
+
+
+def _list_casting_confirmer(tx: Transaction, facts: DecisionFacts, casting: Step) -> tuple[str, ...]:
+    """Return the person for whom a casting vote was recorded, if they could still give it themselves."""
+    tie = replace(facts, steps=tuple(step for step in facts.steps if step.kind not in ENTRY_STEPS))
+    voter = find_casting_voter(tx, tie)
+    if voter is None or voter.seat != casting.seat or voter.person in list_authors(facts):
+        return ()
+    is_in_doubt = casting.choice is Choice.FOR and is_tie_in_doubt(tx, tie)
+    return () if is_in_doubt or has_new_interest(tx, tie, voter.person) else (voter.person,)
+
+
+def _map_eligible(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
+    """Return, by seat, the members who were present, are still in post, and have no stake in the entry."""
+    decision, terms = facts.decision, tx.terms_on(facts.decision)
+    holders, authors = seated_under(tx, decision.body, terms), list_authors(facts)
+    objectors = {vote.person for vote in tx.recorded_votes(decision.id) if vote.disowned}
+    excluded = {*authors, *objectors, *(denial.person for denial in tx.denials(decision.id))}
+    own_partners = _find_own_partners(terms, facts, authors)
+    return {
+        seat: person
+        for seat, person in (facts.room.there if facts.room else {}).items()
+        if holders.get(seat) == person and person not in excluded and not has_interest(tx, decision.matter, person)
+        if terms.seat(seat).organisation not in own_partners
+    }
+
+
+def _find_own_partners(terms: Terms, facts: DecisionFacts, authors: tuple[str, ...]) -> set[str]:
+    """Return the organisations for which the authors vote, if partners must be unanimous."""
+    rule = terms.decision_class(facts.decision.judged_as).vote_in(facts.decision.channel)
+    if not needs_unanimity(rule.condition):
+        return set()
+    there = facts.room.there if facts.room else {}
+    seats = {seat for seat, person in (*facts.holders.items(), *there.items()) if person in authors}
+    return {name for seat in seats.intersection(terms.voters) if (name := terms.seat(seat).organisation)}
+
+
+def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingEntry]]]:
+    """Return each confirmer's waiting entries at a meeting, in one list for each message.
+
+    A confidential motion has a message of its own, because the others can be emailed.
+    """
+    motions = filter(None, (tx.decision(tabled.decision) for tabled in tx.tabled_at(meeting)))
+    requests: dict[str, list[list[WaitingEntry]]] = {}
+    for motion in sorted(motions, key=lambda motion: (motion.opened_at, len(motion.ref), motion.ref)):
+        facts = load_facts(tx, motion) if is_unconfirmed(tx, motion) else None
+        outcome = None if facts is None else outcome_now(tx, facts.as_confirmed)
+        if facts is None or facts.room is None or outcome is None:
+            continue
+        casting = facts.recorded_casting.choice if facts.recorded_casting else None
+        entry = WaitingEntry(decision=motion, outcome=outcome, agreed=facts.room.agreed, casting=casting)
+        for person in list_confirmers(tx, facts):
+            messages = requests.setdefault(person, [])
+            shared = (listed for listed in messages if listed[0].decision.confidential is motion.confidential is None)
+            if listed := next((listed for listed in shared if len(listed) < MAX_IN_REQUEST), None):
+                listed.append(entry)
+            else:
+                messages.append([entry])
+    return requests
+
+
+def request_confirmations(tx: Transaction, meeting: str) -> None:
+    """Ask each confirmer about a meeting's waiting entries. New entries join a request that is not yet answered."""
+    for person, messages in list_requests(tx, meeting).items():
+        for first, *_ in messages:
+            send_request(tx, REQUEST, first.decision, [person])
+    for tabled in tx.tabled_at(meeting):
+        for key in tx.request_data(tabled.decision):
+            if key.startswith(REQUEST):
+                tx.redraw(key=key)
+
+
+def is_being_written_up(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a result is to be confirmed, and its meeting is still being entered. The write-up can go on."""
+    tabled = tx.tabled(decision.id) if is_unconfirmed(tx, decision) else None
+    return tabled is not None and tabled.meeting == tx.sitting_now(decision.body)
+
+
+def will_be_in_force(tx: Transaction, decision: Decision) -> bool:
+    """Return whether confirming a result would put it in force."""
+    outcome = outcome_now(tx, load_facts(tx, decision).as_confirmed)
+    return outcome is not None and outcome.result is Result.CARRIED and not opened_again(tx, decision)

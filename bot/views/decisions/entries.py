@@ -1,0 +1,76 @@
+"""The request to confirm results that someone else recorded, and the buttons that answer it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.text import own, own_lines, person, strong
+from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary, section
+from bot.views.components.message_data import Data, text_of
+from bot.views.decisions import buttons
+from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Part, Quote, compose, compose_about, join_facts
+from bot.views.decisions.titles import by_names
+
+if TYPE_CHECKING:
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.record.entries import WaitingEntry
+    from bot.text import Words
+
+MAX_TEXT = 1900
+
+
+def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
+    """Show each waiting result as it was recorded. The button confirms exactly those that are shown."""
+    entries = brief.to_confirm
+    day = words.past(brief.dated_at or brief.opened_at, brief.zone)
+    intro = words.say("entry-intro", who=by_names(brief, brief.entered_by, words), date=day, count=len(entries))
+    value = " ".join(entry.decision.id for entry in entries)
+    confirm = primary(button("entry.confirm", words.say("button-entry-confirm", count=len(entries)), value))
+    lead = Heading(words.say("entry-asked", count=len(entries)))
+    if len(entries) == 1:
+        row = actions("entry", confirm, _render_refusal(entries[0].decision.id, "refuse", words))
+        return compose_about(brief, words, lead, _quote(entries[0], words), _describe(entries[0], words), intro, row)
+    parts: list[Part] = [intro]
+    for entry in entries:
+        title, refuse = words.called(own(entry.decision.title, MAX_TITLE)), entry.decision.id
+        parts += [section(strong(title), _describe(entry, words), accessory=_render_refusal(refuse, "refuse", words))]
+        parts += [_quote(entry, words)]
+    shown = compose(lead, own(brief.body.name, MAX_NAME), *parts, actions("entry", confirm))
+    return Message(compose(lead, own(brief.body.name, MAX_NAME), intro).text, shown.blocks)
+
+
+def _quote(entry: WaitingEntry, words: Words) -> Quote:
+    return Quote(own_lines(entry.decision.text, MAX_TEXT, words.say("cut-here-closed")))
+
+
+def _describe(entry: WaitingEntry, words: Words) -> str:
+    outcome, pence = entry.outcome, entry.decision.amount_pence
+    counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
+    figures = words.say("figures-consensus", count=outcome.present) if entry.agreed else ""
+    return join_facts(
+        words.money(pence) if pence else "",
+        figures or words.say("figures-votes", **counts),
+        words.say("entry-casting", choice=words.say(f"choice-{entry.casting}")) if entry.casting else "",
+        words.say("entry-result", result=words.say(f"ended-{outcome.result}")),
+    )
+
+
+def _render_refusal(decision: str, verb: str, words: Words) -> Block:
+    label = words.say(f"button-entry-{verb}")
+    control, question = button("entry.refuse", label, decision), words.say("entry-refuse-sure")
+    return asking_first(control, words.say("entry-refuse-title"), question, label, words.say("close-form"))
+
+
+def list_entry_buttons(brief: DecisionBrief, words: Words) -> list[Block]:
+    """Return the button with which the reader can withdraw a result that they recorded, until it is confirmed."""
+    reader = brief.reader
+    if reader is None or reader.has_no_role or not brief.can_withdraw_entry:
+        return []
+    return [_render_refusal(brief.id, "withdraw", words)]
+
+
+def render_entry_refused(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Tell the person who recorded a result that it was not confirmed."""
+    lead = words.say("entry-refused", who=person(text_of(data, "by")))
+    effect = words.say("entry-refused-casting" if brief.entry is None else "next-not-confirmed")
+    return compose_about(brief, words, lead, effect, actions("explain", buttons.how_decided(brief, words)))

@@ -1,0 +1,22 @@
+"""A casting vote that the secretary records counts once the Chair has confirmed it."""
+
+from __future__ import annotations
+
+from tests.stories.meetings.recorded_tie import CHAIR, PCPG, record_casting_vote, start_meeting
+from tests.stories.meetings.running import workspace
+from tests.stories.workspace import shown
+
+__all__ = ["workspace"]
+
+
+async def test_the_secretary_finishes_the_meeting_alone_and_the_chair_confirms_with_one_tap(workspace):
+    secretary = await start_meeting(workspace, "Falls service")
+    assert "To be confirmed" in await record_casting_vote(secretary, "Falls service")
+    minutes = await secretary.close_meeting()
+    assert "TO BE CONFIRMED (" in minutes
+    assert "RESOLVED" not in minutes
+    assert "Your casting vote: For" in shown(await workspace.told(CHAIR, "Confirm this result"))
+    await workspace.answer(CHAIR, "Confirm this result", "entry.confirm")
+    await workspace.until(
+        lambda: any("Carried" in shown(message) for message in workspace.slack.messages(PCPG, CHAIR)), "the result"
+    )
