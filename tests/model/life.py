@@ -500,6 +500,10 @@ class Life:
         """Record a show of hands. `exceptions` gives the answer, or "none", for each seat that differs from `most`."""
         decision = self.open_vote
         require(decision and self.meeting)
+        if by == self.model.get_item_chair(self.meeting, decision.matter) and by in self.model.get_rulings(
+            decision.matter
+        ):
+            by = SECRETARY
         hands, motion = self.model.list_hands(decision), self.ids[decision]
         listed = product.read_hands(self.database, motion, SECRETARY)
         check("hands listed", sorted(hands), sorted(tuple(voter.seat for voter in hand.voters) for hand in listed))
@@ -573,6 +577,8 @@ class Life:
         if self.meeting:
             chair = self.model.get_item_chair(self.meeting, decision.matter)
             require(chair)
+            recorders = {*decision.recorded_proxies.values(), *(ballot.recorded_by for ballot in decision.ballots)}
+            require(chair not in recorders or chair not in self.model.get_rulings(decision.matter))
             if self.model.could_outstanding_votes_decide(decision):
                 response = self.database.run(close_vote, CloseVote, chair, decision=self.ids[decision])
                 self.expect("closing without asking", False, response)
@@ -688,6 +694,8 @@ class Life:
         fields = {"item": item.id, "consensus": "agreed" if by_consensus else "vote", "declared": DECLARED}
         by = self.model.get_item_chair(self.meeting, matter) or self.chair
         require(not by_consensus or None not in self.model.get_rulings(matter).values())
+        if by_consensus and by in self.model.get_rulings(matter):
+            by = SECRETARY
         self._take_item(matter)
         if earlier and self.model.get_result(earlier) == "carried":
             fields["replaces"] = self.ids[earlier]
