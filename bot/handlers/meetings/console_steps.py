@@ -39,6 +39,7 @@ from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.guests_invited import NAME_LIMIT, InviteGuest, invite_guest
 from bot.services.meetings.ratification import Ratified, Ratify, ratify
 from bot.services.meetings.ratification_hands import add_hands, list_hands
+from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import CloseMeeting, MeetingClosed, close_meeting
 from bot.services.meetings.tabling import AGREED, VOTE, PutDecision, put_decision
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
@@ -60,6 +61,7 @@ from bot.views.console.parts import get_item, get_motion
 from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_step
 from bot.views.decisions.money import MONEY
 from bot.views.meetings.consensus_question import read_reply, render_questions
+from bot.views.meetings.times import read_times
 from bot.views.minutes import drafted
 from bot.views.votes.decision_forms import describe_proxies_against, field_errors
 from bot.views.votes.refused import knowing
@@ -369,11 +371,14 @@ def _plan_vote(console: Console, tap: Interaction, _words: Words) -> Plan:
 
 def _plan_tie(console: Console, tap: Interaction, _words: Words) -> Plan:
     choice, decision = tap.entered("casting"), console.step.decision
-    if choice == motions.NO_CASTING_VOTE:
-        return Call(decline_casting_vote, DeclineCastingVote(act=tap.act, decision=decision))
-    if choice not in (Choice.FOR, Choice.AGAINST):
+    if choice not in (Choice.FOR, Choice.AGAINST, motions.NO_CASTING_VOTE):
         return None
-    return Call(give_casting_vote, GiveCastingVote(act=tap.act, decision=decision, choice=Choice(choice)))
+    vote = None if choice == motions.NO_CASTING_VOTE else Choice(choice)
+    if console.records_casting:
+        return Call(record_casting_vote, RecordCastingVote(act=tap.act, decision=decision, choice=vote))
+    if vote is None:
+        return Call(decline_casting_vote, DeclineCastingVote(act=tap.act, decision=decision))
+    return Call(give_casting_vote, GiveCastingVote(act=tap.act, decision=decision, choice=vote))
 
 
 def _plan_confirmation(console: Console, tap: Interaction, _words: Words) -> Plan:
@@ -383,10 +388,9 @@ def _plan_confirmation(console: Console, tap: Interaction, _words: Words) -> Pla
 
 
 def _plan_end(_console: Console, tap: Interaction, _words: Words) -> Plan:
-    confirmed = tap.entered("confirmed") == "yes"
-    return Call(
-        close_meeting, CloseMeeting(act=tap.act, meeting=tap.value, confirmed=confirmed, log=tap.entered("log"))
-    )
+    confirmed, times = tap.entered("confirmed") == "yes", read_times(tap.all_entered)
+    command = CloseMeeting(act=tap.act, meeting=tap.value, confirmed=confirmed, log=tap.entered("log"), times=times)
+    return Call(close_meeting, command)
 
 
 _PLANNERS: Mapping[Stage, Callable[[Console, Interaction, Words], Plan]] = {

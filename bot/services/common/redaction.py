@@ -23,7 +23,7 @@ _PUBLIC_FIELDS = {
     """,
     "AgendaItem": """
         team id body meeting place kind proposed_by proposed_at late state decision settled_at notified_at left_off_by
-        confidential matter standing renamed_at
+        confidential matter standing renamed_at first_settled_at
     """,
     "Conflict": """
         team id decision seat declared_by kind declared_at ruling ruled_by ruled_at bars_seat bars_person asked
@@ -54,7 +54,7 @@ _PUBLIC_FIELDS = {
         terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
         asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
-        meeting_at dated_at
+        meeting_at dated_at entry entered_by confirmers
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
         referred_to proposed_by
     """,

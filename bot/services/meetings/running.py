@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_close_meeting
-from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.services.agenda.agreement import redraw_questions
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.from_below import answer_below
@@ -43,6 +43,7 @@ from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.meeting_notices import show_as_over
+from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, check_times, record_times
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.missed_told import tell_missed
@@ -117,6 +118,7 @@ class CloseMeeting:
     confirmed: bool = False
     log: str = ""
     taken: bool = False
+    times: EnteredTimes = NO_TIMES
 
 
 @service_result
@@ -180,7 +182,8 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
         return refuse_at(tx, "item", finding, meeting)
 
     if is_reopened:
-        tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None)
+        first_settled_at = item.first_settled_at or item.settled_at
+        tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None, first_settled_at=first_settled_at)
     meeting = return_seats(tx, change(tx, meeting, item=item.id), item.id)
     tx.log(meeting.body.id, "slack:agenda:item-taken", {"item": item.id, **({"reopened": True} if is_reopened else {})})
     if is_reopened:
@@ -198,8 +201,8 @@ def can_reopen(item: AgendaItem, outcomes: Iterable[Outcome | None]) -> bool:
     """
     if item.state is not ItemState.DONE or item.kind not in (ItemKind.MATTER, ItemKind.STANDING):
         return False
-    results = filter(None, outcomes)
-    return all(result.result not in AFTER_A_VOTE and result.waiting_for.isdisjoint(A_WORD) for result in results)
+    results, questions = filter(None, outcomes), A_WORD - {Waiting.CONFIRMATION}
+    return all(result.result not in AFTER_A_VOTE and result.waiting_for.isdisjoint(questions) for result in results)
 
 
 def _can_go_back(tx: Transaction, item: AgendaItem) -> bool:
@@ -229,10 +232,14 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     if finding is not None:
         return refuse_at(tx, "meeting-closing", finding, meeting)
     log = clean_text(command.log, lines=True)
+    errors = check_times(meeting, command.times)
     if (error := check_words(log, name="note", limit=LOG_LIMIT, required=False)) is not None:
-        return FieldErrors(errors={"log": error})
+        errors["log"] = error
+    if errors:
+        return FieldErrors(errors=errors)
 
     now = tx.now()
+    meeting = record_times(tx, meeting, command.times)
     _complete_items(tx, meeting, taken=command.taken)
     _record_absentees(tx, meeting, now)
     meeting = change(
