@@ -201,6 +201,15 @@ def deadline_words(brief: DecisionBrief, words: Words) -> list[str]:
     return [words.say("card-consensus-first", cited=cited), words.say("card-consensus-silence")]
 
 
+def can_start_again(brief: DecisionBrief) -> bool:
+    """Return whether the reader can start a new vote on a decision. Having put it at a meeting is not enough."""
+    reader = brief.reader
+    if reader is None or not brief.terms.channels[Channel.REMOTE].allowed:
+        return False
+    is_opener = reader.person.id == brief.opened_by and not reader.is_former_opener
+    return reader.is_chair or (is_opener and brief.channel == "remote")
+
+
 def to_open_again(brief: DecisionBrief, words: Words) -> list[Block]:
     """Return the button that reopens a disputed or failed decision, if the reader may do that.
 
@@ -208,13 +217,10 @@ def to_open_again(brief: DecisionBrief, words: Words) -> list[Block]:
     whatever the result, and also to a secretary who may start votes.
     """
     reader, outcome = brief.reader, brief.outcome
-    opened = reader is not None and reader.person.id == brief.opened_by and not reader.is_former_opener
-    opened = opened and brief.channel == "remote"
     rule, was_down = brief.terms.channels[Channel.REMOTE], brief.periods.downtime_minutes and not brief.ratification
     secretary_may = was_down and Actor.SECRETARIAT in rule.opened_by
-    is_officer = reader is not None and (reader.is_chair or (secretary_may and reader.is_secretariat))
-    opens = rule.allowed and (opened or is_officer)
-    if outcome is None or not opens:
+    is_secretary = reader is not None and reader.is_secretariat
+    if outcome is None or not (can_start_again(brief) or (rule.allowed and secretary_may and is_secretary)):
         return []
     if brief.dispute is not None and brief.dispute.again:
         return []

@@ -10,7 +10,7 @@ from bot.text import Words, own
 from bot.views.components.blocks import Block, Message, actions, button, menu, note, select_menu
 from bot.views.components.files import file_button
 from bot.views.decisions import buttons
-from bot.views.decisions.consensus import awaits_confirmation, move_on, to_next_agenda
+from bot.views.decisions.consensus import awaits_confirmation, can_start_again, move_on, to_next_agenda
 from bot.views.decisions.hindrances import in_dispute
 from bot.views.decisions.in_error import render_ask_button
 from bot.views.decisions.money import keyed, may_say, may_take_back
@@ -81,7 +81,7 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
     ):
         controls.append(_make_button(brief, "vote.object", "title-object", words))  # Slack has a command for it.
     controls += [element for row in to_next_agenda(brief, words) for element in row["elements"]]
-    if _is_chair_or_opener(brief, reader) and ended_in_vain(brief):
+    if can_start_again(brief) and ended_in_vain(brief):
         controls.append(_make_button(brief, "decision.again", "button-again", words))
     controls += [*_offer_disclosure(brief, reader, words), file_button("notice", brief.id, words)]
     return [actions("acts", *controls)]
@@ -152,7 +152,7 @@ def _make_button(brief: DecisionBrief, action: str, key: str, words: Words) -> B
 
 def reopening(said: str, brief: DecisionBrief | None, words: Words) -> Message:
     """Reply that a deadline cannot be moved, using the text `said`, with a button if the reader can reopen it."""
-    if brief is None or (brief.reader is not None and not _is_chair_or_opener(brief, brief.reader)):
+    if brief is None or (brief.reader is not None and not can_start_again(brief)):
         return note([said])
     return note([said], actions("again", _make_button(brief, "decision.again", "button-again", words)))
 

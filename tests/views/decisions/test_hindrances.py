@@ -6,6 +6,7 @@ import dataclasses
 
 import pytest
 
+from bot.rules.facts.record import Channel
 from bot.services.bodies.members import Held
 from bot.services.record.disputes import Dispute
 from bot.services.record.signatories import Naming
@@ -148,6 +149,10 @@ def test_whoever_presides_and_whoever_opened_it_can_open_a_disputed_decision_aga
 
     assert offered(objected(stands=False, reader=b.reader("lead")))
     assert not offered(objected(stands=True, reader=b.reader("lead")))
+    member = b.reader("gp")
+    started = dataclasses.replace(objected(stands=False, reader=member), opened_by=member.person.id)
+    assert offered(started)
+    assert not offered(dataclasses.replace(started, channel=Channel.MEETING))
 
 
 @pytest.mark.parametrize("draw", [card, result])
