@@ -49,10 +49,12 @@ OPEN_TO_ANYONE = (
 )
 """Events that need no part: settings, downloads, answering what one was asked, and objecting to one's own record."""
 OPTIONAL = {
-    *("ruling.change", "conflict.in-error", "task.remind"),
+    *("ruling.change", "conflict.in-error", "duty.undo", "task.remind"),
     *("alternate.send", "away.open", "mandate.end", "away.cancel", "away.back", "proxy.revoke"),
 }
 """Buttons that undo something, chase someone else or offer a deputy. No one is waiting for them to be pressed."""
+WHICH_MEETING = "Which meeting?"
+"""The reply that asks which meeting a typed command is about. It offers nothing that the person did not ask for."""
 BY_THE_PARENT = ("report:answered", "handover:", "appointment:")
 """The planning group answers the cluster's reports, and appoints its signatory."""
 ROUTINE_REFUSALS = {"hash_conflict", "already_in_channel"}
@@ -176,7 +178,7 @@ class CheckedSteps:
     async def press(self, person: str, button: Button) -> None:
         screen, choice = button.screen, (button.action, button.value)
         self._in_use = screen.blocks
-        is_fresh = screen.is_private and screen[:2] in self._fresh
+        is_fresh = screen.is_private and screen[:2] in self._fresh and screen.title != WHICH_MEETING
         if screen.place != MODAL:
             self._last_pressed[person] = (screen.id, button.name, button.value)
         if screen.place in {HOME, MODAL}:
