@@ -149,7 +149,7 @@ def _map_eligible(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
         seat: person
         for seat, person in (facts.room.there if facts.room else {}).items()
         if holders.get(seat) == person and person not in excluded and not has_interest(tx, decision.matter, person)
-        if terms.seat(seat).organisation not in own_partners
+        if own_partners.isdisjoint(terms.seat(seat).organisations)
     }
 
 

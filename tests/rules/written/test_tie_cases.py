@@ -55,6 +55,12 @@ def test_a_tie_is_lost_if_the_casting_vote_is_declined_or_lapses(explain, castin
     assert f"Casting vote: {casting}" in text
 
 
+@pytest.mark.parametrize(("entry", "waits"), [("unconfirmed", "confirmation"), ("refused", "")])
+def test_a_casting_vote_decides_nothing_while_the_record_is_not_confirmed(explain, entry, waits):
+    text = explain(PLANNING_GROUP % ("against", f"for\n    entry: {entry}", f"undetermined, waiting_for: [{waits}]"))
+    assert ("Result awaiting confirmation of the record" if waits else "No decision: not confirmed") in text
+
+
 def test_declining_changes_nothing_without_a_tie(explain):
     assert "Not carried" not in explain(PLANNING_GROUP % ("for", "declined", "carried"))
 

@@ -8,14 +8,24 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import TakeItem, take_item
+from bot.services.meetings.show_of_hands import record_show_of_hands
+from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.record.entries import list_confirmers
+from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import list_commitments
+from bot.services.votes.show_of_hands import RecordHands
 from bot.text import words
 from bot.views.decisions.result import result
 from bot.views.votes.steps import confirmation_request
 from storage.facts import Step, StepKind
+from tests.model.counting import PMG_VOTERS
+from tests.model.life import Life
+from tests.model.product import enter_hands
+from tests.model.reference import SECRETARY as CLERK
 from tests.services.alternates.naming import appoint
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import LEAD, called, close, matters, put
@@ -134,6 +144,24 @@ async def test_with_no_officer_free_to_confirm_any_member_who_was_present_can(wo
     await declare(world, meeting, PEOPLE["gp"])
     decision = await enter_motion(world, meeting, by=LEAD, **SPENDING)
     assert set((await world.brief(decision)).confirmers) == {PEOPLE[seat] for seat in MEMBERS[:-1] if seat != "gp"}
+
+
+def test_where_partners_must_agree_a_voters_entry_is_confirmed_by_the_other_partner():
+    life, (ccg, council) = Life("pmg"), PMG_VOTERS
+    assert life.add_item("Falls pilot")
+    assert life.open_meeting([], [], [])
+    database, item = life.database, life.find_item("Falls pilot").id
+    life.run(take_item, TakeItem, CLERK, item=item)
+    proposal = {"title": "Falls", "text": "That we fund it.", "amount": "4000", "decision_class": "ordinary"}
+    motion = database.run(put_decision, PutDecision, CLERK, item=item, declared="Aloud.", **proposal).decision
+    life.run(preside, Preside, CLERK, meeting=life.meeting_id, seat=council)
+    database.now += timedelta(days=2)
+    life.run(
+        record_show_of_hands, RecordHands, council, decision=motion, entered=enter_hands(database, motion, "for", {})
+    )
+    tx = database.read()
+    # The Chief Operating Officer, who is the other officer, works for both partners.
+    assert set(list_confirmers(tx, load_facts(tx, tx.decision(motion)))) == {ccg, "director-of-quality"}
 
 
 async def test_a_chair_who_has_left_is_replaced_by_the_next_officer_and_not_by_their_successor(world):
