@@ -88,6 +88,7 @@ console-minutes-deferred = Gohiriwyd
 console-ratify-consensus = Cadarnhawyd drwy gonsensws
 console-ratify-vote = Cynnal pleidlais
 console-ratify-refused = Heb ei gadarnhau
+    .gloss = Bydd pawb yn cael neges i stopio. Ni allwch ddadwneud hyn.
 console-ratify-proxy = Dewiswch Cynnal pleidlais, am fod procsi yn erbyn.
 console-not-quorate = Nid oes cworwm ar gyfer yr eitem hon.
 console-address-unconfirmed = Nid yw { $who } yn cyfrif nes bod swyddog yn cadarnhau’r cyfeiriad e-bost.

@@ -44,6 +44,8 @@ def render_form(
         questions = _render_votes(pending, item, entered, words) if has_votes else []
         if has_votes or answer == Answer.CONSENSUS:
             questions += _render_free_proxies(pending, item, entered, words)
+        if answer == Answer.REFUSED:
+            questions.append(_render_refusal_check(item, entered, words))
         if any(field["block_id"] not in entered for field in questions):
             blocks.append(form.render_error(words.say("outcome-not-saved")))
         blocks += [_render_outcome(pending, item, answer, words), *questions]
@@ -113,6 +115,13 @@ def _render_outcome(pending: PendingRatifications, item: Pending, entered: str, 
     hint = "" if item.can_ratify else words.say("outcome-disputed")
     field = Field(name=name_field("outcome", item.decision.id), label=_get_title(item.decision.title, words), hint=hint)
     return form.picked(field, choices, entered=entered)
+
+
+def _render_refusal_check(item: Pending, entered: Mapping[str, str], words: Words) -> Block:
+    """Ask before recording a refusal, which tells everyone to stop and can't be undone."""
+    field = Field(name=name_field("sure", item.decision.id), label=words.say("outcome-sure"))
+    choice = ("yes", words.say("outcome-sure.yes"), words.say("outcome-sure.gloss"))
+    return form.ticked(field, [choice], entered=[entered.get(field.name, "")])
 
 
 def _render_votes(

@@ -56,6 +56,8 @@ async def test_a_refusal_keeps_the_votes_that_were_entered_and_must_agree_with_t
     world.now = AFTER
     pending = await world.ask(find_pending, PendingQuery, LEAD, about=decision)
     entered = {f"outcome.{decision}": "refused"}
+    assert "Record as not ratified?" in read(render_form(pending, words(), entered)["blocks"])
+    assert "Record as not ratified?" not in read(render_form(pending, words())["blocks"])
     assert "Who voted against?" not in read(render_form(pending, words(), entered)["blocks"])
     assert "Who voted against?" in read(
         render_form(pending, words(), {**entered, f"against.{decision}": "gp"})["blocks"]

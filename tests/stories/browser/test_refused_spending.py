@@ -34,6 +34,8 @@ async def test_the_lead_records_what_was_committed_before_a_refusal(demo, visit)
     for member in await window.dialog.get_by_role("checkbox").all():
         await member.check()
     await window.dialog.get_by_label("Not ratified").check()
+    await window.dialog.get_by_role("button", name="Save").click()
+    await window.dialog.get_by_label("Yes, the meeting refused it").check()
     await window.send()
     steps = (
         Step(
