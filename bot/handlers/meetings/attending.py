@@ -17,7 +17,7 @@ from bot.services.read_models.meetings import NamedMeeting, named_meeting
 from bot.text import Words
 from bot.views.components import pages
 from bot.views.meetings import attendance as views
-from bot.views.meetings.attendance import APOLOGIES, DEPUTY, HERE
+from bot.views.meetings.attendance import APOLOGIES, DEPUTY, HERE, NEVER_THERE
 
 
 def _make_people_form_opener(render: Callable[[NamedMeeting, Words], Mapping[str, Any]], to: str) -> Handler:
@@ -49,6 +49,8 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     seats = {seat.removeprefix(DEPUTY): "left" for seat in was_present - present}
     seats |= dict.fromkeys(was_away - away, "expected") | dict.fromkeys(away - was_away, "apologies")
     seats |= dict.fromkeys(present - was_present, "present")
+    _, never_there = _read_ticked(tap, NEVER_THERE)
+    seats |= {seat.removeprefix(DEPUTY): "expected" for seat in never_there - away}
     result = await desk.run(note_others, NoteOthers(act=tap.act, meeting=tap.value, seats=seats))
     return await respond_to_meeting_form(desk, tap, result, "attendance-done")
 

@@ -94,7 +94,7 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
     vote = votes[-1]
     tx.object_to_recorded(decision.id, vote.ballot, now, words)
     in_time = decision.state is DecisionState.OPEN and (decision.closes_at is None or now < decision.closes_at)
-    voided = in_time and _void_vote(tx, decision, vote)
+    voided = in_time and void_recorded_vote(tx, decision, vote, "objected")
     dispute = dispute_of(tx, load_facts(tx, decision))
     disputed = dispute is not None and not dispute.stands
     data = {"ballot": vote.ballot, "of_seat": vote.seat, "voided": voided, "disputed": disputed}
@@ -111,18 +111,18 @@ def _list_disputable(tx: Transaction, decision: Decision, ballot: str) -> list[R
     return sorted((vote for vote in votes if ballot in ("", vote.ballot)), key=lambda vote: vote.proxy is None)
 
 
-def _void_vote(tx: Transaction, decision: Decision, vote: RecordedVote) -> bool:
+def void_recorded_vote(tx: Transaction, decision: Decision, vote: RecordedVote, why: str) -> bool:
     """Stop a recorded vote from counting. Return False if it had already been replaced or had ended."""
     if vote.proxy is not None:
         if all(live.id != vote.ballot for live in tx.proxy_votes(decision.id)):
             return False
-        tx.end_proxy_votes(vote.proxy, "objected")
+        tx.end_proxy_votes(vote.proxy, why)
         refresh_notification(tx, "proxy-ballot", decision, vote.person, vote.proxy, data={"proxy": vote.proxy})
         return True
     standing = tx.live_ballot(decision.id, vote.seat)
     if standing is None or standing.id != vote.ballot:
         return False
-    tx.void_ballots(decision.id, vote.seat, "objected")
+    tx.void_ballots(decision.id, vote.seat, why)
     reseat_interests(tx, decision)
     return True
 

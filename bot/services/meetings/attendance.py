@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from zlib import crc32
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, take_seat, vouch
+from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
 from bot.services.alternates.offers import refresh_cover_messages
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
@@ -18,6 +18,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.decisions.casting_vote import review_ties
 from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_back
+from bot.services.meetings.mistaken_hands import NEVER_THERE, has_voted_personally, set_aside_hands
 from bot.services.people.address_checks import request_address_checks
 from bot.services.people.at_meeting import (
     after_votes,
@@ -37,6 +38,7 @@ from bot.services.people.meeting_hours import dispersed
 from bot.services.people.meeting_notices import redraw_invited
 from bot.services.people.proxy_notices import update_proxy_notices
 from bot.services.people.ruling_requests import forward_meeting_requests
+from bot.services.people.stays import NOT_THERE
 from storage.facts import Act, MandateKind, Presence, PresenceState, SittingState
 from storage.queries.inbox import service_result
 
@@ -62,7 +64,10 @@ class NoteSelf:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NoteOthers:
-    """Other people's attendance. `seats` maps a seat or place to its new state; an empty state changes nothing."""
+    """Other people's attendance. `seats` maps a seat or place to its new state; an empty state changes nothing.
+
+    For someone who was marked present, `apologies` and `expected` mean that they were never there, unlike `left`.
+    """
 
     act: Act
     meeting: str
@@ -208,7 +213,7 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
         return refuse_at(tx, "attendance", finding, meeting)
 
     now = tx.now()
-    places = tx.attendees(meeting.body.id) | {guest_key(who): who for who in tx.guests(meeting.meeting.id)}
+    places = _find_places(tx, meeting)
     for seat, state_name in changes.items():
         state = PresenceState(state_name)
         if seat in places:
@@ -216,14 +221,25 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
             place = "" if seat.startswith(GUEST) else seat
             note(tx, meeting, place, places[seat], PresenceState.ATTENDING if is_present else state, now)
         elif (holder := meeting.holders.get(seat)) is not None:
-            leaving = state is PresenceState.LEFT
-            note(tx, meeting, seat, meeting.there.get(seat, holder) if leaving else holder, state, now)
+            occupant = meeting.there.get(seat, holder)
+            if occupant != holder and state is PresenceState.EXPECTED:
+                set_aside_hands(tx, meeting.meeting.id, occupant)
+                put_out(tx, meeting, seat, occupant, NEVER_THERE)
+                was = tx.presence_of(meeting.meeting.id, seat, holder)
+                state = was.state if was is not None and was.state is PresenceState.APOLOGIES else state
+            note(tx, meeting, seat, occupant if state is PresenceState.LEFT else holder, state, now)
     return noted(tx, meeting, is_attendance_taken=True)
+
+
+def _find_places(tx: Transaction, meeting: MeetingFacts) -> dict[str, str]:
+    """Map the form key of each attendee, and of each listed person with no place, such as the secretary, to them."""
+    others = {guest_key(entry.person): entry.person for entry in tx.presences(meeting.meeting.id) if not entry.seat}
+    return tx.attendees(meeting.body.id) | others
 
 
 def _check_attendance_change(tx: Transaction, meeting: MeetingFacts, seat: str, state: str) -> Finding | None:
     """Return why this attendance state cannot be recorded for the seat, or None."""
-    if seat in tx.attendees(meeting.body.id) or seat in map(guest_key, tx.guests(meeting.meeting.id)):
+    if seat in _find_places(tx, meeting):
         return None
     holder = meeting.holders.get(seat)
     if holder is None:
@@ -233,6 +249,8 @@ def _check_attendance_change(tx: Transaction, meeting: MeetingFacts, seat: str, 
         return finding
     acting = meeting.there.get(seat, holder)
     open_votes = open_at(tx, meeting.meeting.id) if acting != holder else ()
+    if state == PresenceState.EXPECTED:  # The deputy was never there, so only a vote of their own is in the way.
+        open_votes = tuple(vote for vote in open_votes if has_voted_personally(tx, vote, acting))
     return not_met(meeting.terms, "vote-still-open", "alternates", ref=open_votes[0].ref) if open_votes else None
 
 
@@ -269,7 +287,7 @@ def note_acting(tx: Transaction, command: NoteActing) -> Noted | Refusal:
 
 
 def note(tx: Transaction, house: MeetingFacts, seat: str, person: str, state: PresenceState, now: datetime) -> None:  # noqa: PLR0917 - one row of one table
-    """Store and log a change in one person's attendance."""
+    """Store and log a change in one person's attendance. Someone who was never there raised no hand."""
     fact = Presence(
         team=house.meeting.team,
         id=tx.new_id(),
@@ -285,6 +303,8 @@ def note(tx: Transaction, house: MeetingFacts, seat: str, person: str, state: Pr
     who = {"guest": tx.text(person)} if is_outside_slack else {"person": person}
     data = {"meeting": house.meeting.id, "of_seat": seat, "state": state.value, **who}
     tx.log(house.body.id, "slack:meeting:presence", data)
+    if state in NOT_THERE and seat and house.sitting.state is SittingState.SITTING:
+        set_aside_hands(tx, house.meeting.id, person)
     other_seats = [other for other, who in house.there.items() if who == person and other != seat]
     if state is PresenceState.LEFT and len(other_seats) == 1 and _is_member_and_deputy(house, person):
         note(tx, replace(house, there={}), other_seats[0], person, state, now)

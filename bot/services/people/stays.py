@@ -20,6 +20,8 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 ARRIVED = frozenset({PresenceState.PRESENT, PresenceState.ACTING, PresenceState.ATTENDING})
+NOT_THERE = frozenset({PresenceState.APOLOGIES, PresenceState.EXPECTED})
+"""After an arrival, these states correct it: the person was never there."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,10 +54,13 @@ class Attendance:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Business:
-    """The moments at which a meeting finished an item, and at which it put or decided something."""
+    """The moments at which a meeting finished an item, decided something, put a motion or took a vote."""
 
     items: tuple[datetime, ...] = ()
     decisions: tuple[datetime, ...] = ()
+    motions: tuple[datetime, ...] = ()
+    votes: tuple[tuple[str, datetime], ...] = ()
+    """The voter and the time of each vote that counts."""
 
 
 def load_attendance(tx: Transaction, meeting: str) -> Attendance:
@@ -68,7 +73,8 @@ def load_attendance(tx: Transaction, meeting: str) -> Attendance:
         if (closed is None or entry.at <= closed) and (entry.seat, entry.person) not in strangers
     ]
     has_endings = has_departures((entry.seat, entry.person, entry.state) for entry in entries)
-    return build_attendance(entries, _load_business(tx, meeting) if has_endings else Business())
+    business = _load_business(tx, meeting, with_votes=_has_correction(entries)) if has_endings else Business()
+    return build_attendance(entries, business)
 
 
 def find_attenders(tx: Transaction, meeting: str) -> set[tuple[str, str]]:
@@ -113,6 +119,9 @@ def build_attendance(entries: Iterable[Presence], business: Business) -> Attenda
         elif entry.state is PresenceState.LEFT and place not in ever_arrived:
             stays.append(Stay(seat=entry.seat, person=entry.person, until=entry.at))
             ever_arrived.add(place)
+        elif entry.state in NOT_THERE:  # This corrects a departure, and the arrival before it.
+            own = (entry.seat, entry.person)
+            stays = [stay for stay in stays if (stay.seat, stay.person) != own or _was_counted(stay, business)]
         if entry.state in ARRIVED:
             there.setdefault(place, entry)
             ever_arrived.add(place)
@@ -126,17 +135,21 @@ def build_attendance(entries: Iterable[Presence], business: Business) -> Attenda
 
 
 def _was_there(arrival: Presence, ending: Presence, business: Business) -> bool:
-    """Return whether a person really attended, rather than being marked present by mistake and then corrected.
-
-    Someone who was listed when a decision was made was counted in it, so the minutes must list them too.
-    """
-    if any(arrival.at < moment <= ending.at for moment in business.decisions):
+    """Return whether a person really attended, rather than being marked present by mistake and then corrected."""
+    if _was_counted(_make_stay(arrival, ending), business):
         return True
-    if ending.state in (PresenceState.APOLOGIES, PresenceState.EXPECTED):
+    if ending.state in NOT_THERE:
         return False
     if arrival.person in (arrival.recorded_by, ending.recorded_by):
         return True
-    return any(arrival.at < moment <= ending.at for moment in business.items)
+    return any(arrival.at < moment <= ending.at for moment in (*business.items, *business.motions))
+
+
+def _was_counted(stay: Stay, business: Business) -> bool:
+    """Return whether someone voted or was listed when a decision was made. If so, the minutes must list them too."""
+    if any(voter == stay.person and stay.covers(moment) for voter, moment in business.votes):
+        return True
+    return any(stay.covers(moment) and moment != stay.since for moment in business.decisions)
 
 
 def _make_stay(arrival: Presence, ending: Presence | None = None) -> Stay:
@@ -150,17 +163,32 @@ def _make_stay(arrival: Presence, ending: Presence | None = None) -> Stay:
     )
 
 
-def _load_business(tx: Transaction, meeting: str) -> Business:
-    """Load the times of a meeting's items and decisions.
+def _has_correction(entries: Iterable[Presence]) -> bool:
+    """Return whether anyone who was marked present was later said never to have been there."""
+    arrived: set[str] = set()
+    for entry in entries:
+        if entry.state in ARRIVED:
+            arrived.add(entry.seat or entry.person)
+        elif entry.state in NOT_THERE and (entry.seat or entry.person) in arrived:
+            return True
+    return False
+
+
+def _load_business(tx: Transaction, meeting: str, *, with_votes: bool) -> Business:
+    """Load the times of a meeting's items and decisions, and optionally its votes, which take two queries a motion.
 
     The welcome and the declarations are left out, because the attendance list is corrected while they are taken.
     """
     items = (
         item for item in tx.items(meeting) if item.kind is not ItemKind.DECLARATIONS and item.standing != "welcome"
     )
-    motions = filter(None, (tx.decision(tabled.decision) for tabled in tx.tabled_at(meeting)))
-    decided = [moment for motion in motions for moment in (motion.opened_at, motion.closed_at) if moment]
+    motions = list(filter(None, (tx.decision(tabled.decision) for tabled in tx.tabled_at(meeting))))
+    decided = [motion.closed_at for motion in motions if motion.closed_at]
+    voted = motions if with_votes else ()
+    votes = (vote for motion in voted for cast in (tx.ballots(motion.id), tx.proxy_votes(motion.id)) for vote in cast)
     return Business(
         items=tuple(item.settled_at for item in items if item.settled_at),
         decisions=(*decided, *(answer.at for answer in tx.answered_by(meeting))),
+        motions=tuple(motion.opened_at for motion in motions),
+        votes=tuple((vote.cast_by, vote.cast_at) for vote in votes),
     )

@@ -116,14 +116,16 @@ def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
     """Return the fields about attendance, which a meeting has before it closes too."""
     attendance, secretaries = load_attendance(tx, meeting.meeting.id), _find_secretaries(tx, meeting)
     began, closed = meeting.sitting.began_at, meeting.sitting.closed_at
+    entries = tx.comings(meeting.meeting.id)
     recorders = [
         entry.recorded_by
-        for entry in tx.comings(meeting.meeting.id)
+        for entry in entries
         if began and began <= entry.at <= (closed or entry.at) and entry.recorded_by not in ("", entry.person)
     ]
     came = [stay.person for stay in attendance.stays]
     # A secretary who ran the meeting was there, although the attendance list has no line for them.
-    unlisted = [who for who in dict.fromkeys(recorders) if who in secretaries and who not in came]
+    listed = {*came, *(entry.person for entry in entries if entry.state in ARRIVED)}
+    unlisted = [who for who in dict.fromkeys(recorders) if who in secretaries and who not in listed]
     stays = (*attendance.stays, *(Stay(seat="", person=who) for who in unlisted))
     apologies = {who: seat for who, seat in attendance.apologies.items() if who not in unlisted}
     present = [*came, *unlisted]

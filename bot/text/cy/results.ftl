@@ -544,6 +544,7 @@ void-lead = Nid yw eich pleidlais yn cyfrif mwyach.
 void-objected = Dywedoch fod y cofnod ohoni’n anghywir.
 void-recused = Cafodd ei diystyru gan ddyfarniad ar fuddiant.
 void-attends = Mae’r aelod yn dweud eich bod yno i wrando, nid i bleidleisio.
+void-absent = Cafodd ei chofnodi drwy godi dwylo, ond rydych bellach wedi’ch cofnodi’n absennol. Os oeddech yno, rhowch wybod i’r ysgrifennydd.
 void-kept = Mae’n aros ar gofnod.
 alternate-ended = Nid ydych yn dirprwyo ar ran { $seat } mwyach.
 alternate-unasked = Nid oes angen i chi ddirprwyo ar ran { $seat } mwyach.
@@ -589,7 +590,7 @@ counted-ratified = Yn ôl y cofnod, { $answer ->
  }.
 counted-silent = Yn ôl y cofnod, roeddech yn bresennol ond heb bleidleisio.
 counted-proxied = Roeddech wedi rhoi procsi. Yn ôl y cofnod, roeddech yn bresennol ond heb bleidleisio.
-counted-gone = Yn ôl y cofnod, roeddech wedi gadael cyn y penderfyniad.
+counted-gone = Yn ôl y cofnod, nid oeddech yn bresennol adeg y penderfyniad.
 counted-how-proxied = Mae’r canlyniad yn dibynnu ar eich ateb. Dim ond os oeddech yn absennol y mae eich procsi’n cyfrif.
 counted-how-settled = Nid yw’r canlyniad yn dibynnu ar eich ateb.
 counted-how-gone = Os arhosoch ac anghytuno, bydd eich cywiriad yn berthnasol i benderfyniadau diweddarach hefyd.

@@ -572,6 +572,7 @@ void-lead = Your vote no longer counts.
 void-objected = You said it was recorded incorrectly.
 void-recused = It was set aside by a ruling on an interest.
 void-attends = The member says you were sent to listen, not to vote.
+void-absent = It was recorded in a show of hands, but you’re now recorded as absent. If you were there, tell the secretary.
 void-kept = It stays on record.
 alternate-ended = You’re no longer deputising for { $seat }.
 alternate-unasked = You no longer need to deputise for { $seat }.
@@ -617,7 +618,7 @@ counted-ratified = You’re recorded as { $answer ->
  }.
 counted-silent = You’re recorded as present but not voting.
 counted-proxied = You had given a proxy, and you’re recorded as present but not voting.
-counted-gone = You’re recorded as leaving before this was decided.
+counted-gone = You’re recorded as not present when this was decided.
 counted-how-proxied = The result depends on your answer. Your proxy counts only if you were absent.
 counted-how-settled = The result does not depend on your answer.
 counted-how-gone = If you stayed and disagreed, your correction also covers later decisions.

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.read_models.meetings import NamedMeeting
 
-HERE, APOLOGIES = "present", "apologies"
+HERE, APOLOGIES, NEVER_THERE = "present", "apologies", "never_there"
 THERE = ("present", "acting", "attending")
 DEPUTY = "acting."
 """The prefix of a checkbox value that means the seat's deputy and not its member."""
@@ -33,7 +33,7 @@ def invite(brief: MeetingBrief, words: Words) -> list[Block]:
 
 
 def attendance(call: NamedMeeting, words: Words) -> Block:
-    """Render the attendance form, with checkboxes for who is present and who sent apologies.
+    """Render the attendance form, with lists of who is present, who sent apologies and who was never there.
 
     People are in the order of the terms of reference, and those already recorded are ticked.
     """
@@ -47,7 +47,13 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
     apologies_field = Field(name=APOLOGIES, label=words.say("column-apologies"), optional=True)
     absent = [choice for choice in members if choice[0] not in acting]
     deputy = button("meeting.acting", words.say("button-acting", **body_words(call.brief.terms)), call.brief.meeting.id)
-    lists = ((present_field, [*_list_deputies(call, words), *members], present), (apologies_field, absent, apologies))
+    everyone = [*_list_deputies(call, words), *members]
+    marked = [choice for choice in everyone if choice[0] in present or states.get(choice[0]) == "left"]
+    lists = (
+        (present_field, everyone, present),
+        (apologies_field, absent, apologies),
+        (form.question(NEVER_THERE, "attendance-never", words, optional=True), marked, set()),
+    )
     return form.sheet(
         "meeting.attendance",
         "attendance",

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.show_of_hands import record_show_of_hands
+from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from storage.facts.around_meetings import Denies
 from tests.services.meeting_world import add, put
 from tests.services.meetings.test_everybody_heard import sits
@@ -29,3 +31,17 @@ async def by_the_secretary(world):
 async def says(world, decision, who, said=Denies.AGREEING, **more):
     """Have a member deny what was recorded about them for a decision."""
     return await world.do(deny, Deny, PEOPLE.get(who, who), decision=decision, said=said, **more)
+
+
+async def hands(world, decision, by=SECRETARY):
+    """Record a hand in favour for everyone who has yet to vote. The vote closes only if the Lead records them."""
+    listed = await world.ask(find_show_of_hands, HandsQuery, by, decision=decision)
+    proxies = {hand.key: "for" for hand in listed.hands if hand.is_proxy}
+    entered = HandsEntered(fingerprint=listed.fingerprint, most="for", proxies=proxies, names_shown=True)
+    return await world.do(record_show_of_hands, RecordHands, by, decision=decision, entered=entered)
+
+
+async def is_stopped(world, decision):
+    """Return whether the result, or its ratification, is disputed."""
+    dispute = (await world.brief(decision)).dispute
+    return dispute is not None and (not dispute.stands or bool(dispute.fallen))

@@ -36,6 +36,14 @@ async def test_only_what_was_changed_in_the_list_of_who_is_here_is_noted(workspa
     assert "Apologies: " in (await workspace.said("Left: "))["text"]
 
 
+async def test_someone_marked_present_by_mistake_is_not_recorded_as_leaving(workspace):
+    await begun(workspace)
+    await workspace.slack.press_view(LEAD, "meeting.attendance")
+    await workspace.slack.submit(LEAD, {"present": ["lead", *THERE[1:]], "never_there": list(THERE[:2])})
+    assert "5 present" in words(workspace.slack.view(LEAD))
+    assert "Left: " not in (await workspace.said("5 present"))["text"]
+
+
 async def test_a_deputy_counts_and_somebody_else_presides(workspace):
     await begun(workspace)
     await workspace.slack.press_view(LEAD, "meeting.attendance")

@@ -1,0 +1,129 @@
+"""Correcting someone who was marked present by mistake, while a vote is still open."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.rules.facts.record import Choice
+from bot.services.meetings.attendance import NoteOthers, guest_key, note_others
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.people.stays import load_attendance
+from bot.services.read_models.explanation import VerifyQuery, verify
+from storage.facts import PresenceState
+from tests.services.alternates.test_acting_here import acts
+from tests.services.alternates.test_alternate_confirmations import named
+from tests.services.conflicts.denying import hands
+from tests.services.meeting_world import HELD, LEAD, called, close, gathered, here, look, put
+from tests.services.meetings.test_everybody_heard import gives_proxy, sits
+from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
+
+TENTH = SEATS[9]
+
+
+async def mark(world, meeting, seat, state):
+    return await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={seat: state})
+
+
+async def put_spending(world, meeting):
+    """£6,000 needs 9 of the 12 (clause 3.2.4)."""
+    decision = (await put(world, meeting, decision_class="financial", amount="6000")).decision
+    await world.votes(decision, [SEATS[2]], Choice.AGAINST)
+    return decision
+
+
+async def count(world, decision):
+    await close(world, decision)
+    assert (await world.ask(verify, VerifyQuery, "")).problems == ()
+    outcome = (await world.brief(decision)).outcome
+    return outcome.result, outcome.votes_for
+
+
+async def list_attenders(world, meeting):
+    return {stay.person for stay in (await world.look(lambda tx: load_attendance(tx, meeting))).stays}
+
+
+@pytest.mark.parametrize("states", [["apologies"], ["expected"], ["left", "apologies"], ["left", "expected"]], ids=str)
+async def test_the_hand_of_someone_who_was_never_there_does_not_count(world, states):
+    meeting = await gathered(world, SEATS[1:10])
+    decision = await put_spending(world, meeting)
+    await hands(world, decision)
+    for state in states:
+        await mark(world, meeting, TENTH, state)
+    assert await count(world, decision) == ("lost", 8)
+    assert PEOPLE[TENTH] not in await list_attenders(world, meeting)
+    assert [notice["to"] for notice in await world.parcels("ballot-void")] == [PEOPLE[TENTH]]
+
+
+async def test_the_member_can_make_the_correction_by_sending_apologies(world):
+    meeting = await gathered(world, SEATS[1:10])
+    decision = await put_spending(world, meeting)
+    await hands(world, decision)
+    await here(world, meeting, TENTH, PresenceState.APOLOGIES)
+    assert await count(world, decision) == ("lost", 8)
+
+
+@pytest.mark.parametrize(("is_personal", "state"), [(False, "left"), (True, "apologies"), (True, "expected")])
+async def test_a_personal_vote_and_the_hand_of_someone_who_left_still_count(world, is_personal, state):
+    meeting = await gathered(world, SEATS[1:10])
+    decision = await put_spending(world, meeting)
+    await world.votes(decision, [TENTH] * is_personal)
+    await hands(world, decision)
+    await mark(world, meeting, TENTH, state)
+    assert await count(world, decision) == ("carried", 9)
+    assert PEOPLE[TENTH] in await list_attenders(world, meeting)
+
+
+async def test_the_hand_can_be_recorded_again_if_the_correction_was_the_mistake(world):
+    meeting = await gathered(world, SEATS[1:10])
+    decision = await put_spending(world, meeting)
+    await hands(world, decision)
+    await mark(world, meeting, TENTH, "apologies")
+    await mark(world, meeting, TENTH, "present")
+    await hands(world, decision)
+    assert await count(world, decision) == ("carried", 9)
+
+
+async def test_a_closed_vote_keeps_its_hands_and_its_attendance(world):
+    meeting = await gathered(world, SEATS[1:10])
+    decision = await put_spending(world, meeting)
+    await hands(world, decision, LEAD)
+    await mark(world, meeting, TENTH, "apologies")
+    assert await count(world, decision) == ("carried", 9)
+    assert PEOPLE[TENTH] in await list_attenders(world, meeting)
+
+
+async def test_a_hand_raised_for_a_proxy_goes_with_its_holder(world):
+    meeting = await called(world)
+    await gives_proxy(world, meeting, None, seat=SEATS[11])
+    await sits(world, meeting, LEAD, SEATS[1:10])
+    decision = await put_spending(world, meeting)
+    await hands(world, decision)
+    await mark(world, meeting, "gp", "apologies")
+    assert await count(world, decision) == ("lost", 8)
+
+
+@pytest.mark.parametrize("is_personal", [False, True])
+async def test_a_deputy_who_was_never_there_can_be_removed_unless_they_voted_personally(world, is_personal):
+    meeting = await gathered(world, SEATS[1:9])
+    await named(world, meeting, TENTH)
+    await acts(world, meeting, TENTH)
+    decision = await put_spending(world, meeting)
+    await world.votes(decision, [COLLEAGUE] * is_personal)
+    await hands(world, decision)
+    response = await mark(world, meeting, TENTH, "expected")
+    if is_personal:
+        refused(response, "vote-still-open")
+    assert await count(world, decision) == (("carried", 9) if is_personal else ("lost", 8))
+    assert (COLLEAGUE in await list_attenders(world, meeting)) is is_personal
+
+
+@pytest.mark.parametrize("state", ["left", "apologies", "expected"])
+async def test_the_secretary_can_be_removed_with_other_changes(world, state):
+    meeting = await called(world)
+    world.now = HELD
+    await world.do(begin, Begin, SECRETARY, meeting=meeting)
+    seats = {guest_key(SECRETARY): state, "gp": "present"}
+    await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=seats)
+    brief = await look(world, meeting, SECRETARY)
+    assert {entry.person: entry.state for entry in brief.presences} == {SECRETARY: state, PEOPLE["gp"]: "present"}
+    assert (SECRETARY in {stay.person for stay in brief.attendance.stays}) is (state == "left")
