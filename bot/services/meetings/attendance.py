@@ -233,7 +233,8 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
 
 def _find_places(tx: Transaction, meeting: MeetingFacts) -> dict[str, str]:
     """Map the form key of each attendee, and of each listed person with no place, such as the secretary, to them."""
-    others = {guest_key(entry.person): entry.person for entry in tx.presences(meeting.meeting.id) if not entry.seat}
+    entries = load_attendance_list(tx, meeting.meeting.id).entries
+    others = {guest_key(entry.person): entry.person for entry in entries if not entry.seat}
     return tx.attendees(meeting.body.id) | others
 
 

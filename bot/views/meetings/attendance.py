@@ -52,7 +52,7 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
     lists = (
         (present_field, everyone, present),
         (apologies_field, absent, apologies),
-        (form.question(NEVER_THERE, "attendance-never", words, optional=True), marked, set()),
+        (form.question(NEVER_THERE, "attendance-never", words, optional=True), marked, set[str]()),
     )
     return form.sheet(
         "meeting.attendance",
