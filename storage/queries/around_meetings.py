@@ -39,7 +39,7 @@ _d = DENIALS.table.c
 _SELECT_DENIALS = Prepared(DENIALS.select().where(_d.decision == bindparam("decision")).order_by(_d.number))
 _SELECT_MOVINGS, _SELECT_CHANGES = of_meeting(MOVINGS, "number"), of_meeting(CHANGES, "number")
 _SELECT_NIL_RETURNS, _SELECT_VIEWS = of_meeting(NIL_RETURNS, "number"), of_meeting(VIEWS, "number")
-_SELECT_COPIES = of_meeting(COPIES, "number")
+_SELECT_COPIES, _SELECT_MEETING_DENIALS = of_meeting(COPIES, "number"), of_meeting(DENIALS, "number")
 _p = PASSES.table.c
 _SELECT_WANTED_PASSES = Prepared(
     PASSES.select().where(_p.body == bindparam("body"), _p.wanted.is_(True)).order_by(_p.id)
@@ -92,6 +92,10 @@ class MeetingDetailQueries(MeetingQueries):
         return tuple(
             {(row.meeting, row.seat): row for row in self._all(DENIALS, _SELECT_DENIALS, decision=decision)}.values()
         )
+
+    def denials_at(self, meeting: str) -> tuple[Denial, ...]:
+        """Return every objection to how someone was counted at a meeting, oldest first, including replaced ones."""
+        return self._all(DENIALS, _SELECT_MEETING_DENIALS, meeting=meeting)
 
     def add_chairing(self, chairing: Chairing) -> None:
         self._add(CHAIRINGS, chairing)

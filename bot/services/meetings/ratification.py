@@ -26,7 +26,7 @@ from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, offic
 from bot.services.people.presiding import in_the_chair
 from bot.services.record.disputes import disputed, list_successors
 from bot.services.record.outcomes import outcome_now
-from bot.services.record.presence_denials import denials, fallen, ratified_since
+from bot.services.record.presence_denials import denials, is_undermined, ratified_since
 from bot.services.record.ratification_meetings import days, find_acting_chair, may_be_asked, meeting_since, no_meeting
 from bot.services.record.ratification_roll import asked_at, cast_free_proxies
 from bot.services.record.ratification_votes import (
@@ -272,7 +272,7 @@ def _end_item(tx: Transaction, meeting: Meeting) -> None:
 
 def _check_denials(tx: Transaction, decision: Decision, answer: Ratification) -> FieldErrors | None:
     """Return a form error if members have denied their part in this answer and it does not stand without them."""
-    if answer.waits or not fallen(tx, decision, answer):
+    if answer.waits or not is_undermined(tx, decision, answer):
         return None
     seats = tuple(sorted(denial.seat for denial in denials(tx, decision.id) if denial.meeting == answer.meeting))
     return FieldErrors(errors={"against": not_met(tx.terms_on(decision), "denied-before", "ratification", seats=seats)})

@@ -10,7 +10,7 @@ from bot.rules.facts.record import Choice
 from bot.services.common.permissions import not_met
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.outcomes import list_later_votes, opened_again, outcome_now
-from bot.services.record.presence_denials import denials, without
+from bot.services.record.presence_denials import denials, is_undermined, without
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
 
@@ -30,9 +30,9 @@ class Dispute:
     seats: tuple[str, ...]
     """The seats whose recorded votes are disputed."""
     stands: bool
-    """The result is the same without the disputed votes, and no later decision has overtaken it."""
+    """The result is the same whatever the objectors really did, and no later decision has overtaken it."""
     refused: bool = False
-    """A meeting has refused to ratify it, which settled it."""
+    """A meeting has refused to ratify it, which settled any dispute about the vote. The refusal can be disputed too."""
     ratifiable: bool = False
     """It waits for ratification, so a meeting can refuse that."""
     again: str = ""
@@ -43,6 +43,11 @@ class Dispute:
     """The statements of members who deny how they were counted at a meeting."""
     fallen: str = ""
     """The meeting whose answer on ratification fails without those members, so that the next one is asked."""
+
+    @property
+    def stops_action(self) -> bool:
+        """Whether nothing may be done or spent, because the result or its ratification is in doubt."""
+        return not self.stands or bool(self.fallen)
 
 
 def dispute_on(tx: Transaction, decision: Decision) -> Dispute | None:
@@ -59,6 +64,12 @@ def is_disputed(tx: Transaction, decision: Decision) -> bool:
     has_objection = any(vote.disowned for vote in tx.recorded_votes(decision.id)) or tx.denials(decision.id)
     dispute = dispute_on(tx, decision) if has_objection else None
     return dispute is not None and not dispute.stands and not dispute.again
+
+
+def is_stopped(tx: Transaction, facts: DecisionFacts) -> bool:
+    """Return whether no one may act on a closed decision, because of a dispute or a replacement."""
+    dispute = dispute_of(tx, facts)
+    return dispute is not None and dispute.stops_action
 
 
 def list_successors(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
@@ -89,12 +100,12 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
     gone = outcome is not None and bool(again) and (bool(outcome.waiting_for) or outcome.result is Result.CARRIED)
     if outcome is None or not (objected or denied or gone):
         return None
-    hands = {vote.ballot for vote in recorded if vote.by_show_of_hands} & objected.keys()
-    readings = _list_corrections(facts, objected.keys(), hands)
-    stands = not gone and all(
-        _get_carried_waits(outcome) == _get_carried_waits(outcome_now(tx, without(reading, denied)))
-        for reading in readings
-    )
+    if outcome.result is Result.NOT_RATIFIED and facts.ratification is not None:
+        stands = not is_undermined(tx, facts.decision, facts.ratification)
+    else:
+        by_others = {vote.ballot for vote in recorded if vote.recorded_by != vote.person}
+        readings = (without(reading, denied, by_others) for reading in _list_corrections(facts, objected.keys()))
+        stands = not gone and not any(_differs(outcome, outcome_now(tx, reading)) for reading in readings)
     if not stands and not again:  # A disputed decision is not in force, so any new vote takes its place.
         again = list_later_votes(tx, facts.decision)
         gone = bool(again and outcome.waiting_for)
@@ -110,20 +121,31 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
     )
 
 
-def _list_corrections(
-    facts: DecisionFacts, objected: Collection[str], hands: Collection[str]
-) -> Iterator[DecisionFacts]:
-    """Yield the ways in which the disputed votes may really have been cast.
+def _list_corrections(facts: DecisionFacts, objected: Collection[str]) -> Iterator[DecisionFacts]:
+    """Yield the ways in which the disputed votes may really have been cast: not at all, or as any other choice.
 
-    Each may not have been cast at all. A miscounted hand may also have been raised for either side.
+    A voter whom someone else marked as present may also have been absent. Any mixture of these answers gives a result
+    between the extremes, so it is enough to give every objector the same one.
     """
-    for choice in (None, Choice.FOR, Choice.AGAINST) if hands else (None,):
-        ballots = [ballot for ballot in facts.ballots if ballot.id not in objected]
-        proxy_votes = [vote for vote in facts.proxy_votes if vote.id not in objected]
-        if choice is not None:
-            ballots += [replace(ballot, choice=choice) for ballot in facts.ballots if ballot.id in hands]
-            proxy_votes += [replace(vote, choice=choice) for vote in facts.proxy_votes if vote.id in hands]
-        yield replace(facts, ballots=tuple(ballots), proxy_votes=tuple(proxy_votes))
+    ballots = tuple(ballot for ballot in facts.ballots if ballot.id not in objected)
+    proxy_votes = tuple(vote for vote in facts.proxy_votes if vote.id not in objected)
+    silent = replace(facts, ballots=ballots, proxy_votes=proxy_votes)
+    yield silent
+    for choice in Choice if objected else ():
+        yield replace(
+            facts,
+            ballots=tuple(replace(vote, choice=choice) if vote.id in objected else vote for vote in facts.ballots),
+            proxy_votes=tuple(
+                replace(vote, choice=choice) if vote.id in objected else vote for vote in facts.proxy_votes
+            ),
+        )
+    room = facts.room
+    absent = {ballot.seat for ballot in facts.ballots if ballot.id in objected}.intersection(
+        room.vouched if room else ()
+    )
+    if room is not None and absent:
+        there = {seat: person for seat, person in room.there.items() if seat not in absent}
+        yield replace(silent, room=replace(room, there=there, sent=room.sent - absent))
 
 
 def disputed(tx: Transaction, facts: DecisionFacts, rule: str) -> Finding | None:
@@ -150,9 +172,19 @@ def waits_for(tx: Transaction, facts: DecisionFacts) -> frozenset[Waiting]:
 
 def matters(tx: Transaction, facts: DecisionFacts, said: Iterable[Denial]) -> bool:
     """Return whether these denials, if true, would change the outcome of a closed decision."""
-    return _get_carried_waits(outcome_now(tx, facts)) != _get_carried_waits(outcome_now(tx, without(facts, said)))
+    return _differs(outcome_now(tx, facts), outcome_now(tx, without(facts, said)))
 
 
-def _get_carried_waits(outcome: Outcome | None) -> frozenset[Waiting] | None:
-    """Return what a carried decision waits for, or None if it was not carried."""
-    return outcome.waiting_for if outcome is not None and outcome.result is Result.CARRIED else None
+def _differs(outcome: Outcome | None, corrected: Outcome | None) -> bool:
+    """Return whether a correction changes the result, what it waits for, or whether a casting vote decided it.
+
+    A veto ends a decision however it passed.
+    """
+    if outcome is None or corrected is None or outcome.result is Result.VETOED:
+        return False
+    return _summarise(outcome) != _summarise(corrected)
+
+
+def _summarise(outcome: Outcome) -> tuple[Result, frozenset[Waiting], bool]:
+    by_casting_vote = any(finding.code == "casting-vote" and finding.met is not None for finding in outcome.findings)
+    return outcome.result, outcome.waiting_for, by_casting_vote

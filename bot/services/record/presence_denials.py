@@ -12,7 +12,7 @@ from storage.facts import CastBallotFact
 from storage.facts.around_meetings import Denies
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
+    from collections.abc import Collection, Iterable, Iterator
 
     from bot.rules.facts.record import MeetingVote
     from bot.services.people.room import Room
@@ -28,18 +28,34 @@ def denials(tx: Transaction, decision: str) -> tuple[Denial, ...]:
     return tuple(denial for denial in live if not _is_unsent(tx, denial))
 
 
+def find_latest_denials(tx: Transaction, meeting: str) -> tuple[Denial, ...]:
+    """Return the last thing that each person has said about how they were counted at a meeting."""
+    last = {denial.person: denial for denial in tx.denials_at(meeting)}
+    return tuple(denial for denial in last.values() if not _is_unsent(tx, denial))
+
+
 def _is_unsent(tx: Transaction, denial: Denial) -> bool:
     word = latest(tx.sendings(denial.meeting)).get((denial.seat, denial.person))
     return word is not None and word.sent is False
 
 
-def without(facts: DecisionFacts, said: Iterable[Denial]) -> DecisionFacts:
-    """Return the facts as they would be if these denials were true: each person was absent, or was against."""
+def without(facts: DecisionFacts, said: Iterable[Denial], recorded: Collection[str] = ()) -> DecisionFacts:
+    """Return the facts as they would be if these denials were true: each person was absent, or was against.
+
+    `recorded` has the references of the votes that others recorded. Only those are lost by being absent.
+    """
     room = facts.room
     said = [denial for denial in said if room is not None and denial.meeting == room.meeting]
     if room is None or not said:
         return facts
-    room = _correct_room(facts, room, said)
+    absent = {denial.person for denial in said if denial.said is Denies.ABSENT}
+    facts = replace(
+        facts,
+        ballots=tuple(vote for vote in facts.ballots if vote.cast_by not in absent or vote.id not in recorded),
+        proxy_votes=tuple(vote for vote in facts.proxy_votes if vote.cast_by not in absent or vote.id not in recorded),
+    )
+    voters = {ballot.cast_by for ballot in facts.ballots}
+    room = _correct_room(facts, room, [denial for denial in said if denial.person not in absent & voters])
     if room.agreed:
         return replace(facts, room=room)
     heard = (
@@ -77,14 +93,27 @@ def _list_votes_against(facts: DecisionFacts, room: Room, claims: list[Denial]) 
 
 
 def fallen(tx: Transaction, decision: Decision, answer: Ratification) -> bool:
-    """Return whether a meeting's answer on ratification fails once the members' denials are applied."""
+    """Return whether a meeting's ratification fails once the members' denials are applied.
+
+    A refusal never falls, because that would let spending start again on one person's word.
+    """
+    return answer.ratified and is_undermined(tx, decision, answer)
+
+
+def is_undermined(tx: Transaction, decision: Decision, answer: Ratification) -> bool:
+    """Return whether a meeting could have answered differently, or not at all, if the members' denials are true."""
     claims = [denial for denial in denials(tx, decision.id) if denial.meeting == answer.meeting]
     if answer.vote is None or not claims:
         return False
     left = vote_without(answer.vote, claims)
     if not judged_there(tx, decision, left, ratified=answer.ratified).met:
         return True
-    return not answer.ratified and judged_there(tx, decision, _count_in_favour(left, claims), ratified=True).met is True
+    if answer.ratified:
+        return False
+    if any(row.ratified and row.meeting == answer.meeting for row in tx.meeting_answers(decision.id)):
+        # The question was put again, and earlier denials were of agreeing to ratify.
+        claims = [denial for denial in claims if denial.at > answer.at]
+    return judged_there(tx, decision, _count_in_favour(left, claims), ratified=True).met is True
 
 
 def _count_in_favour(vote: MeetingVote, claims: Iterable[Denial]) -> MeetingVote:
@@ -116,6 +145,7 @@ def vote_without(vote: MeetingVote, said: Iterable[Denial]) -> MeetingVote:
         against=(*(seat for seat in vote.against if seat not in absent | against), *sorted(against)),
         abstained=tuple(seat for seat in vote.abstained if seat not in absent | against),
         not_voting=tuple(seat for seat in vote.not_voting if seat not in absent | against),
+        proxies=tuple(proxy for proxy in vote.proxies if proxy.holder not in absent),
     )
 
 

@@ -538,6 +538,7 @@ counts-denied = { $count ->
 counts-denied-stands = Byddai’r canlyniad yr un fath hebddynt, felly mae’n dal i gyfrif.
 counts-denied-disputed = Byddai’r canlyniad yn wahanol hebddynt, felly mae dan anghydfod. Peidiwch â gweithredu arno, ei lofnodi na’i gadarnhau.
 ratification-fallen = Hebddynt ni allai’r cyfarfod hwnnw fod wedi cadarnhau hyn, felly bydd y cyfarfod nesaf yn cael cais.
+refusal-disputed = Gallai’r penderfyniad i beidio â chadarnhau ddibynnu ar hynny, felly mae dan anghydfod. Mae mewn grym nes bod hynny wedi’i setlo.
 dispute-ends = { $count ->
     [one] Daw’r anghydfod i ben os caiff y gwrthwynebiad ei dynnu’n ôl, neu os bydd pleidlais newydd.
    *[other] Daw’r anghydfod i ben os caiff digon o wrthwynebiadau eu tynnu’n ôl, neu os bydd pleidlais newydd.

@@ -572,6 +572,7 @@ counts-denied = { $count ->
 counts-denied-stands = The result is the same without them, so it stands.
 counts-denied-disputed = The result would differ without them, so it is disputed. Do not act on it, sign it or ratify it.
 ratification-fallen = Without them that meeting could not have ratified this, so it goes to the next meeting.
+refusal-disputed = The refusal to ratify could depend on that, so it is disputed. It applies until that is settled.
 dispute-ends = { $count ->
     [one] The dispute ends if the objection is withdrawn or a new vote is held.
    *[other] The dispute ends if enough objections are withdrawn or a new vote is held.

@@ -19,6 +19,11 @@ def in_dispute(brief: DecisionBrief) -> bool:
     return _is_open(brief.dispute)
 
 
+def is_stopped(brief: DecisionBrief) -> bool:
+    """Return whether no one may act on a decision, because its result or its ratification is in doubt."""
+    return brief.dispute is not None and brief.dispute.stops_action
+
+
 def _is_open(dispute: Dispute | None) -> TypeGuard[Dispute]:
     return dispute is not None and not dispute.stands
 
@@ -41,7 +46,7 @@ def way_out(dispute: Dispute | None, words: Words) -> str:
         return words.say("dispute-again", ref=dispute.again)
     return words.say(
         "dispute-ends-meeting" if dispute.ratifiable else "dispute-ends",
-        count=len(dispute.seats) + len(dispute.denials),
+        count=len({*dispute.seats, *(denial.seat for denial in dispute.denials)}),
     )
 
 
@@ -69,6 +74,8 @@ def objections(brief: DecisionBrief, words: Words) -> str:
     sentences = [_say_with_holders("votes-objected", seats, brief.terms, words), denied(dispute, brief.terms, words)]
     if dispute.overtaken:
         sentences.append(words.say("overtaken-by", ref=dispute.again))
+    elif dispute.refused and not dispute.stands:
+        sentences += [words.say("refusal-disputed"), way_out(dispute, words)]
     elif not dispute.refused and not (dispute.fallen and dispute.stands):
         how = "stands" if dispute.stands else "disputed"
         sentences.append(words.say(f"votes-objected-{how}" if seats else f"counts-denied-{how}", count=len(seats)))

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.text import body_words, holder_of, strong
-from bot.views.decisions.hindrances import nobody_signs, objections
+from bot.views.decisions.hindrances import is_stopped, nobody_signs, objections
 from bot.views.decisions.layout import get_committee_word
 from bot.views.decisions.periods import left_to_above
 from bot.views.decisions.status import find_status, involves_spending, is_declined, is_unconfirmed
@@ -49,7 +49,7 @@ class NextSteps:
         status, money = find_status(brief, outcome), "yes" if involves_spending(brief) else "no"
         if status == "not-ratified":
             return self.words.say("not-ratified-what")
-        if status in {"disputed", "replaced", "declined", "vetoed"}:
+        if status in {"declined", "vetoed"} or is_stopped(brief):
             return self.words.say("hold-stop", money=money)
         if Waiting.SIGNATURE in outcome.waiting_for:
             return self.words.say("hold-veto" if brief.periods.veto_until else "hold-signature", money=money)
@@ -165,7 +165,7 @@ class NextSteps:
             if any(conflict.asked for conflict in brief.conflicts):
                 return [words.say("step-ratification-ruling", ruling=step) for step in self._list_ruling_steps()]
             return [words.say("step-ratify-again", seats=on_whom(brief, brief.answered, words))]
-        if self.outcome.waiting_for == {Waiting.RATIFICATION} and not brief.approvals:
+        if self.outcome.waiting_for == {Waiting.RATIFICATION} and not (brief.approvals or is_stopped(brief)):
             return []  # The instruction gives the date.
         day = self._get_ratification_day()
         return [words.say("step-ratify-on" if day else "step-ratify", body=get_committee_word(brief, words), date=day)]

@@ -34,13 +34,20 @@ async def test_those_whom_one_person_lists_as_having_ratified_hear_of_it_and_can
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 
 
-@pytest.mark.parametrize(("ratified", "there", "said"), [(True, 9, Denies.AGREEING), (False, 6, Denies.ABSENT)])
-async def test_where_a_meeting_could_not_have_answered_without_those_who_deny_the_next_is_asked(
-    world, ratified, there, said
-):
+async def test_a_refusal_by_a_meeting_that_may_not_have_been_quorate_is_disputed_and_still_applies(world):
     decision = await carried(world)
     await prompted(world, MEETING)
-    await ratifies(world, decision, present=SEATS[:there], ratified=ratified)
+    await ratifies(world, decision, present=SEATS[:6], ratified=False)
+    assert (await says(world, decision, SEATS[2], Denies.ABSENT)).disputed
+    assert (await world.brief(decision)).outcome.result == "not-ratified"
+    assert (await world.ask(verify, VerifyQuery, "")).problems == ()
+
+
+@pytest.mark.parametrize(("there", "said"), [(9, Denies.AGREEING), (6, Denies.ABSENT)])
+async def test_where_a_meeting_could_not_have_answered_without_those_who_deny_the_next_is_asked(world, there, said):
+    decision = await carried(world)
+    await prompted(world, MEETING)
+    await ratifies(world, decision, present=SEATS[:there])
     await says(world, decision, SEATS[2], said)
     brief = await world.brief(decision)
     assert (brief.outcome.result, brief.outcome.waiting_for) == ("carried", {"ratification", "signature"})
@@ -90,7 +97,7 @@ async def test_whoever_was_noted_as_gone_before_a_meeting_ratified_can_say_that_
 
 
 @pytest.mark.parametrize(("number", "stands"), [(8, True), (9, False)])
-async def test_one_persons_word_that_a_meeting_refused_falls_with_as_many_as_would_have_ratified(
+async def test_one_persons_word_that_a_meeting_refused_is_disputed_by_as_many_as_would_have_ratified(
     either, number, stands
 ):
     world = either
@@ -99,9 +106,9 @@ async def test_one_persons_word_that_a_meeting_refused_falls_with_as_many_as_wou
     await ratifies(world, decision, present=SEATS, ratified=False)
     for seat in SEATS[1 : number + 1]:
         await says(world, decision, seat)
-    outcome = (await world.brief(decision)).outcome
-    assert outcome.result == ("not-ratified" if stands else "carried")
-    assert ("ratification" in outcome.waiting_for) is not stands
+    brief = await world.brief(decision)
+    assert (brief.outcome.result, brief.outcome.waiting_for) == ("not-ratified", set())
+    assert brief.dispute.stands is stands
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 
 

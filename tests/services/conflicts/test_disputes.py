@@ -138,6 +138,6 @@ async def test_a_decision_lost_by_votes_that_members_disown_is_disputed_too(worl
     decision = await closed(world, SEATS[7:9], SEATS[:4], choice=Choice.AGAINST, **changes)
     assert (await world.brief(decision)).announced.result == "lost"
     await objects(world, decision, SEATS[7])
-    assert (await dispute(world, decision)).stands, "a tie carries nothing either"
+    assert not (await dispute(world, decision)).stands, "It could be a tie, on which the Lead has a casting vote."
     await objects(world, decision, SEATS[8])
     assert not (await dispute(world, decision)).stands

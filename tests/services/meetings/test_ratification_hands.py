@@ -46,14 +46,15 @@ async def test_a_member_who_did_not_vote_is_not_counted_as_in_favour(world):
     assert audit(await exported_terms(world), vote) != "carried"
 
 
-async def test_a_refusal_by_one_vote_falls_if_that_voter_disputes_it(world):
+async def test_a_refusal_by_one_vote_is_disputed_and_still_applies_if_that_voter_objects(world):
     decision, meeting = await carry(world)
     await convene(world, meeting, 12)
     await records(world, decision, ratified=False, voted=True, against=tuple(SEATS[1:5]))
-    await says(world, decision, SEATS[6])
+    assert not (await says(world, decision, SEATS[6])).disputed
     assert (await world.brief(decision)).outcome.result == "not-ratified"
-    await says(world, decision, SEATS[1])
-    assert "ratification" in (await world.brief(decision)).outcome.waiting_for
+    assert (await says(world, decision, SEATS[1])).disputed
+    outcome = (await world.brief(decision)).outcome
+    assert (outcome.result, outcome.waiting_for) == ("not-ratified", set())
 
 
 def test_where_organisations_vote_each_is_listed_and_counted_once():
