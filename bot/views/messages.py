@@ -176,6 +176,7 @@ RENDER: Mapping[str, Render] = {
     "signature-request": _require_decision(signing.signature_request),
     "unsigned": _require_decision(unsigned),
     "signatory-missing": _require_decision(signing.signatory_missing),
+    "signed-disputed": _require_decision(signing.signed_disputed),
     "signature-given": _require_decision(answers.signature_given),
     "ratification-prompt": _require_decision(ratification.ratification_prompt),
     "ratification-notice": _require_decision(ratification.render_current_notice),

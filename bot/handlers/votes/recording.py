@@ -33,10 +33,17 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record a member's objection to a vote, or to other facts, that someone else recorded for them."""
-    if denied := tap.entered("said"):
+    denied, _, chosen_vote = tap.entered("said").partition(presence_denied.VOTE)
+    if denied:
         denial = Deny(act=tap.act, decision=tap.value, said=Denies(denied), words=tap.entered("words"))
         return await respond_to_form(desk, tap, await desk.run(deny, denial), "not-so-done")
-    command = ObjectToVote(act=tap.act, decision=tap.value, words=tap.entered("words"), ballot=tap.entered("ballot"))
+    command = ObjectToVote(
+        act=tap.act,
+        decision=tap.value,
+        words=tap.entered("words"),
+        ballot=chosen_vote or tap.entered("ballot"),
+        was_absent=bool(tap.entered("absent")),
+    )
     return await respond_to_form(desk, tap, await desk.run(object_to_vote, command), "objected-done")
 
 

@@ -10,12 +10,14 @@ from bot.services.common.messages import announce, notify, refresh_card, refresh
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
+from bot.services.decisions.presence_denied import record_absence
 from bot.services.decisions.ratification import redraw_requests, settle_answer
+from bot.services.decisions.signatory_notices import update_signatories
 from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presider
-from bot.services.record.disputes import dispute_of, list_successors
+from bot.services.record.disputes import dispute_of, is_stopped, list_successors
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
@@ -39,6 +41,8 @@ class ObjectToVote:
     words: str = ""
     ballot: str = ""
     """Which vote, for someone who also holds a proxy. By default it is the latest one in their own seat."""
+    was_absent: bool = False
+    """They were not at the meeting at which the vote was recorded. This applies to all of its business."""
 
 
 @service_result
@@ -91,17 +95,22 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
     if (problem := check_words(words, name="words", limit=REASON_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"words": problem})
 
-    vote = votes[-1]
+    vote, was_stopped = votes[-1], is_stopped(tx, load_facts(tx, decision))
     tx.object_to_recorded(decision.id, vote.ballot, now, words)
     in_time = decision.state is DecisionState.OPEN and (decision.closes_at is None or now < decision.closes_at)
     voided = in_time and void_recorded_vote(tx, decision, vote, "objected")
-    dispute = dispute_of(tx, load_facts(tx, decision))
+    if command.was_absent:
+        own = (other.seat for other in _list_disputable(tx, decision, "") if other.proxy is None)
+        record_absence(tx, decision, next(own, vote.seat), is_absent=True)
+    facts = load_facts(tx, decision)
+    dispute = dispute_of(tx, facts)
     disputed = dispute is not None and not dispute.stands
     data = {"ballot": vote.ballot, "of_seat": vote.seat, "voided": voided, "disputed": disputed}
     logged_text = tx.text(words) if words else None
     tx.log(decision.body, "slack:ballot:objected", {**data, "words": logged_text}, decision=decision.id)
 
     _announce_objection(tx, decision, vote, voided=voided)
+    update_signatories(tx, facts, was_stopped=was_stopped)
     return Objected(decision=decision.id, ref=decision.ref, ballot=vote.ballot, voided=voided)
 
 
@@ -161,8 +170,12 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
     if finding is not None or vote is None:
         return refuse(tx, "objection-end", finding or not_met(terms, "no-objection", "membership"), decision)
 
+    was_stopped = is_stopped(tx, facts)
     tx.withdraw_objection(decision.id, vote.ballot, tx.now())
-    _resume_decision(tx, load_facts(tx, decision), vote, counted[vote.ballot])
+    record_absence(tx, decision, vote.seat, is_absent=False)
+    facts = load_facts(tx, decision)
+    update_signatories(tx, facts, was_stopped=was_stopped)
+    _resume_decision(tx, facts, vote, counted[vote.ballot])
     return ObjectionWithdrawn(decision=decision.id, ref=decision.ref, ballot=vote.ballot)
 
 

@@ -66,10 +66,19 @@ def counted_as(tx: Transaction, facts: DecisionFacts, person: str) -> Counted | 
 
     The meeting that ratified the decision takes precedence over the one that took it.
     """
+    return next((counted for counted in _list_all(tx, facts) if counted.person == person), None)
+
+
+def list_counted_at(tx: Transaction, facts: DecisionFacts, meeting: str, person: str) -> list[Counted]:
+    """Return how others recorded a person on a closed decision at one meeting, in each of their seats."""
+    return [counted for counted in _list_all(tx, facts) if (counted.meeting, counted.person) == (meeting, person)]
+
+
+def _list_all(tx: Transaction, facts: DecisionFacts) -> tuple[Counted, ...]:
     answer = facts.ratification
     meeting = tx.meeting(answer.meeting) if answer is not None else None
     ratifiers = _list_ratifiers(tx, facts, meeting, answer) if answer is not None and meeting is not None else ()
-    return next((counted for counted in (*ratifiers, *_list_counted(tx, facts)) if counted.person == person), None)
+    return *ratifiers, *_list_counted(tx, facts)
 
 
 def _list_ratifiers(tx: Transaction, facts: DecisionFacts, meeting: Meeting, answer: Ratification) -> Iterator[Counted]:

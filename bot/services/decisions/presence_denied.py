@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal, Waiting
@@ -13,12 +13,20 @@ from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.casting_vote import ask_presider
-from bot.services.decisions.presence_counted import counted_as, said_of, told_of
+from bot.services.decisions.meeting_denials import (
+    copy_denial,
+    find_departure,
+    list_business,
+    list_covered_seats,
+    log_denial,
+)
+from bot.services.decisions.presence_counted import counted_as, list_counted_at, said_of, told_of
 from bot.services.decisions.ratification import redraw_requests, settle_answer
+from bot.services.decisions.signatory_notices import update_signatories
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
-from bot.services.record.disputes import dispute_of, list_successors
+from bot.services.record.disputes import dispute_of, is_stopped, list_successors
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import apply_denials, load_facts
 from storage.facts import Act, MinutesState
@@ -57,7 +65,8 @@ class Denied:
 def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
     """Record a member's denial of how they were counted at a meeting, replacing any earlier one.
 
-    The announced result stays on record. The decision is disputed if it would not stand without them.
+    The announced result stays on record. The decision is disputed if it would not stand without them. Absence
+    applies to the whole meeting, and any answer that has them present withdraws it.
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
@@ -87,20 +96,102 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
         at=tx.now(),
     )
     if awaited or _is_new(tx, denial):
+        was_stopped, before = is_stopped(tx, facts), outcome_now(tx, facts)
         tx.add_denial(denial)
-        before, facts = outcome_now(tx, facts), load_facts(tx, decision)
-        _process_denial(tx, facts, denial, counted)
-        _request_next_steps(tx, facts, before)
+        facts = load_facts(tx, decision)
+        _process_denial(tx, facts, [denial], before, was_stopped=was_stopped, is_news=True)
+        refresh_notification(tx, "counted", decision, person, told_of(decision, counted), data=said_of(counted))
+    apply_to_meeting(tx, denial)
     return Denied(decision=decision.id, ref=decision.ref, seat=counted.seat, disputed=_is_disputed(tx, facts))
+
+
+def apply_to_meeting(tx: Transaction, denial: Denial) -> None:
+    """Apply a member's answer on one decision to the others at that meeting, and follow up each that it affects."""
+    is_late = _are_minutes_approved(tx, denial.meeting)
+    for ident in list_business(tx, denial.meeting):
+        decision = tx.lock_decision(ident, exclusive=True) if ident != denial.decision else None
+        if decision is None:
+            continue
+        facts = load_facts(tx, decision)
+        changes = _list_changes(tx, facts, denial, is_late=is_late)
+        if changes:
+            was_stopped, before = is_stopped(tx, facts), outcome_now(tx, facts)
+            copies = [copy_denial(tx, replace(denial, said=said), ident, seat) for seat, said in changes.items()]
+            facts = load_facts(tx, decision)
+            is_news = is_stopped(tx, facts) is not was_stopped or outcome_now(tx, facts) != before
+            _process_denial(tx, facts, copies, before, was_stopped=was_stopped, is_news=is_news)
+            tx.redraw(key=f"counted:{ident}:{denial.meeting}:{denial.person}")
+
+
+def _list_changes(tx: Transaction, facts: DecisionFacts, denial: Denial, *, is_late: bool) -> dict[str, Denies]:
+    """Return the new answer for each of the member's seats on another decision. A late denial covers nothing new."""
+    rows = [
+        row for row in tx.denials(facts.decision.id) if (row.meeting, row.person) == (denial.meeting, denial.person)
+    ]
+    current = {row.seat: row.said for row in rows}
+    changes = dict.fromkeys(() if is_late else list_covered_seats(tx, facts, denial), denial.said)
+    if denial.said is Denies.ABSENT:
+        if Denies.AGREEING in current.values() and is_stopped(tx, facts):
+            return {}  # Replacing the objection that stops a decision could release its money.
+    else:
+        withdrawn = [row.seat for row in rows if _is_withdrawn_by(tx, row, denial)]
+        if withdrawn and not list_successors(tx, facts.decision):
+            changes = dict.fromkeys(withdrawn, Denies.NOTHING) | changes
+    return {seat: said for seat, said in changes.items() if said is not current.get(seat, Denies.NOTHING)}
+
+
+def _is_withdrawn_by(tx: Transaction, earlier: Denial, denial: Denial) -> bool:
+    """Return whether an answer other than absence takes back what the member said on another decision.
+
+    Accepting that they missed a decision does not say that they were present for the others.
+    """
+    accepted_departure = find_departure(tx, denial) if denial.said is Denies.NOTHING else ""
+    if earlier.said is Denies.ABSENT:
+        return not accepted_departure
+    is_same_departure = bool(accepted_departure) and accepted_departure == find_departure(tx, earlier)
+    return earlier.said is Denies.AGREEING and is_same_departure
+
+
+def record_absence(tx: Transaction, decision: Decision, seat: str, *, is_absent: bool) -> None:
+    """Record or withdraw the absence of a member who objects to a vote that was recorded for them at a meeting.
+
+    The caller announces the objection to that vote, and refreshes the decision's messages.
+    """
+    tabled, person = tx.tabled(decision.id), tx.act.person
+    if tabled is None or (is_absent and _are_minutes_approved(tx, tabled.meeting)):
+        return
+    claims = [row for row in tx.denials(decision.id) if (row.meeting, row.person) == (tabled.meeting, person)]
+    if not is_absent and all(row.said is not Denies.ABSENT for row in claims):
+        return
+    for own_seat in [row.seat for row in claims] or [seat]:
+        denial = Denial(
+            team=decision.team,
+            id=tx.new_id(),
+            meeting=tabled.meeting,
+            decision=decision.id,
+            seat=own_seat,
+            person=person,
+            said=Denies.ABSENT if is_absent else Denies.NOTHING,
+            words="",
+            at=tx.now(),
+        )
+        tx.add_denial(denial)
+        log_denial(tx, decision.body, denial, disputed=_is_disputed(tx, load_facts(tx, decision)))
+    apply_to_meeting(tx, denial)
+
+
+def _are_minutes_approved(tx: Transaction, meeting: str) -> bool:
+    sitting = tx.sitting(meeting)
+    return sitting is not None and sitting.minutes is MinutesState.APPROVED
 
 
 def _check_in_time(tx: Transaction, decision: Decision, counted: Counted, kind: Denies) -> Finding | None:
     """Return a finding if it is too late to deny (minutes approved) or to retract a denial (matter reopened)."""
-    terms, sitting = tx.terms_on(decision), tx.sitting(counted.meeting)
+    terms = tx.terms_on(decision)
     if kind is Denies.NOTHING:
         successors = list_successors(tx, decision)
         return not_met(terms, "opened-again", "membership", ref=successors[0].ref) if successors else None
-    approved = sitting is not None and sitting.minutes is MinutesState.APPROVED
+    approved = _are_minutes_approved(tx, counted.meeting)
     return not_met(terms, "counted-in-minutes", "minutes", ref=decision.ref) if approved else None
 
 
@@ -124,19 +215,28 @@ def _is_disputed(tx: Transaction, facts: DecisionFacts) -> bool:
     return dispute is not None and not dispute.stands
 
 
-def _process_denial(tx: Transaction, facts: DecisionFacts, denial: Denial, counted: Counted) -> None:
-    """Log and announce a denial, and resume any pending signature or ratification that is no longer blocked."""
-    decision, words = facts.decision, tx.text(denial.words) if denial.words else None
-    data = {"meeting": denial.meeting, "of_seat": denial.seat, "said": denial.said.value}
-    disputed = {"disputed": _is_disputed(tx, facts), "words": words}
-    tx.log(decision.body, "slack:count:denied", {**data, **disputed}, decision=decision.id)
-    _announce_denial(tx, decision, denial, counted)
+def _process_denial(
+    tx: Transaction,
+    facts: DecisionFacts,
+    stored: list[Denial],
+    before: Outcome | None,
+    *,
+    was_stopped: bool,
+    is_news: bool,
+) -> None:
+    """Log and announce one member's denials, and resume any signature or ratification that is no longer blocked."""
+    decision = facts.decision
+    for denial in stored:
+        log_denial(tx, decision.body, denial, disputed=_is_disputed(tx, facts))
+    _announce_denial(tx, facts, stored[0], is_news=is_news)
+    update_signatories(tx, facts, was_stopped=was_stopped)
     refresh_card(tx, decision)
     refresh_result(tx, decision)
     redraw_requests(tx, decision)
     ask_signatories(tx, facts)
     settle_answer(tx, facts)
     update_agendas(tx, decision.body)
+    _request_next_steps(tx, facts, before)
 
 
 def _request_next_steps(tx: Transaction, facts: DecisionFacts, before: Outcome | None) -> None:
@@ -148,19 +248,22 @@ def _request_next_steps(tx: Transaction, facts: DecisionFacts, before: Outcome |
     ask_presider(tx, facts.decision, tx.terms_on(facts.decision), outcome)
 
 
-def _announce_denial(tx: Transaction, decision: Decision, denial: Denial, counted: Counted) -> None:
+def _announce_denial(tx: Transaction, facts: DecisionFacts, denial: Denial, *, is_news: bool) -> None:
     """Tell the channel, the secretariat and the recorder once about a denial, and once about its retraction.
 
-    Further changes of mind update those two messages.
+    Further changes of mind update those two messages. Unless it `is_news`, no new message is sent.
     """
+    decision = facts.decision
+    recorders = {counted.by for counted in list_counted_at(tx, facts, denial.meeting, denial.person)}
     data = {"person": denial.person, "seat": denial.seat, "said": denial.said.value, "words": denial.words}
     denied = f"{decision.id}:{denial.meeting}:{denial.seat}"
     about = f"{denied}:{Denies.NOTHING}" if denial.said is Denies.NOTHING else denied
-    people = sorted({counted.by, *tx.officers(decision.body, SECRETARIAT)} - {denial.person})
+    people = sorted({*recorders, *tx.officers(decision.body, SECRETARIAT)} - {denial.person})
     for key in (denied, f"{denied}:{Denies.NOTHING}"):
         for to in ("", *(f":{person}" for person in people)):
             tx.redraw(key=f"count-denied:{key}{to}")
+    if not is_news:
+        return
     announce(tx, "count-denied", decision, data, about=about)
     for person in people:
         notify(tx, "count-denied", decision, person, about, data=data)
-    refresh_notification(tx, "counted", decision, denial.person, told_of(decision, counted), data=said_of(counted))

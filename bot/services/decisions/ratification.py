@@ -9,13 +9,15 @@ from typing import TYPE_CHECKING
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_card, refresh_result
 from bot.services.decisions.committed import ask_committed
+from bot.services.decisions.meeting_denials import apply_earlier_denials
 from bot.services.decisions.presence_counted import tell_ratified
+from bot.services.decisions.signatory_notices import update_signatories
 from bot.services.people.held_meetings import is_held
 from bot.services.people.items_done import tick
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under, signing_under
 from bot.services.record.awaited_rulings import answered, ask_to_rule
-from bot.services.record.disputes import disputed
+from bot.services.record.disputes import disputed, is_stopped
 from bot.services.record.ratification_meetings import (
     find_acting_chair,
     is_meeting_over,
@@ -40,6 +42,7 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
 
     An answer that depends on a ruling requests that ruling, and takes effect once it is given.
     """
+    was_stopped = is_stopped(tx, load_facts(tx, decision))
     tx.add_ratification(answer)
     data = {"meeting": meeting.id, "ratified": answer.ratified}
     details = {"note": tx.text(answer.note) if answer.note else None, "vote": on_record(answer.vote)}
@@ -49,7 +52,11 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
     if answer.waits:
         ask_to_rule(tx, load_facts(tx, decision))
     else:
+        apply_earlier_denials(tx, decision.id, meeting.id)
         tell_ratified(tx, decision, meeting, answer)
+        facts = load_facts(tx, decision)
+        # A refusal has a notice of its own.
+        update_signatories(tx, facts, was_stopped=was_stopped if answer.ratified else is_stopped(tx, facts))
         ask_committed(tx, decision)
         if not answer.ratified:
             _send_stop_notices(tx, decision, meeting)

@@ -11,6 +11,7 @@ from bot.services.agenda.items import AFTER_A_VOTE
 from bot.services.common.permissions import check_timing
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.closing import Closed, close_and_announce
+from bot.services.decisions.meeting_denials import apply_earlier_denials
 from bot.services.decisions.presence_counted import tell_counted
 from bot.services.meetings.closing_checks import check_may_close, not_heard, tell_earlier_voters
 from bot.services.meetings.hand_over import check_chair_is_free
@@ -72,5 +73,6 @@ def close_now(tx: Transaction, house: MeetingFacts, decision: Decision, item: Ag
     tx.log(house.body.id, "slack:vote:closed", data, decision=decision.id)
     refresh_panel(tx, house)
     tx.redraw(key=f"close-request:{decision.id}:{house.presider}")
+    apply_earlier_denials(tx, decision.id, house.meeting.id)
     tell_counted(tx, decision.id)
     return closed

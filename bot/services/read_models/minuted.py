@@ -11,10 +11,13 @@ from zoneinfo import ZoneInfo
 from bot.services.meetings.quorum import quorum_at
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
+from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.roll import list_mandates, take_roll
 from storage.facts import ItemState, PlaceKind, PresenceState
+from storage.facts.around_meetings import Denies
 
 if TYPE_CHECKING:
+    from collections.abc import Collection
     from datetime import datetime
 
     from bot.services.people.meeting_facts import MeetingFacts
@@ -53,6 +56,10 @@ class Minuted:
     """When each correction was accepted. Everyone may know this, even if they may not read the corrections."""
     was_always_quorate: bool = False
     """The members who neither came late nor left were a quorum by themselves."""
+    denying: Mapping[str, datetime] = field(default_factory=dict)
+    """The people who are listed as attending but say that they were absent, and when they said so."""
+    is_quorum_disputed: bool = False
+    """The meeting is counted as quorate, but would not be without them."""
 
     @property
     def people(self) -> set[str]:
@@ -101,6 +108,13 @@ def _is_quorate_without(tx: Transaction, meeting: MeetingFacts, seats: set[str])
     return quorum_at(meeting.terms, meeting, record=record).met is True
 
 
+def _depends_on(tx: Transaction, meeting: MeetingFacts, people: Collection[str]) -> bool:
+    """Return whether the meeting was quorate only because these people were counted."""
+    without = replace(meeting, there={seat: who for seat, who in meeting.there.items() if who not in people})
+    met = [quorum_at(meeting.terms, facts, record=take_roll(tx, facts).to_record()).met for facts in (meeting, without)]
+    return met[0] is True and met[1] is not True
+
+
 def list_open_actions(tx: Transaction, meeting: Meeting, zone: str) -> Minuted:
     """Return the fields about the other meetings' actions that are still open, for the agenda of this one."""
     known = tx.actions(meeting.body)
@@ -134,7 +148,15 @@ def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
     keepers = (who for who in recorders if who not in chairs)
     candidates = [*(who for who in (*recorders, *came) if who in secretaries), *keepers]
     stayed = {stay.seat for stay in stays if stay.until is None}
+    absent = {
+        denial.person: denial.at
+        for denial in find_latest_denials(tx, meeting.meeting.id)
+        if denial.said is Denies.ABSENT
+    }
+    denying = {stay.person: absent[stay.person] for stay in stays if stay.person in absent}
     return Minuted(
+        denying=denying,
+        is_quorum_disputed=bool(denying) and _depends_on(tx, meeting, denying.keys()),
         attendance=Attendance(stays=stays, apologies=apologies),
         secretaries=secretaries,
         taken_by=next((who for who in candidates if who in present), ""),

@@ -116,6 +116,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("not-ratified",),
     ),
     Told(
+        what="A signed decision is disputed, or the dispute ends",
+        who="the signatory",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("signed-disputed",),
+    ),
+    Told(
         what="Chair's action was taken",
         who="every member",
         when=AT_ONCE,

@@ -67,7 +67,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     **dict.fromkeys(("result", "result-notice"), (TIME, "opening")),
     **dict.fromkeys(("signature-request", "signatory-missing"), (OWED, "signature")),
     "unsigned": (TIME, "signature"),
-    "signature-given": (ACTED, "signature"),
+    **dict.fromkeys(("signature-given", "signed-disputed"), (ACTED, "signature")),
     "committed-request": (OWED, "ratification"),
     "ratification-prompt": (OWED, "ratification"),
     "ratification-notice": (TIME, "ratification"),

@@ -37,6 +37,11 @@ minute-as-chair = { CAP($chair) }
 minute-in-chair = yn y gadair
 minute-as-secretary = Ysgrifennydd
 minute-as-deputy = { $alternate } ar ran { $member }
+minute-attendance-disputed = Mae anghydfod am y presenoldeb: { $count ->
+    [one] mae { $names } yn dweud nad oedd yn bresennol.
+   *[other] mae { $names } yn dweud nad oeddent yn bresennol.
+ }
+minute-quorum-disputed = Hebddynt, ni fyddai cworwm wedi bod yn y cyfarfod.
 minute-unnamed-deputy = { $alternate } nas enwir ar ran { $member }
 minute-unnamed = rhywun nad yw’n aelod
 minute-guests = { $count ->

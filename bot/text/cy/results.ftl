@@ -440,6 +440,9 @@ signature-answered = Mae { $who } wedi { $answer ->
  } ({ $date }).
 signature-still-open = Gallwch lofnodi o hyd.
 signature-not-now = Nid oes dim i chi ei lofnodi nawr.
+signed-disputed = Stopiwch: mae anghydfod am y canlyniad
+signed-replaced = Stopiwch: mae’r penderfyniad wedi’i ddisodli
+signed-undisputed = Nid oes anghydfod bellach
 signatory-missing = Angen llofnodwr
 
 ## The casting vote, and confirming a result
@@ -612,6 +615,10 @@ not-so-agreeing-silent = Roeddwn yn bresennol ac yn erbyn, ond ni ofynnodd neb i
 not-so-agreeing-proxied = { not-so-agreeing-silent }
 not-so-nothing = Mae’r cofnod yn gywir
 not-so-nothing-proxied = Roeddwn yn bresennol, a dewisais beidio â phleidleisio
+not-so-whole-meeting = Mae hyn yn berthnasol i’r cyfarfod cyfan.
+not-so-withdraws = Byddwch yn cyfrif yn bresennol drwy’r cyfarfod.
+not-so-vote = Cofnodwyd fy mhleidlais wreiddiol yn anghywir
+not-so-proxy = Cofnodwyd fy mhleidlais brocsi wreiddiol yn anghywir
 
 ## Consensus, statements and changes of rule
 

@@ -458,6 +458,7 @@ object-intro-late = Mae’r bleidlais wedi cau. Bydd eich gwrthwynebiad yn mynd 
     .away = Mae’r bleidlais wedi cau. Bydd eich gwrthwynebiad yn mynd at yr ysgrifennydd a’r pwyllgor.
 object-words = Beth sy’n anghywir?
     .hint = Gall pob aelod ddarllen hyn.
+object-attendance = Presenoldeb
 objected-done = Gwrthwynebiad wedi’i gofnodi. Mae’r ysgrifennydd a’r sianel wedi cael gwybod.
     .away = Gwrthwynebiad wedi’i gofnodi. Mae’r ysgrifennydd a’r pwyllgor wedi cael gwybod.
 not-so-done = Ateb wedi’i gofnodi. Os dywedoch fod y cofnod yn anghywir, mae’r ysgrifennydd a’r sianel wedi cael gwybod.

@@ -43,6 +43,11 @@ minute-as-chair = { CAP($chair) }
 minute-in-chair = in the chair
 minute-as-secretary = Secretary
 minute-as-deputy = { $alternate } for { $member }
+minute-attendance-disputed = The attendance is disputed: { $count ->
+    [one] { $names } says that they were absent.
+   *[other] { $names } say that they were absent.
+ }
+minute-quorum-disputed = Without them, the meeting would not have been quorate.
 minute-unnamed-deputy = an unnamed { $alternate } for { $member }
 minute-unnamed = a non-member
 minute-guests = { $count ->

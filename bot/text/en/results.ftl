@@ -468,6 +468,9 @@ signature-answered = { $who } { $answer ->
  } on { $date }.
 signature-still-open = You can still sign.
 signature-not-now = There is nothing for you to sign now.
+signed-disputed = Stop: result disputed
+signed-replaced = Stop: decision replaced
+signed-undisputed = No longer disputed
 signatory-missing = Signatory needed
 
 ## The casting vote, and confirming a result
@@ -640,6 +643,10 @@ not-so-agreeing-silent = I was present and against, but was not asked
 not-so-agreeing-proxied = { not-so-agreeing-silent }
 not-so-nothing = The record is correct
 not-so-nothing-proxied = I was present and chose not to vote
+not-so-whole-meeting = This applies to the whole meeting.
+not-so-withdraws = You then count as present for the whole meeting.
+not-so-vote = My original vote was recorded incorrectly
+not-so-proxy = My original proxy vote was recorded incorrectly
 
 ## Consensus, statements and changes of rule
 

@@ -492,6 +492,7 @@ object-intro-late = Voting has closed. Your objection goes to the secretary and 
     .away = Voting has closed. Your objection goes to the secretary and the committee.
 object-words = What is incorrect?
     .hint = All members can read this.
+object-attendance = Attendance
 objected-done = Objection recorded. The secretary and the channel have been told.
     .away = Objection recorded. The secretary and the committee have been told.
 not-so-done = Answer recorded. If you said the record is incorrect, the secretary and the channel have been told.

@@ -37,8 +37,17 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
         for group, names in groups.items()
         if names
     ]
-    sentences = (*doubts(brief, words), _describe_quorum(brief, words))
+    sentences = (*doubts(brief, words), _describe_quorum(brief, words), *describe_disputed_attendance(brief, words))
     return [*lines, *(Para(runs=runs(sentence, words)) for sentence in sentences)]
+
+
+def describe_disputed_attendance(brief: MeetingBrief, words: Words) -> list[str]:
+    """Name those who are listed but say that they were absent, and say if the quorum depends on them."""
+    names = [name_person(who, brief, words) for who in brief.minuted.denying]
+    if not names:
+        return []
+    sentence = words.say("minute-attendance-disputed", names=words.listing(names), count=len(names))
+    return [f"{sentence} {words.say('minute-quorum-disputed')}" if brief.minuted.is_quorum_disputed else sentence]
 
 
 def _join(names: Sequence[str]) -> str:

@@ -28,6 +28,8 @@ Data = Mapping[str, object]
 MAX_REASON_LENGTH, TEXT = 500, 1900
 SAID = {"gone": ("agreeing", "nothing")}
 """The objections available for each way of being counted. Any way not listed allows all three."""
+VOTE = "vote:"
+"""The prefix of an answer that objects to the recorded vote whose reference follows."""
 
 
 def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
@@ -74,17 +76,28 @@ def count_denied(brief: DecisionBrief, data: Data, words: Words) -> Message:
 
 
 def objection(brief: DecisionBrief, words: Words) -> Block:
-    """Render the form that disputes how the reader was counted at a meeting, or a vote recorded for them."""
+    """Render the form that disputes how the reader was counted at a meeting, or a vote recorded for them.
+
+    Someone who was counted on the ratification, and also had their original vote recorded, chooses between the two.
+    """
     reader = brief.reader
-    if (
-        reader is None
-        or reader.counted is None
-        or any(vote.can_be_disputed_by(reader.person.id) for vote in brief.recorded)
-    ):
+    if reader is None or reader.counted is None:
+        return statement_forms.objection(brief, words)
+    latest = {vote.seat: vote for vote in brief.recorded if vote.can_be_disputed_by(reader.person.id)}
+    votes = [vote for vote in latest.values() if vote.objected_at is None]
+    if votes and brief.room is not None and brief.room.meeting == reader.counted.meeting:
         return statement_forms.objection(brief, words)
     how = reader.counted.how.value
     keys = {name: f"not-so-{name}-{how}" for name in SAID.get(how, ("absent", "agreeing", "nothing"))}
-    choices = [(name, words.say(key if words.has(key) else f"not-so-{name}"), "") for name, key in keys.items()]
+    was_absent = any((denial.person, denial.said) == (reader.person.id, "absent") for denial in _get_denials(brief))
+    notes = dict.fromkeys(keys, words.say("not-so-withdraws") if was_absent else "")
+    notes["absent"] = words.say("not-so-whole-meeting")
+    choices = [
+        (name, words.say(key if words.has(key) else f"not-so-{name}"), notes[name]) for name, key in keys.items()
+    ]
+    choices += [
+        (f"{VOTE}{vote.ballot}", words.say("not-so-proxy" if vote.proxy else "not-so-vote"), "") for vote in votes
+    ]
     why = question("words", "object-words", words, optional=True)
     intro = section(strong(get_title(brief, words)), words.say(f"counted-{how}", answer="none"))
     return form.sheet(

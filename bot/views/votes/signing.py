@@ -7,15 +7,15 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.text import Words, own, own_lines
+from bot.text import Words, own, own_lines, strong
 from bot.text.urgent import choose_urgent_key
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.hindrances import in_dispute, nobody_signs, objections
-from bot.views.decisions.layout import MAX_NAME, Heading, Quote, compose_about, get_cost
+from bot.views.decisions.hindrances import ending, in_dispute, is_stopped, nobody_signs, objections
+from bot.views.decisions.layout import MAX_NAME, Heading, Part, Quote, compose_about, get_cost
 from bot.views.decisions.money import how_much, said_by
-from bot.views.decisions.next_steps import compute_signature_due
+from bot.views.decisions.next_steps import NextSteps, compute_signature_due
 from bot.views.decisions.periods import is_veto
 from bot.views.decisions.presence import on_word
 from bot.views.decisions.same_matter import describe_denied_links
@@ -103,8 +103,26 @@ def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> 
     facts = {"who": by_names(brief, [signature.person], words), "date": words.past(signature.at, brief.zone)}
     lead = words.say("signature-answered-by-you" if is_mine else "signature-answered", answer=answer, **facts)
     again = (words.say("signature-still-open"), actions("signature", _render_sign_button(brief, words)))
+    if signature.signed and is_stopped(brief):
+        return _render_stop(brief, words, lead)
     can_sign = answer == "declined" and (brief.reader is None or brief.reader.is_signatory)
     return compose_about(brief, words, lead, *(again if can_sign else ()), facts=[get_cost(brief, words)])
+
+
+def signed_disputed(brief: DecisionBrief, _data: Data, words: Words) -> Message:
+    """Tell a signatory that a decision which they let through is disputed or, once that has ended, how it stands."""
+    if is_stopped(brief) or brief.outcome is None:
+        return _render_stop(brief, words, buttons.explain(brief, words))
+    lines = NextSteps(brief, brief.outcome, words).list_lines()
+    result = words.say("full-stop", sentence=ending(brief, brief.outcome, words))
+    return compose_about(brief, words, words.say("signed-undisputed"), result, *lines, facts=[get_cost(brief, words)])
+
+
+def _render_stop(brief: DecisionBrief, words: Words, *more: Part) -> Message:
+    is_replaced = brief.dispute is not None and brief.dispute.overtaken
+    lead = Heading(words.say("signed-replaced" if is_replaced else "signed-disputed"), "🛑")
+    stop = strong(words.say("hold-stop", money="yes" if involves_spending(brief) else "no"))
+    return compose_about(brief, words, lead, stop, objections(brief, words), *more, facts=[get_cost(brief, words)])
 
 
 def _render_sign_button(brief: DecisionBrief, words: Words) -> Block:

@@ -152,7 +152,11 @@ def objection(brief: DecisionBrief, words: Words) -> Block:
         return pages.refusal(Finding(code="no-recorded-vote", met=False, reading="register"), brief.terms, words)
     reason = form.typed(question("words", "object-words", words, optional=True), lines=True, most=SHORT)
     intro = words.say("object-intro" if running(brief) else "object-intro-late")
-    return _render_form(brief, words, ("vote.object", "object"), intro, [*_ask_which_vote(brief, votes, words), reason])
+    fields = _ask_which_vote(brief, votes, words)
+    if any(vote.by_show_of_hands for vote in votes):
+        absent = ("absent", words.say("not-so-absent"), words.say("not-so-whole-meeting"))
+        fields.append(form.ticked(question("absent", "object-attendance", words, optional=True), [absent]))
+    return _render_form(brief, words, ("vote.object", "object"), intro, [*fields, reason])
 
 
 def _ask_which_vote(brief: DecisionBrief, votes: Sequence[RecordedVote], words: Words) -> list[Block]:
