@@ -450,6 +450,9 @@ signature-answered = Mae { $who } wedi { $answer ->
  } ({ $date }).
 signature-still-open = Gallwch lofnodi o hyd.
 signature-not-now = Nid oes dim i chi ei lofnodi nawr.
+signed-disputed = Stopiwch: mae anghydfod am y canlyniad
+signed-replaced = Stopiwch: mae’r penderfyniad wedi’i ddisodli
+signed-undisputed = Nid oes anghydfod bellach
 signatory-missing = Angen llofnodwr
 
 ## The casting vote, and confirming a result
@@ -577,6 +580,7 @@ void-lead = Nid yw eich pleidlais yn cyfrif mwyach.
 void-objected = Dywedoch fod y cofnod ohoni’n anghywir.
 void-recused = Cafodd ei diystyru gan ddyfarniad ar fuddiant.
 void-attends = Mae’r aelod yn dweud eich bod yno i wrando, nid i bleidleisio.
+void-absent = Cafodd ei chofnodi drwy godi dwylo, ond rydych bellach wedi’ch cofnodi’n absennol. Os oeddech yno, rhowch wybod i’r ysgrifennydd.
 void-kept = Mae’n aros ar gofnod.
 alternate-ended = Nid ydych yn dirprwyo ar ran { $seat } mwyach.
 alternate-unasked = Nid oes angen i chi ddirprwyo ar ran { $seat } mwyach.
@@ -622,7 +626,7 @@ counted-ratified = Yn ôl y cofnod, { $answer ->
  }.
 counted-silent = Yn ôl y cofnod, roeddech yn bresennol ond heb bleidleisio.
 counted-proxied = Roeddech wedi rhoi procsi. Yn ôl y cofnod, roeddech yn bresennol ond heb bleidleisio.
-counted-gone = Yn ôl y cofnod, roeddech wedi gadael cyn y penderfyniad.
+counted-gone = Yn ôl y cofnod, nid oeddech yn bresennol adeg y penderfyniad.
 counted-how-proxied = Mae’r canlyniad yn dibynnu ar eich ateb. Dim ond os oeddech yn absennol y mae eich procsi’n cyfrif.
 counted-how-settled = Nid yw’r canlyniad yn dibynnu ar eich ateb.
 counted-how-gone = Os arhosoch ac anghytuno, bydd eich cywiriad yn berthnasol i benderfyniadau diweddarach hefyd.
@@ -644,6 +648,10 @@ not-so-agreeing-silent = Roeddwn yn bresennol ac yn erbyn, ond ni ofynnodd neb i
 not-so-agreeing-proxied = { not-so-agreeing-silent }
 not-so-nothing = Mae’r cofnod yn gywir
 not-so-nothing-proxied = Roeddwn yn bresennol, a dewisais beidio â phleidleisio
+not-so-whole-meeting = Mae hyn yn berthnasol i’r cyfarfod cyfan.
+not-so-withdraws = Byddwch yn cyfrif yn bresennol drwy’r cyfarfod.
+not-so-vote = Cofnodwyd fy mhleidlais wreiddiol yn anghywir
+not-so-proxy = Cofnodwyd fy mhleidlais brocsi wreiddiol yn anghywir
 
 ## Consensus, statements and changes of rule
 

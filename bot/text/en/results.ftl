@@ -478,6 +478,9 @@ signature-answered = { $who } { $answer ->
  } on { $date }.
 signature-still-open = You can still sign.
 signature-not-now = There is nothing for you to sign now.
+signed-disputed = Stop: result disputed
+signed-replaced = Stop: decision replaced
+signed-undisputed = No longer disputed
 signatory-missing = Signatory needed
 
 ## The casting vote, and confirming a result
@@ -605,6 +608,7 @@ void-lead = Your vote no longer counts.
 void-objected = You said it was recorded incorrectly.
 void-recused = It was set aside by a ruling on an interest.
 void-attends = The member says you were sent to listen, not to vote.
+void-absent = It was recorded in a show of hands, but you’re now recorded as absent. If you were there, tell the secretary.
 void-kept = It stays on record.
 alternate-ended = You’re no longer deputising for { $seat }.
 alternate-unasked = You no longer need to deputise for { $seat }.
@@ -650,7 +654,7 @@ counted-ratified = You’re recorded as { $answer ->
  }.
 counted-silent = You’re recorded as present but not voting.
 counted-proxied = You had given a proxy, and you’re recorded as present but not voting.
-counted-gone = You’re recorded as leaving before this was decided.
+counted-gone = You’re recorded as not present when this was decided.
 counted-how-proxied = The result depends on your answer. Your proxy counts only if you were absent.
 counted-how-settled = The result does not depend on your answer.
 counted-how-gone = If you stayed and disagreed, your correction also covers later decisions.
@@ -672,6 +676,10 @@ not-so-agreeing-silent = I was present and against, but was not asked
 not-so-agreeing-proxied = { not-so-agreeing-silent }
 not-so-nothing = The record is correct
 not-so-nothing-proxied = I was present and chose not to vote
+not-so-whole-meeting = This applies to the whole meeting.
+not-so-withdraws = You then count as present for the whole meeting.
+not-so-vote = My original vote was recorded incorrectly
+not-so-proxy = My original proxy vote was recorded incorrectly
 
 ## Consensus, statements and changes of rule
 
