@@ -4,16 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import date
+from functools import partial
 
 from bot.handlers.core.answers import render_refusal_page
-from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.context import RUN_MEETING, Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.meeting_answers import read_meeting_brief
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.typed_people import run_for_person
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.appointments import Appoint, Appointed, AppointmentEnded, EndAppointment
 from bot.services.bodies.contacts import KeepContact, keep_contact
 from bot.services.bodies.handovers import AnswerHandover, HandoverAsked, answer_handover, change_places
+from bot.services.bodies.holders import today
 from bot.services.bodies.members import MembersBrief, MembersQuery, members
 from bot.services.common.fields import FieldErrors
 from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
@@ -33,8 +36,11 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Open the appointment form, from `/quorate appoint` or the button below the members."""
-    await ask_in_a_body(desk, tap, "members.appoint", views.appointing)
+    """Open the appointment form. From "Run meeting", it is dated at that meeting."""
+    is_at_meeting = tap.view.get("callback_id") == RUN_MEETING
+    brief = await read_meeting_brief(desk, tap, tap.view["private_metadata"]) if is_at_meeting else None
+    since = today(brief.meeting.held_at, brief.terms) if brief else ""
+    await ask_in_a_body(desk, tap, "members.appoint", partial(views.appointing, since=since))
     return None
 
 

@@ -116,7 +116,7 @@ def appoint(tx: Transaction, command: Appoint) -> Appointed | FieldErrors | Refu
         return FieldErrors(errors=errors)
 
     day = today(tx.now(), terms)
-    since = first_day(tx, body, terms, place.kind, command.since)
+    since = first_day(tx, body, terms, place.kind, command.since, seat=place.name)
     coming = since > day
     if not coming and place.kind is not PlaceKind.OFFICE:
         for before in current(tx, place):
@@ -184,7 +184,7 @@ def _check_start(
 ) -> tuple[dict[str, Finding], Place | None]:
     """Validate a new appointment, and return the errors by field and the parsed place."""
     errors, place = _check_fields(body, terms, command)
-    since = first_day(tx, body, terms, place.kind, command.since) if place else today(tx.now(), terms)
+    since = first_day(tx, body, terms, place.kind, command.since, seat=place.name) if place else today(tx.now(), terms)
     if command.until and command.until < since:
         errors["until"] = Finding(code="day-order", met=False, reading="entry")
     if not command.person:

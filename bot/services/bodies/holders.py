@@ -19,7 +19,7 @@ from bot.services.decisions.proposals import reassign_proposals
 from bot.services.decisions.successors import reseat_interests
 from bot.services.meetings.agreement_requests import forward_agreement_requests
 from bot.services.meetings.attendance import note, noted
-from bot.services.people.at_meeting import load_meeting
+from bot.services.people.at_meeting import load_meeting, open_at
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.seats import BY_TERMS
 from bot.services.petitions.single_requests import reassign_requests
@@ -79,14 +79,17 @@ def today(now: datetime, terms: Terms) -> str:
     return now.astimezone(ZoneInfo(terms.time_zone)).date().isoformat()
 
 
-def first_day(tx: Transaction, body: Body, terms: Terms, kind: PlaceKind, asked: str) -> str:
+def first_day(tx: Transaction, body: Body, terms: Terms, kind: PlaceKind, asked: str, *, seat: str = "") -> str:
     """Return the day (ISO) on which an appointment starts or ends: `asked`, or today by default.
 
-    While a meeting is under way, a seat cannot change before tomorrow.
+    While a meeting is under way, a seat cannot change before tomorrow. But a vacant `seat` can be filled between
+    votes if a day is given, as when the meeting co-opts someone.
     """
     day = today(tx.now(), terms)
     if kind is not PlaceKind.SEAT or not _is_meeting_under_way(tx, body):
         return asked or day
+    if asked and seat and tx.holders(body.id).get(seat) is None and not open_at(tx, tx.sitting_now(body.id) or ""):
+        return asked
     return max(asked, (date.fromisoformat(day) + DAY).isoformat())
 
 

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
+from bot.services.common.permissions import PERMISSIONS
 from bot.services.console.note_drafts import find_draft
 from bot.services.console.starting import Expected, list_expected
 from bot.services.console.steps import MeetingStep, Stage, find_step
@@ -18,6 +19,7 @@ from bot.services.meetings.replacing import list_replaceable
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.people.meeting_hours import before_its_time
+from bot.services.people.places import roles_in
 from bot.services.read_models.meeting import brief_of_house, meeting_known_to
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.record.budgets import budgets_now
@@ -68,6 +70,7 @@ class Console:
     not_awaited: frozenset[str] = frozenset()
     """The outstanding seats in which no one can vote for themselves, because the meeting has ended."""
     can_hand_over: bool = True
+    can_fill_vacancy: bool = False
     can_close_vote: bool = False
     records_casting: bool = False
     """The casting vote is someone else's, and the reader can record it."""
@@ -97,6 +100,7 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         is_hidden=is_item_hidden(tx, step.item, reader),
         has_dispersed=shown.has_dispersed,
         can_hand_over=can_hand_over(tx, meeting, query.act),
+        can_fill_vacancy=None in meeting.holders.values() and _is_in_charge(tx, meeting, reader),
         is_early=before_its_time(meeting, tx.now()) is not None,
     )
     if shown.reader is None or not shown.reader.may_run or console.is_hidden:
@@ -159,3 +163,7 @@ def _add_matters_arising(tx: Transaction, console: Console, item: AgendaItem) ->
         open_actions=tuple(action for action in earlier if not is_item_hidden(tx, action.item, "")),
         corrections_made=sum(bool(entry.answers and entry.taken) for entry in corrections),
     )
+
+
+def _is_in_charge(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
+    return not roles_in(tx, meeting.body.id, meeting.terms, person).isdisjoint(PERMISSIONS["appointment"].roles)

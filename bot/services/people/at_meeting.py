@@ -19,7 +19,7 @@ from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.missed import lapsed_by
 from bot.services.people.on_decision import ROLE_NOBODY, ROLE_SECRETARIAT, SECRETARIAT
-from bot.services.people.seats import held_on, judged_as_of, terms_on
+from bot.services.people.seats import judged_as_of, seated_at, terms_on
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import DecisionState, ItemState, Mandate, MandateKind, PlaceKind, Sitting, SittingState
 
@@ -49,7 +49,7 @@ def load_meeting(tx: Transaction, meeting: str, *, lock: bool = True) -> Meeting
     holders = in_post
     if (sitting is None or sitting.closed_at is None) and (then := judged_as_of(at, tx.now())) < tx.now():
         body = replace(body, terms=terms_on(tx, body.id, then))
-        holders = held_on(tx, body.id, tx.terms(body.terms), then)
+        holders = seated_at(tx, at, tx.terms(body.terms), tx.now())
     terms = tx.terms(body.terms)
     return MeetingFacts(
         meeting=at,

@@ -54,6 +54,28 @@ def held_on(tx: Transaction, body: str, terms: Terms, at: datetime) -> dict[str,
     return dict.fromkeys(seat.id for seat in terms.seats) | {place: person for _, place, person in sorted(held)}
 
 
+def list_backdated(tx: Transaction, meeting: Meeting, terms: Terms, until: datetime) -> list[Appointment]:
+    """Return the appointments to seats that cover a meeting's day, but were entered between its start and `until`."""
+    day = meeting.held_at.astimezone(ZoneInfo(terms.time_zone)).date().isoformat()
+    return [
+        post
+        for post in tx.appointments(meeting.body)
+        if post.kind is PlaceKind.SEAT and post.since and post.since <= day <= (post.until or day)
+        if meeting.held_at < post.entered_at <= until and (post.ended_at is None or until < post.ended_at)
+    ]
+
+
+def seated_at(tx: Transaction, meeting: Meeting, terms: Terms, until: datetime) -> dict[str, str | None]:
+    """Map each seat to its member at a meeting, as the record stood at `until`.
+
+    Someone who was elected or co-opted to a vacancy there counts from when that was entered, however much later.
+    """
+    holders = held_on(tx, meeting.body, terms, judged_as_of(meeting, until))
+    vacant = {seat for seat, person in holders.items() if person is None}
+    posts = list_backdated(tx, meeting, terms, until) if vacant else ()
+    return holders | {post.place: post.person for post in posts if post.place in vacant}
+
+
 def sitting_still(tx: Transaction, body: str, seats: Collection[str]) -> dict[str, str | None]:
     """Map each seat to its current member.
 

@@ -13,7 +13,7 @@ from bot.services.matters.interests import has_interest
 from bot.services.people.away import find_away
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.presiding import presides_there
-from bot.services.people.seats import seated_under
+from bot.services.people.seats import list_backdated, seated_under
 from bot.services.record.facts import ENTRY_STEPS
 from bot.services.record.first_asked import send_request
 from bot.services.record.outcomes import is_unconfirmed, opened_again, outcome_now
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import Decision
+    from storage.facts import Decision, Meeting
     from storage.transaction import Transaction
 
 REQUEST = "confirmation-request"
@@ -73,7 +73,7 @@ def hold_if_unchecked(tx: Transaction, meeting: MeetingFacts, motion: Decision, 
     may_carry = outcome.result is Result.CARRIED or not outcome.waiting_for.isdisjoint(OPEN_QUESTIONS)
     if may_carry or (is_interested and outcome.result is not Result.INQUORATE):
         add_entry_step(tx, motion, StepKind.TO_CONFIRM)
-        data = {"seat": "", "why": "interest" if is_interested else "spending"}
+        data = {"seat": "", "why": _find_doubt(tx, meeting, motion, person)}
         tx.log(motion.body, ENTRY_EVENTS[StepKind.TO_CONFIRM], data, decision=motion.id)
 
 
@@ -83,14 +83,31 @@ def has_personal_votes(tx: Transaction, motion: Decision) -> bool:
 
 
 def needs_second_person(tx: Transaction, meeting: MeetingFacts, motion: Decision, person: str) -> bool:
-    """One person's word is not enough if they have an interest, or later enter spending that no signatory will see."""
+    return bool(_find_doubt(tx, meeting, motion, person))
+
+
+def _find_doubt(tx: Transaction, meeting: MeetingFacts, motion: Decision, person: str) -> str:
+    """Return why one person's word is not enough for a result, or "" if it is.
+
+    They have an interest or, after the meeting, they count a member who was appointed since or enter spending that no
+    signatory will see.
+    """
     if has_interest(tx, motion.matter, person):
-        return True
+        return "interest"
     terms = tx.terms_on(motion)
+    if dispersed(terms, meeting.meeting, tx.now()) is None:
+        return ""
+    if not _list_newcomers(tx, meeting.meeting, terms).isdisjoint(meeting.there.values()):
+        return "appointment"
     kind = terms.decision_class(motion.judged_as)
-    is_spending = kind.financial or bool(motion.amount_pence)
     is_signed_for = kind.needs_signature and terms.signature is not None
-    return is_spending and not is_signed_for and dispersed(terms, meeting.meeting, tx.now()) is not None
+    return "spending" if (kind.financial or motion.amount_pence) and not is_signed_for else ""
+
+
+def _list_newcomers(tx: Transaction, meeting: Meeting, terms: Terms) -> set[str]:
+    """Return the members whose appointments were backdated to a meeting after it had ended."""
+    posts = list_backdated(tx, meeting, terms, tx.now())
+    return {post.person for post in posts if dispersed(terms, meeting, post.entered_at) is not None}
 
 
 def list_authors(facts: DecisionFacts) -> tuple[str, ...]:
@@ -144,6 +161,8 @@ def _map_eligible(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
     holders, authors = seated_under(tx, decision.body, terms), list_authors(facts)
     objectors = {vote.person for vote in tx.recorded_votes(decision.id) if vote.disowned}
     excluded = {*authors, *objectors, *(denial.person for denial in tx.denials(decision.id))}
+    if facts.room is not None and (meeting := tx.meeting(facts.room.meeting)) is not None:
+        excluded |= _list_newcomers(tx, meeting, terms)
     own_partners = _find_own_partners(terms, facts, authors)
     return {
         seat: person

@@ -13,7 +13,7 @@ from bot.services.matters.interests import list_interests
 from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.missed import lapsed_by
-from bot.services.people.seats import held_on, judged_as_of, terms_on
+from bot.services.people.seats import judged_as_of, seated_at, terms_on
 from bot.services.people.unconfirmed_alternates import only_attends, unsent
 from bot.services.record.ratification_votes import MeetingAsked, find_ratification_item
 from bot.services.record.roll import list_mandates, take_roll
@@ -94,7 +94,8 @@ def _load_as_held(tx: Transaction, meeting: Meeting) -> MeetingFacts:
     if facts is None:
         raise LookupError(meeting.id)
     sitting, begun = facts.sitting, facts.sitting.began_at is not None
-    at = judged_as_of(meeting, (sitting.closed_at if begun else meeting.held_at) or tx.now())
+    until = (sitting.closed_at if begun else meeting.held_at) or tx.now()
+    at = judged_as_of(meeting, until)
     body = replace(facts.body, terms=terms_on(tx, meeting.body, at))
     terms, unconfirmed = tx.terms(body.terms), unsent(tx, meeting.id)
     present = tx.present_seats(meeting.id, until=sitting.closed_at) if begun else {}
@@ -102,7 +103,7 @@ def _load_as_held(tx: Transaction, meeting: Meeting) -> MeetingFacts:
         facts,
         body=body,
         terms=terms,
-        holders=held_on(tx, meeting.body, terms, at),
+        holders=seated_at(tx, meeting, terms, until),
         there={seat: person for seat, person in present.items() if (seat, person) not in unconfirmed},
         lapses=lapsed_by(tx, meeting.body, terms, at) if begun else NO_LAPSES,
     )

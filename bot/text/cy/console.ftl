@@ -130,6 +130,7 @@ console-tied-of = Cyfartal, { $ayes }–{ $noes }. { $who } sydd â’r bleidlai
 console-casting-of = Sut y cafodd ei defnyddio?
 console-casting-confirmed = Gofynnir iddynt gadarnhau pleidlais o blaid neu yn erbyn.
 console-falls = Mae’r cynnig yn methu
+console-fill-vacancy = Llenwi sedd wag
 console-confirm = Cadarnhau
 console-confirm-result = Cadarnhau a symud ymlaen
 console-confirm-and-stay = Cadarnhau ac aros

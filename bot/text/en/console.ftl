@@ -130,6 +130,7 @@ console-tied-of = Tied { $ayes }–{ $noes }. { $who } has the casting vote.
 console-casting-of = How was it used?
 console-casting-confirmed = They will be asked to confirm a vote for or against.
 console-falls = The motion falls
+console-fill-vacancy = Fill a vacancy
 console-confirm = Confirm
 console-confirm-result = Confirm and move on
 console-confirm-and-stay = Confirm and stay

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result
+from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
 from bot.rules.terms.by_class import as_for
 from bot.services.common.fields import parse_amount
@@ -231,7 +231,10 @@ def render_result(console: Console, _entered: Entered, words: Words) -> Middle:
     if console.step.stage is Stage.CONFIRMATION:
         submit, label, details = "console-confirm-result", "console-confirm-and-stay", [words.say("confirmation-how")]
     buttons = [button("console.discuss", words.say(label), console.step.key)] if item.item.state == "accepted" else []
-    return Middle(blocks=blocks, submit=submit, buttons=buttons, details=details)
+    may_carry = outcome.result is Result.CARRIED or Waiting.CONFIRMATION in outcome.waiting_for
+    appoint = button("members.appoint", words.say("console-fill-vacancy"), console.meeting.body.id)
+    menu = [appoint] if may_carry and console.can_fill_vacancy else []
+    return Middle(blocks=blocks, submit=submit, buttons=buttons, menu=menu, details=details)
 
 
 def describe_wait(console: Console, words: Words) -> str:

@@ -178,7 +178,7 @@ def _format_title(place: Held, words: Words) -> str:
     return own(place.title, 100)
 
 
-def appointing(brief: MembersBrief, words: Words) -> Block:
+def appointing(brief: MembersBrief, words: Words, since: str = "") -> Block:
     """Render the form that records who takes or leaves a role, from when, and who agreed it."""
     signatories_only = brief.names_signatory and not brief.may_appoint
     offered = (
@@ -193,7 +193,7 @@ def appointing(brief: MembersBrief, words: Words) -> Block:
         form.picked(Field(name="what", label=words.say("appoint-what")), changes, entered="takes"),
         form.chosen(Field(name="place", label=words.say("appoint-place")), places),
         *ask_for_person(_make_field("person", words, optional=True), words),
-        form.day(_make_field("since", words, optional=True)),
+        form.day(_make_field("since", words, optional=True), entered=since),
         form.day(_make_field("until", words, optional=True)),
         form.typed(_make_field("agreed", words), lines=True, most=AGREED),
     ]

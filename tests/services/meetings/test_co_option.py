@@ -1,0 +1,110 @@
+"""Someone who is co-opted to a vacancy sits and votes from that item, live or in a write-up."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.console.reading import read_console
+from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.text import words
+from bot.views.papers.minute_attendance import list_attendance
+from tests.services.deciding import adopt
+from tests.services.meeting_world import HELD, LEAD, gathered, look, put
+from tests.services.secrecy.months import accepted
+from tests.services.world import COLLEAGUE, FILL, PEOPLE, SEATS, SECRETARY, terms_data
+from tests.services.write_up_world import LATER, answer, audit, enter_motion, finish_meeting, get_result
+
+VACANT = "dental"
+LIVE = timedelta(minutes=5)
+DAY = HELD.date()
+PRESENT = [seat for seat in SEATS if seat not in ("lead", VACANT)][:5]
+"""With the Lead, six: a majority of the 11 in post, but not of 12 (clause 3.2.4)."""
+
+
+async def start(world, delay):
+    seats = {seat: person for seat, person in PEOPLE.items() if seat != VACANT}
+    await adopt(world, terms_data(), seats=seats, fill=FILL, meetings=())
+    meeting = await gathered(world, PRESENT)
+    world.now = HELD + delay
+    return meeting
+
+
+async def co_opt(world, since=DAY, seat=VACANT):
+    facts = {"place": f"seat:{seat}", "person": COLLEAGUE, "agreed": "Co-opted", "since": str(since or "")}
+    appointed = accepted(await world.do(appoint, Appoint, SECRETARY, body=world.body, **facts))
+    world.now += timedelta(seconds=1)
+    return appointed
+
+
+async def tick(world, meeting):
+    return await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={VACANT: "present"})
+
+
+async def get_figures(world, decision):
+    outcome = (await world.brief(decision)).outcome
+    return outcome.votes_for, outcome.base
+
+
+@pytest.mark.parametrize("delay", [LATER, LIVE], ids=["later", "live"])
+async def test_a_co_opted_member_counts_from_the_next_motion(world, tmp_path, delay):
+    meeting = await start(world, delay)
+    election = await enter_motion(world, meeting, 0)
+    await co_opt(world)
+    accepted(await tick(world, meeting))
+    following = await enter_motion(world, meeting, 1)
+    await finish_meeting(world, meeting)
+    if delay == LATER:
+        assert await get_result(world, following) == ("undetermined", "confirmation")
+        accepted(await answer(world, "lead", following))
+    assert [await get_figures(world, motion) for motion in (election, following)] == [(6, 11), (7, 12)]
+    assert {await get_result(world, motion) for motion in (election, following)} == {("carried",)}
+    brief = await look(world, meeting, SECRETARY)
+    attendance = " ".join(run.words for part in list_attendance(brief, words()) for run in part.runs)
+    assert brief.holders[VACANT] == COLLEAGUE
+    assert "Vacant" not in attendance
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(("days", "holder"), [(-1, COLLEAGUE), (0, COLLEAGUE), (1, None)])
+async def test_a_later_appointment_counts_only_if_it_is_dated_by_the_meetings_day(world, days, holder):
+    meeting = await start(world, LATER)
+    await co_opt(world, DAY + timedelta(days=days))
+    assert (await look(world, meeting)).holders[VACANT] == holder
+
+
+async def test_backdating_neither_unseats_a_member_nor_changes_a_closed_meeting(world):
+    meeting = await start(world, LATER)
+    await co_opt(world, seat="gp")
+    assert (await look(world, meeting)).holders["gp"] == PEOPLE["gp"]
+    await finish_meeting(world, meeting)
+    await co_opt(world)
+    assert (await look(world, meeting)).holders[VACANT] is None
+
+
+async def test_a_live_appointment_waits_until_tomorrow_during_a_vote(world):
+    meeting = await start(world, LIVE)
+    accepted(await put(world, meeting))
+    assert (await co_opt(world)).since == str(DAY + timedelta(days=1))
+
+
+async def test_the_newcomer_is_never_asked_to_confirm(world):
+    meeting = await start(world, LATER)
+    await co_opt(world)
+    accepted(await tick(world, meeting))
+    motion = await enter_motion(world, meeting, by=LEAD)
+    assert set((await world.brief(motion)).confirmers) == {PEOPLE[seat] for seat in PRESENT}
+
+
+async def test_the_form_is_offered_only_while_there_is_a_vacancy(world):
+    meeting = await start(world, LIVE)
+
+    async def is_offered(reader):
+        return (await world.ask(read_console, MeetingQuery, reader, meeting=meeting, reader=reader)).can_fill_vacancy
+
+    assert [await is_offered(reader) for reader in (SECRETARY, LEAD, PEOPLE["gp"])] == [True, True, False]
+    await co_opt(world)
+    assert not await is_offered(SECRETARY)
