@@ -162,6 +162,8 @@ def _refresh_open_votes(tx: Transaction, appointment: Appointment) -> None:
         if decision.channel is Channel.REMOTE:
             refresh_card(tx, decision)
         tx.redraw(decision=decision.id, to=appointment.person)
+        if decision.confidential is not None:
+            tx.redraw(key=f"matter-told:{decision.id}:{appointment.person}")
         if (ballot := tx.live_ballot(decision.id, appointment.place)) is not None:
             refresh_receipt(tx, ballot)
 

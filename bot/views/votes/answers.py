@@ -117,7 +117,8 @@ def _has_answered(brief: DecisionBrief, seat: str) -> bool:
 
 def _ask_deputy_to_vote(brief: DecisionBrief, offer: Nomination, words: Words) -> Message:
     if offer.state in ("ended", "declined"):
-        return render_notice(brief, words, [words.say("alternate-ended", seat=sitting(brief, offer.seat, words))])
+        member = by_names(brief, [offer.nominated_by], words)
+        return render_notice(brief, words, [words.say("alternate-ended", seat=member)])
     if not running(brief) or _has_answered(brief, offer.seat):
         return spent(brief, {}, words)
     if brief.reader is not None and brief.reader.not_yet is not None:

@@ -37,7 +37,7 @@ def alternate_ended(brief: DecisionBrief, data: Data, words: Words) -> Message:
     offer = next((offer for offer in brief.nominations if offer.id == text_of(data, "nomination")), None)
     if offer and brief.reader and brief.reader.person.id != offer.person:
         return _render_uncovered(brief, offer, text_of(data, "why"), words)
-    member = sitting(brief, offer.seat if offer else text_of(data, "seat"), words)
+    member = by_names(brief, [offer.nominated_by], words) if offer else sitting(brief, text_of(data, "seat"), words)
     if text_of(data, "was") == "offered":
         return compose_about(brief, words, words.say("alternate-unasked", seat=member))
     lead = words.say("alternate-ended", seat=member)

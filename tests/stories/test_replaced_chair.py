@@ -1,0 +1,26 @@
+"""A Chair who is replaced during a confidential vote loses their copy of it."""
+
+from __future__ import annotations
+
+from tests.stories.meetings.running import GP, GUEST, LEAD, SECRETARY, console, workspace
+from tests.stories.workspace import CHANNEL, shown
+
+__all__ = ["workspace"]
+
+
+async def test_their_copy_is_hidden_at_once_and_their_deputy_is_told_whose_cover_ended(workspace):
+    slack, chair = workspace.slack, console(workspace)
+    await slack.command(LEAD, CHANNEL, "/quorate open Okapi settlement")
+    await slack.press_view(LEAD, "open.more")
+    assert not await chair.try_submit(text="That we settle.", confidential="Staffing")
+    await workspace.told(LEAD, "Okapi")
+    await slack.command(LEAD, CHANNEL, "/quorate away")
+    await chair.choose("miss", "period")
+    assert not await chair.try_submit(person=GUEST)
+    await workspace.answer(GUEST, "Can you deputise", "mandate.accept")
+    await slack.command(SECRETARY, CHANNEL, "/quorate appoint")
+    await workspace.fill_in(SECRETARY, place="seat:lead", person="U0GUEST", agreed="Elected")
+    await workspace.answer(GP, "asks you to agree", "handover.agree")
+    await workspace.until(lambda: not any("Okapi" in shown(message) for message in slack.dms(LEAD)), "its removal")
+    ended = await workspace.told(GUEST, "The member has left")
+    assert "no longer deputising for Carys Llewellyn" in shown(ended)
