@@ -80,6 +80,20 @@ async def test_an_absence_is_recorded_and_ended_by_command(away):
         assert "away.back" in slack.actions(listed), typed
     await slack.press(MEMBER, CHANNEL, listed["ts"], "away.back")
     assert not slack.actions(await workspace.told(MEMBER, "The cover has since ended"))
+    await workspace.shown_privately(MEMBER, "You’re recorded as back.")
+
+
+async def test_a_member_can_still_come_back_from_the_message_after_their_deputy_declines(away):
+    workspace = away.workspace
+    await away.enter(MEMBER, "/deputy")
+    await away.send(MEMBER, person=DEPUTY)
+    await workspace.answer(DEPUTY, "Will you be", "mandate.accept")
+    await away.enter(SECRETARY, "/away @Siân until 8 Dec")
+    await away.send(SECRETARY, reason="Unwell")
+    await workspace.answer(DEPUTY, "You’re deputising for Siân", "mandate.decline")
+    await workspace.answer(MEMBER, "No one will deputise", "away.back")
+    await workspace.told(MEMBER, "You’ve since said that you’re back")
+    assert "recorded as away" not in await read_home(away, MEMBER)
 
 
 async def test_a_member_with_no_deputy_ends_a_recorded_absence_and_keeps_their_own_apologies(away):

@@ -17,6 +17,7 @@ from bot.rules.parsing.references import body_typed
 from bot.services.alternates.mandate_answers import EndMandate, end_mandate
 from bot.services.alternates.mandate_spans import MEETING, PERIOD
 from bot.services.alternates.nominations import CancelNomination, cancel_nomination
+from bot.services.alternates.returns import ReturnAsked
 from bot.services.common.fields import FieldErrors
 from bot.services.meetings.absences import (
     DEPUTY,
@@ -191,9 +192,11 @@ async def on_back(desk: HandlerContext, tap: Interaction) -> Answer:
     if "," in tap.value:
         body, report, *meetings = tap.value.split(",")
         command = EndUncoveredAbsence(act=tap.act, body=body, report=report, meetings=tuple(meetings))
-        await desk.run(end_uncovered_absence, command)
+        result: object = await desk.run(end_uncovered_absence, command)
     else:
-        await desk.run(come_back, ComeBack(act=tap.act, mandate=tap.value))
+        result = await desk.run(come_back, ComeBack(act=tap.act, mandate=tap.value))
+    if not isinstance(result, Refusal | ReturnAsked):  # Both of these are answered in a direct message.
+        await desk.send_ephemeral(tap, (await desk.words(tap)).say("away-back-done"))
     await refresh_list(desk, tap)
     return None
 

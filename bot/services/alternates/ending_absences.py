@@ -51,6 +51,17 @@ def mark_report_ended(tx: Transaction, body: Body, member: str, report: str, *, 
         notify_about_body(tx, "absence-recorded", body, member, report, data=facts, anew=True)
 
 
+def mark_cover_ended(tx: Transaction, body: Body, cover: Mandate) -> None:
+    """Update the member's message about an absence that an officer recorded. It keeps I'm back while they are away."""
+    member, message = cover.given_by, tx.parcel(f"absence-recorded:{cover.id}:{cover.given_by}")
+    absence = next((away for away in list_absences(tx, body.id, member) if away.cover == cover.id), None)
+    if absence is None or message is None or not message.data:
+        mark_report_ended(tx, body, member, cover.id)
+        return
+    facts = {**message.data, "mandate": "", "report": absence.id}
+    notify_about_body(tx, "absence-recorded", body, member, cover.id, data=facts, anew=True)
+
+
 def _end(tx: Transaction, body: Body, absence: Absence, why: str) -> None:
     tx.end_absence(absence.id)
     tx.log(body.id, "slack:absence:ended", {"absence": absence.id, "given_by": absence.person, "why": why})

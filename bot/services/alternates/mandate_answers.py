@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import LIMIT, join_open_votes
-from bot.services.alternates.ending_absences import end_absence_with_cover, mark_report_ended
+from bot.services.alternates.ending_absences import end_absence_with_cover, mark_cover_ended
 from bot.services.alternates.mandate_messages import offer_change, refresh_mandate_messages, tell_mandate
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.alternates.mandates import cannot_act, cannot_carry, put_into_effect
@@ -215,7 +215,7 @@ def end_for_later(
     if mandate.state is OfferState.ACCEPTED and mandate.recorded_by is None:
         tell_mandate(tx, "mandate-answered", body, ended, mandate.given_by, anew=True)
     if mandate.recorded_by:
-        mark_report_ended(tx, body, mandate.given_by, mandate.id)
+        mark_cover_ended(tx, body, mandate)
     if mandate.change_offered:
         tell_mandate(tx, "standing-question", body, ended, mandate.given_by, anew=True)
 

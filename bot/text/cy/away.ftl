@@ -79,6 +79,7 @@ away-chair-named = Bydd { $who } yn cadeirio’r cyfarfod.
 away-views-sent = Rydych wedi anfon eich barn.
 away-nothing-to-miss = Nid oes cyfarfod wedi’i drefnu yn y cyfnod hwnnw, felly nid oes ymddiheuriadau wedi’u hanfon.
 button-cancel-request = Canslo’r cais
+away-back-done = Cofnodwyd eich bod yn ôl.
 away-cancelled = Rydych wedi canslo’r cais.
 mandate-given-done = Rydych wedi anfon y cais. Nid oes neb yn eich lle nes iddo gael ei dderbyn.
 

@@ -79,6 +79,7 @@ away-chair-named = { $who } will chair the meeting.
 away-views-sent = Views sent.
 away-nothing-to-miss = No apologies were sent, because no meeting is planned in that period.
 button-cancel-request = Cancel request
+away-back-done = You’re recorded as back.
 away-cancelled = Request cancelled.
 mandate-given-done = Request sent. You’re not covered until it’s accepted.
 
