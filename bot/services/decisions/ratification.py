@@ -18,6 +18,8 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under, signing_under
 from bot.services.record.awaited_rulings import answered, ask_to_rule
 from bot.services.record.disputes import disputed, is_stopped
+from bot.services.record.entries import redraw_confirmations
+from bot.services.record.outcomes import is_unconfirmed
 from bot.services.record.ratification_meetings import (
     find_acting_chair,
     is_meeting_over,
@@ -138,10 +140,12 @@ def redraw_prompts(tx: Transaction, decision: Decision) -> None:
 
 
 def redraw_requests(tx: Transaction, decision: Decision) -> None:
-    """Refresh the signature requests and ratification prompts for a decision, after its votes have changed."""
+    """Refresh the requests to sign, ratify or confirm a decision, after its votes have changed."""
     for person in signing_under(tx, decision.body, tx.terms_on(decision)):
         tx.redraw(key=f"signature-request:{decision.id}:{person}")
     redraw_prompts(tx, decision)
+    if is_unconfirmed(tx, decision) and (tabled := tx.tabled(decision.id)) is not None:
+        redraw_confirmations(tx, tabled.meeting)
 
 
 def _build_prompt_key(decision: Decision, meeting: Meeting, *, anew: bool) -> str:

@@ -104,8 +104,10 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
         stands = not is_undermined(tx, facts.decision, facts.ratification)
     else:
         by_others = {vote.ballot for vote in recorded if vote.recorded_by != vote.person}
-        readings = (without(reading, denied, by_others) for reading in _list_corrections(facts, objected.keys()))
-        stands = not gone and not any(_differs(outcome, outcome_now(tx, reading)) for reading in readings)
+        entered = facts.as_confirmed  # An objection matters if it would change the result that is to be confirmed.
+        expected = outcome if entered is facts else outcome_now(tx, entered)
+        readings = (without(reading, denied, by_others) for reading in _list_corrections(entered, objected.keys()))
+        stands = not gone and not any(_differs(expected, outcome_now(tx, reading)) for reading in readings)
     if not stands and not again:  # A disputed decision is not in force, so any new vote takes its place.
         again = list_later_votes(tx, facts.decision)
         gone = bool(again and outcome.waiting_for)
@@ -172,7 +174,7 @@ def waits_for(tx: Transaction, facts: DecisionFacts) -> frozenset[Waiting]:
 
 def matters(tx: Transaction, facts: DecisionFacts, said: Iterable[Denial]) -> bool:
     """Return whether these denials, if true, would change the outcome of a closed decision."""
-    return _differs(outcome_now(tx, facts), outcome_now(tx, without(facts, said)))
+    return _differs(outcome_now(tx, facts.as_confirmed), outcome_now(tx, without(facts.as_confirmed, said)))
 
 
 def _differs(outcome: Outcome | None, corrected: Outcome | None) -> bool:

@@ -14,6 +14,7 @@ from bot.services.people.away import find_away
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.presiding import presides_there
 from bot.services.people.seats import list_backdated, seated_under
+from bot.services.record.disputes import is_disputed
 from bot.services.record.facts import ENTRY_STEPS
 from bot.services.record.first_asked import send_request
 from bot.services.record.outcomes import is_unconfirmed, opened_again, outcome_now
@@ -50,6 +51,7 @@ class WaitingEntry:
     outcome: Outcome
     agreed: bool
     casting: Choice | None
+    is_disputed: bool = False
 
 
 def add_entry_step(
@@ -195,7 +197,13 @@ def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingE
         if facts is None or facts.room is None or outcome is None:
             continue
         casting = facts.recorded_casting.choice if facts.recorded_casting else None
-        entry = WaitingEntry(decision=motion, outcome=outcome, agreed=facts.room.agreed, casting=casting)
+        entry = WaitingEntry(
+            decision=motion,
+            outcome=outcome,
+            agreed=facts.room.agreed,
+            casting=casting,
+            is_disputed=is_disputed(tx, motion),
+        )
         for person in list_confirmers(tx, facts):
             messages = requests.setdefault(person, [])
             shared = (listed for listed in messages if listed[0].decision.confidential is motion.confidential is None)
@@ -211,6 +219,10 @@ def request_confirmations(tx: Transaction, meeting: str) -> None:
     for person, messages in list_requests(tx, meeting).items():
         for first, *_ in messages:
             send_request(tx, REQUEST, first.decision, [person])
+    redraw_confirmations(tx, meeting)
+
+
+def redraw_confirmations(tx: Transaction, meeting: str) -> None:
     for tabled in tx.tabled_at(meeting):
         for key in tx.request_data(tabled.decision):
             if key.startswith(REQUEST):

@@ -139,9 +139,9 @@ def heard_in_time(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
 
 
 def settled_by(outcomes: Iterable[Outcome | None]) -> bool:
-    """Return whether the last of an agenda item's outcomes settles the matter."""
-    closed = [outcome.result for outcome in outcomes if outcome is not None]
-    return bool(closed) and closed[-1] in SETTLED
+    """Return whether the last of an agenda item's outcomes settles the matter, or will once it is confirmed."""
+    closed = [outcome for outcome in outcomes if outcome is not None]
+    return bool(closed) and (closed[-1].result in SETTLED or Waiting.CONFIRMATION in closed[-1].waiting_for)
 
 
 def decided_under(tx: Transaction, item: AgendaItem) -> bool:

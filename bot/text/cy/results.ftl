@@ -101,7 +101,7 @@ next-tie-falls = { $why ->
  }
 next-signature-declined = Gwrthododd { $who } lofnodi { MEDDAL($date) }, ond gall lofnodi o hyd.
 next-earlier-stands = Nid yw hyn yn newid y penderfyniad cynharach, { $ref }.
-next-not-confirmed = Cofnodwyd y canlyniad hwn ar gam. Oni chaiff ei gofnodi eto cyn cau’r cyfarfod, bydd yn mynd ar yr agenda nesaf.
+next-not-confirmed = Cofnodwyd y canlyniad hwn ar gam. Rhaid rhoi’r cynnig gerbron eto, yn y cyfarfod hwn neu’r nesaf.
 result-casting-recorded = Roedd y bleidlais yn gyfartal, a chofnodwyd pleidlais fwrw.
 next-incomplete = Mae gwybodaeth ar goll o’r cofnod.
 next-if-inquorate = Gall y cynnig fynd i’r cyfarfod nesaf neu i bleidlais newydd.

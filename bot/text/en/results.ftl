@@ -105,7 +105,7 @@ next-tie-falls = { $why ->
  }
 next-signature-declined = { $who } declined to sign on { $date }, but can still sign.
 next-earlier-stands = This does not change the earlier decision, { $ref }.
-next-not-confirmed = This result was recorded in error. Unless it is entered again before the meeting is closed, it goes on the next agenda.
+next-not-confirmed = This result was recorded in error. The motion must be put again, at this meeting or the next.
 result-casting-recorded = The vote was tied, and a casting vote was recorded.
 next-incomplete = Information is missing from the record.
 next-if-inquorate = The proposal can go to the next meeting or to a new vote.

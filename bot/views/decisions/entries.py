@@ -47,11 +47,12 @@ def _describe(entry: WaitingEntry, words: Words) -> str:
     outcome, pence = entry.outcome, entry.decision.amount_pence
     counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
     figures = words.say("figures-consensus", count=outcome.present) if entry.agreed else ""
+    result = words.say("outcome-is-disputed" if entry.is_disputed else f"ended-{outcome.result}")
     return join_facts(
         words.money(pence) if pence else "",
         figures or words.say("figures-votes", **counts),
         words.say("entry-casting", choice=words.say(f"choice-{entry.casting}")) if entry.casting else "",
-        words.say("entry-result", result=words.say(f"ended-{outcome.result}")),
+        words.say("entry-result", result=result),
     )
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeGuard
 
+from bot.rules.facts.findings import Result
 from bot.text import Words, holder_of, own
 from bot.views.decisions.titles import by_names
 
@@ -62,7 +63,8 @@ def in_few_words(outcome: Outcome, dispute: Dispute | None, words: Words) -> str
 
 def _describe_disputed(outcome: Outcome, dispute: Dispute, words: Words) -> str:
     how = "result-overtaken" if dispute.overtaken else "result-in-dispute"
-    return words.say(how, result=words.say(f"result-{outcome.result}"))
+    is_undetermined = outcome.result is Result.UNDETERMINED
+    return words.say(how, result=words.heading(outcome) if is_undetermined else words.say(f"result-{outcome.result}"))
 
 
 def objections(brief: DecisionBrief, words: Words) -> str:

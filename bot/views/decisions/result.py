@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result
+from bot.rules.facts.findings import Result, Waiting
 from bot.text import Words, body_words, holder_of, own, own_lines
 from bot.views.components.blocks import (
     Message,
@@ -78,7 +78,7 @@ def describe_downtime(brief: DecisionBrief, words: Words) -> str:
 
 def list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]:
     """Give the reason for a result that the headline and figures do not account for."""
-    if has_casting_vote(outcome) and find_status(brief, outcome) == "confirmation":
+    if has_casting_vote(outcome) and Waiting.CONFIRMATION in outcome.waiting_for:
         return [words.say("result-casting-recorded")]
     if has_casting_vote(outcome) and find_status(brief, outcome) != "casting-vote":
         return [words.say("result-on-casting-vote", **body_words(brief.terms))]

@@ -8,9 +8,10 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
-from bot.services.meetings.running import TakeItem, take_item
+from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.read_models.explanation import VerifyQuery, verify
@@ -19,7 +20,9 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import list_commitments
 from bot.services.votes.show_of_hands import RecordHands
 from bot.text import words
+from bot.views.decisions.hindrances import ended_as
 from bot.views.decisions.result import result
+from bot.views.papers.minute_results import list_results
 from bot.views.votes.steps import confirmation_request
 from storage.facts import Step, StepKind
 from tests.model.counting import PMG_VOTERS
@@ -28,7 +31,8 @@ from tests.model.product import enter_hands
 from tests.model.reference import SECRETARY as CLERK
 from tests.services.alternates.naming import appoint
 from tests.services.duties.owing import named, owed
-from tests.services.meeting_world import LEAD, called, close, matters, put
+from tests.services.inbox import Inbox
+from tests.services.meeting_world import LEAD, called, close, look, matters, put
 from tests.services.minutes.stored_world import change
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, TEAM, refused
@@ -247,6 +251,40 @@ async def test_silence_never_confirms_and_the_item_stays_on_the_next_agenda_unti
     assert await list_titles(world, following) == ["Winter pressures"]
     accepted(await answer(world, "lead", decision))
     assert await list_titles(world, following) == []
+
+
+@pytest.mark.parametrize(("against", "said"), [(MEMBERS[:3], "Result disputed"), ((), "Carried")])
+async def test_the_confirmer_is_told_of_an_objection_that_could_change_the_result(world, against, said):
+    """Spending needs 9 of 12 (clause 3.2.4), so at 9 to 3 each vote in favour is decisive."""
+    decision = await enter_motion(world, await start_write_up(world), against=against, **SPENDING)
+    inbox = Inbox(world, "confirmation-request")
+    accepted(await world.do(object_to_vote, ObjectToVote, PEOPLE[MEMBERS[-1]], decision=decision))
+    assert (await world.brief(decision)).dispute.stands is not bool(against)
+    assert f"If confirmed: {said}" in "\n".join(await inbox.texts(LEAD))
+
+
+async def test_an_item_whose_result_waits_is_not_minuted_as_deferred(world):
+    meeting = await start_write_up(world)
+    await enter_motion(world, meeting, **SPENDING)
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
+    brief = await look(world, meeting, SECRETARY)
+    item = next(item for item in brief.items if item.put)
+    minuted = " ".join(run.words for part in list_results(item, brief, ENGLISH) for run in part.runs)
+    assert minuted.startswith("TO BE CONFIRMED (12 for, 0 against):")
+    assert "DEFERRED" not in minuted
+    assert "Winter pressures" in await list_titles(world, await call_next(world))
+
+
+async def test_a_casting_vote_that_was_never_confirmed_is_not_said_to_have_decided_anything(world):
+    meeting = await start_write_up(world)
+    tie = await enter_motion(world, meeting, against=HALF)
+    accepted(await casts(world, tie, Choice.FOR))
+    await finish_meeting(world, meeting)
+    await world.opened(title="Winter pressures", text="That we fund winter pressures.", after=tie, date="2026-12-20")
+    brief = await world.brief(tie)
+    assert brief.dispute.overtaken
+    assert "Decided on" not in "\n".join(read((await show(world, tie)).blocks))
+    assert ended_as(brief.outcome, brief.dispute, ENGLISH) == "Reopened (announced as “To be confirmed”)"
 
 
 async def test_the_same_words_next_month_do_not_replace_a_confirmed_decision(world):
