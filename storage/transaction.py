@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -152,6 +152,10 @@ class Transaction(
         outbox.redraw_several(
             self._link, self.team, self.now(), decision=decision, people=batch.people, keys=batch.keys
         )
+
+    def release_messages(self, keys: Collection[str]) -> None:
+        """Send at once the messages with these keys that an earlier transaction posted with `not_before`."""
+        outbox.release(self._link, self.team, self.now(), keys)
 
     def redraw_status(self, decision: str) -> None:
         """Queue a re-render of every sent message that says how a decision stands (see `SHOWS_STATUS`)."""

@@ -6,12 +6,14 @@ from typing import TYPE_CHECKING
 
 from bot.services.bodies.known_people import LanguageQuery, language_of
 from bot.services.bodies.languages import ChannelLanguageQuery, channel_language
+from bot.services.common.write_ups import RECEIPT
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.seated import Seated, SeatedQuery, seated
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.read_models.ruling_request import REQUEST_KINDS, ItemRequest, RequestQuery, read_ruling_request
+from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
 from bot.views.messages import AT_MEETINGS, KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
 from storage.facts import Act
@@ -49,6 +51,10 @@ async def load_message_data(
             act=act, decision=parcel.decision, reader=person or None, outlook=with_forecast, names=by_name, owed=owed
         )
         about = await store.read(brief, query)
+    elif parcel.kind == RECEIPT:
+        meeting, batch = str(parcel.data["meeting"]), str(parcel.data["batch"])
+        receipt_query = ReceiptQuery(act=act, meeting=meeting, batch=batch, reader=person, owed=owed)
+        about = await store.read(read_receipt, receipt_query)
     elif parcel.kind in AT_MEETINGS:
         meeting = str(parcel.data["meeting"])
         meeting_query = MeetingQuery(act=act, meeting=meeting, reader=person or None, owed=owed)

@@ -10,6 +10,7 @@ from bot.portal.blocks import REFUSED
 from bot.portal.page import Page, list_controls
 from bot.rules.facts.record import Choice
 from bot.services.common.files import FILE, forms_of, languages_of
+from bot.services.common.write_ups import RECEIPT
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
@@ -164,7 +165,7 @@ class Reader:
         if is_cleared or not any(message.kind in kinds for kinds in (RENDER, AT_MEETINGS, RENDER_DAILY)):
             return []
         is_loaded = loaded is not None and (message.decision or message.kind in AT_MEETINGS)
-        is_loaded = is_loaded and message.kind not in REQUEST_KINDS
+        is_loaded = is_loaded and message.kind not in {*REQUEST_KINDS, RECEIPT}
         about = loaded if is_loaded else (await load_message_data(self.store, message, owed=False))[0]
         if about is None and message.kind in REQUEST_KINDS:
             return []
@@ -208,7 +209,9 @@ def _may_press_vote(decision: DecisionBrief) -> bool:
 
 def _is_same_seat(first: OutboxMessage, second: OutboxMessage) -> bool:
     """Return whether the newer of two messages of one kind supersedes the other. Each seat or proxy has its own."""
-    return all(first.data.get(name) == second.data.get(name) for name in ("seat", "proxy", "conflict", "nomination"))
+    return all(
+        first.data.get(name) == second.data.get(name) for name in ("seat", "proxy", "conflict", "nomination", "batch")
+    )
 
 
 def _add_standing(request: list[Block], card: list[Block]) -> list[Block]:

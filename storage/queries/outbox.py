@@ -167,6 +167,12 @@ _REDRAW_SEVERAL = Prepared(
     .where(or_(_was_sent, _waiting))
     .values(REDRAW_VALUES)
 )
+_RELEASE = Prepared(
+    update(TABLE)
+    .where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"))
+    .where(TABLE.c.state == PENDING, TABLE.c.taken == _ZERO, TABLE.c.ready_at > _now)
+    .values(ready_at=_now)
+)
 _is_at_rest = TABLE.c.state == literal_column("'sent'")
 """No sender is working on the message. One that was would attach it again, and later overwrite what replaced it."""
 _DETACH_REQUEST = Prepared(
@@ -229,6 +235,12 @@ def redraw_several(
         link.posted = True
     elif people or keys:
         redraw(link, team, now, decision=decision, to=next(iter(people), ""), key=next(iter(keys), ""))
+
+
+def release(link: DbConnection, team: str, now: datetime, keys: Collection[str]) -> None:
+    """Make messages that were queued for a later time ready now. One that is waiting for a retry keeps its time."""
+    link.change(_RELEASE, by_team=team, by_keys=listed(keys), now=now)
+    link.posted = True
 
 
 def detach_request(link: DbConnection, team: str, decision: str, to: str, ts: str) -> bool:

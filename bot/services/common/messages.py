@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Capacity, Channel
 from bot.services.common.cover import is_current, is_in_force, list_accepted_cover
 from bot.services.common.outside_copies import copy_outside, list_outside
+from bot.services.common.write_ups import find_held_batch, is_written_up, refresh_batch
 from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
@@ -54,10 +55,12 @@ def refresh_card(tx: Transaction, decision: Decision) -> None:
     """Queue a refresh of the decision's card in the channel. Many requests are coalesced into one message.
 
     For a decision at a meeting, also refresh the meeting's panel, because its quorum and votes have changed. If the
-    meeting agreed without a vote, the result says everything and no card is posted.
+    meeting agreed without a vote, the result says everything and no card is posted. Nor is one for a motion
+    that is written up afterwards, which is in a summary and receipts.
     """
     tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
-    if tabled is not None and tabled.agreed:
+    if tabled is not None and (tabled.agreed or is_written_up(tx, decision)):
+        refresh_batch(tx, decision)
         for kind in ("card", "result"):  # earlier versions posted both
             tx.redraw(key=f"{kind}:{decision.id}")
     else:
@@ -180,8 +183,14 @@ def is_decided_alone(tx: Transaction, decision: Decision) -> bool:
 
 
 def refresh_result(tx: Transaction, decision: Decision) -> None:
-    """Refresh the result after a later event, both in the channel and in the direct messages that reported it."""
+    """Refresh the result after a later event, both in the channel and in the direct messages that reported it.
+
+    A motion that was written up has no result in the channel until something changes after its summary.
+    """
     tx.redraw_status(decision.id)
+    if find_held_batch(tx, decision) is not None:
+        return
+    refresh_batch(tx, decision)
     _send_result_outside(tx, decision)
     if is_decided_alone(tx, decision):
         tx.redraw(key=f"result:{decision.id}")  # earlier versions posted one

@@ -21,6 +21,7 @@ from bot.services.common.messages import (
     refresh_card,
     send_confidential_copies,
 )
+from bot.services.common.write_ups import find_held_batch, queue_summary
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.reopening import redraw_earlier
@@ -201,7 +202,9 @@ def _announce_result(
 ) -> None:
     """Queue the result, and the requests for any ruling, signature or casting vote that it waits for."""
     alone = is_decided_alone(tx, decision)
-    if not alone:
+    if (batch := find_held_batch(tx, decision)) is not None:
+        queue_summary(tx, batch, get_body(tx, decision).channel)
+    elif not alone:
         announce(tx, "result", decision)
     refresh_card(tx, decision)
     send_confidential_copies(tx, decision)
@@ -244,17 +247,19 @@ def find_result_recipients(tx: Transaction, facts: DecisionFacts, outcome: Outco
     Between meetings, deputies get it too, and so do all voters unless there are so many that the channel must do. At a
     meeting, voters hear it in the room. The caller leaves out anyone asked for a ruling, because that request includes
     the result.
+
+    In a write-up, the summary and receipts tell the opener, the secretariat and alternates. The person entering it only
+    gets a result that is not yet decided, from which they can withdraw their entry.
     """
+    uncounted = {ballot.cast_by for ballot in facts.ballots if ballot.seat in outcome.refused}
+    uncounted |= {proxy.lodged_by for proxy in facts.proxies_in_force if proxy.grantor in outcome.refused}
+    if find_held_batch(tx, facts.decision) is not None:
+        is_undecided = outcome.result is Result.UNDETERMINED or is_waiting_tie(outcome)
+        return uncounted | ({facts.decision.opened_by, tx.act.person} if is_undecided else set())
     people = {facts.decision.opened_by, *tx.officers(facts.decision.body, SECRETARIAT)}
     if facts.decision.channel is Channel.REMOTE:
         terms = tx.terms_on(facts.decision)
         voters = {person for seat, person in facts.holders.items() if person and terms.seat(seat).votes}
         people |= set() if is_crowd(voters) else voters
         people.update(list_deputies(tx, facts.decision))
-    people |= {
-        ballot.cast_by
-        for ballot in facts.ballots
-        if ballot.capacity is Capacity.ALTERNATE or ballot.seat in outcome.refused
-    }
-    people |= {proxy.lodged_by for proxy in facts.proxies_in_force if proxy.grantor in outcome.refused}
-    return people
+    return people | uncounted | {ballot.cast_by for ballot in facts.ballots if ballot.capacity is Capacity.ALTERNATE}

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.services.common.messages import notify
+from bot.services.common.write_ups import find_held_batch, queue_receipts
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.disputes import matters
@@ -164,6 +165,9 @@ def tell_counted(tx: Transaction, ident: str) -> None:
         return
     facts = load_facts(tx, decision)
     counted = [member for member in _list_counted(tx, facts) if member.person not in {member.by, tx.act.person}]
+    if (batch := find_held_batch(tx, decision)) is not None:  # Only a question that decides the result goes at once.
+        queue_receipts(tx, batch, (member.person for member in counted))
+        counted = [member for member in counted if _is_awaited(decision, member.how)]
     no_hand = _find_without_hand(tx, facts)
     for how in Counts:
         members = [member for member in counted if member.how is how]

@@ -21,6 +21,7 @@ from bot.services.common.files import Wanted, send_file
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
+from bot.services.common.write_ups import release_batches
 from bot.services.decisions.casting_vote import review_ties
 from bot.services.meetings.attendance import note
 from bot.services.meetings.seat_returns import return_seats
@@ -275,6 +276,7 @@ def _check_closer(tx: Transaction, meeting: MeetingFacts, command: CloseMeeting)
 def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> None:
     """Post a summary in the channel, announce the draft minutes, and send the secretariat the minutes as files."""
     announce_at(tx, "meeting-over", meeting)
+    release_batches(tx, meeting.meeting.id)
     retire_past_cover(tx, meeting.body.id, meeting=meeting.meeting.id)
     redraw_item_requests(tx, meeting)
     secretariat = tx.officers(meeting.body.id, SECRETARIAT)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.services.common.permissions import not_met
+from bot.services.common.write_ups import LATE_AFTER
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -18,7 +19,7 @@ if TYPE_CHECKING:
 
 EARLY = timedelta(hours=1)
 """How early a meeting can start, for calendars that missed a clock change. No business is taken that early."""
-TOGETHER = timedelta(hours=18)
+TOGETHER = LATE_AFTER
 """How long after its scheduled time a meeting may be in progress, as it can start late or pass midnight."""
 PROMPT = timedelta(hours=2)
 """A meeting that is started in Quorate more than this long after its scheduled time is being written up."""

@@ -50,6 +50,22 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class OwnEntry:
+    """One fact that someone else, `by`, recorded about the reader on a motion."""
+
+    decision: str
+    by: str
+    how: str
+    """`voted`, or a value of `Counts`."""
+    choice: str = ""
+    """Empty unless it is a vote that still counts."""
+    for_seat: str = ""
+    """The seat for which they voted as a deputy or proxy holder."""
+    objection: str = ""
+    """`vote` or `withdrawn` for a vote, and otherwise what they denied. Empty if they have not objected."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingBrief:
     """Everything that a notice, a panel, an agenda or minutes show."""
 
@@ -92,6 +108,8 @@ class MeetingBrief:
     """The minutes as they were sent or approved, in the reader's edition. None if they are not stored."""
     short_notice: ShortNotice | None = None
     """Who consents, if the meeting was called at short notice."""
+    own_entries: tuple[OwnEntry, ...] = ()
+    """How the reader was recorded in a write-up. It is loaded only for their receipt."""
 
     @property
     def held(self) -> Mapping[str, str]:

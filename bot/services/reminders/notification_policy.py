@@ -221,6 +221,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("meeting-over",),
     ),
     Told(
+        what="A meeting is written up afterwards",
+        who="the channel, with one summary; each person named, with one receipt",
+        when="when it is closed, or two hours after the first motion if that is sooner",
+        weight=Weight.ALWAYS,
+        kinds=("write-up-summary", "write-up-receipt"),
+    ),
+    Told(
         what="A document is ready to download",
         who="the person who asked; the secretary, for minutes; the parent committee's officers, for a report",
         when=AT_ONCE,

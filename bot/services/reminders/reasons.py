@@ -20,7 +20,7 @@ OWED, ACTED, TIME, TROUBLE = "somebody-owes-it", "somebody-acted", "its-time-cam
 KINDS: Mapping[str, tuple[str, str]] = {
     **dict.fromkeys(("card", "urgent-decided", "withdrawn"), (ACTED, "opening")),
     **dict.fromkeys(("receipt", "vote-recorded", "recorded-receipt", "vote-objected"), (ACTED, "membership")),
-    **dict.fromkeys(("counted", "count-denied"), (ACTED, "meeting")),
+    **dict.fromkeys(("counted", "count-denied", "write-up-receipt", "write-up-summary"), (ACTED, "meeting")),
     **dict.fromkeys(("refusal", "private-answer", "welcome", "body-live", "body-moved", "nudge"), (ACTED, "")),
     **dict.fromkeys(("terms-coming", "activation-request", "activation-answered"), (ACTED, "")),
     "terms-in-force": (TIME, ""),

@@ -12,6 +12,7 @@ from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, c
 from bot.services.common.messages import announce, notify, refresh_card
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.common.write_ups import Batch, queue_receipts
 from bot.services.people.on_decision import get_seat_holders, offices
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
@@ -140,8 +141,12 @@ def store_recorded_vote(
     capacity: Capacity = Capacity.SELF,
     *,
     reason: str = "",
+    batch: Batch | None = None,
 ) -> None:
-    """Store and log who recorded a ballot or proxy vote that has just been added, and queue the voter's receipt."""
+    """Store and log who recorded a ballot or proxy vote that has just been added, and queue the voter's receipt.
+
+    With `batch`, the vote is listed on their receipt for that write-up.
+    """
     tx.add_recorded_vote(vote)
     facts = {"ballot": vote.ballot, "of_seat": vote.seat, "received": vote.received.value}
     data: dict[str, object] = {"of": vote.person, "choice": tx.text(choice.value)}
@@ -152,8 +157,11 @@ def store_recorded_vote(
         data |= {"capacity": capacity.value} if vote.by_show_of_hands else {"evidence": tx.text(vote.evidence)}
         data["reason"] = tx.text(reason) if reason else None
         tx.log(decision.body, "slack:ballot:recorded", {**facts, **data}, decision=decision.id)
-    about = f"{decision.id}:{vote.ballot}"
-    notify(tx, "recorded-receipt", decision, vote.person, about, data={**facts, "choice": choice.value})
+    if batch is None:
+        about = f"{decision.id}:{vote.ballot}"
+        notify(tx, "recorded-receipt", decision, vote.person, about, data={**facts, "choice": choice.value})
+    elif vote.can_be_disputed_by(vote.person):
+        queue_receipts(tx, batch, [vote.person])
 
 
 def _store_and_announce(

@@ -22,6 +22,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.messages import refresh_card, refresh_notification
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.common.write_ups import Batch, find_held_batch
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.record.owing_votes import list_outstanding_votes, list_uncast_proxies
@@ -205,7 +206,8 @@ def store_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusa
     if not isinstance(hands, CheckedHands):
         return hands
     decision = hands.decision
-    votes = [_store_vote(tx, decision, voter, choice) for voter, choice in hands.votes.items()]
+    batch = find_held_batch(tx, decision)
+    votes = [_store_vote(tx, decision, voter, choice, batch) for voter, choice in hands.votes.items()]
     data = {"ballots": votes, "not_voting": list(hands.not_voting)}
     tx.log(decision.body, "slack:hands:recorded", data, decision=decision.id)
     refresh_card(tx, decision)
@@ -375,7 +377,7 @@ def _build_vote(
     )
 
 
-def _store_vote(tx: Transaction, decision: Decision, voter: Voter, choice: Choice) -> str:
+def _store_vote(tx: Transaction, decision: Decision, voter: Voter, choice: Choice, batch: Batch | None) -> str:
     """Store one vote, retire the request for it, and return its reference."""
     vote = _build_vote(decision, voter, choice, tx.new_ballot_ref(), tx.now())
     if isinstance(vote, ProxyVote):
@@ -398,6 +400,6 @@ def _store_vote(tx: Transaction, decision: Decision, voter: Voter, choice: Choic
         at=vote.cast_at,
         proxy=voter.proxy or None,
     )
-    store_recorded_vote(tx, decision, recorded, choice, voter.capacity)
+    store_recorded_vote(tx, decision, recorded, choice, voter.capacity, batch=batch)
     tx.redraw(decision=decision.id, to=voter.person)
     return vote.id

@@ -450,6 +450,9 @@ closing-more = Ychwanegiadau at y cofnod ariannol
     .hint = Bydd y rhain yn y cofnodion.
 meeting-closed-done = Mae’r cyfarfod wedi cau. Gwiriwch y cofnodion drafft, yna anfonwch nhw at yr aelodau.
 headline-summary = Crynodeb o’r cyfarfod
+write-up-so-far = Canlyniadau a gofnodwyd hyd yma
+write-up-vote = Eich pleidlais: { $choice }
+write-up-vote-for = Eich pleidlais ar ran { $member }: { $choice }
 
 ## Minutes
 

@@ -451,6 +451,9 @@ closing-more = Additions to the log
     .hint = These go in the minutes.
 meeting-closed-done = Meeting closed. Check the draft minutes, then send them to the members.
 headline-summary = Meeting summary
+write-up-so-far = Results recorded so far
+write-up-vote = Your vote: { $choice }
+write-up-vote-for = Your vote on behalf of { $member }: { $choice }
 
 ## Minutes
 

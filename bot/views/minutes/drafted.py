@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.services.common.visibility import Shown
+from bot.services.common.write_ups import was_entered_late
 from bot.text import Words, linked, own
 from bot.views.components.blocks import (
     BLOCKS_IN_MODAL,
@@ -35,6 +36,8 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
 
 WHERE = 1_000
+MAX_NAMED = 60
+"""The most motions whose titles fit in a summary."""
 Data = Mapping[str, object]
 
 
@@ -129,8 +132,15 @@ def approved(brief: MeetingBrief, _data: Data, words: Words) -> Message:
 
 def over(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Give the channel a summary of the meeting, with the note of decisions to download."""
-    headline, summary = words.say("headline-summary"), in_short(brief, words, is_abridged=True)
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
     row = actions("minutes", file_button("note", brief.meeting.id, words), show)
+    return render_summary(brief, words, words.say("headline-summary"), row)
+
+
+def render_summary(brief: MeetingBrief, words: Words, headline: str, *rows: Block) -> Message:
+    """Summarise a meeting. A write-up names every motion if they fit, because they have no cards in the channel."""
+    motions = [put.decision for item in brief.items for put in item.put]
+    is_in_full = len(motions) <= MAX_NAMED and any(was_entered_late(brief.meeting, motion) for motion in motions)
+    summary = in_short(brief, words, is_abridged=not is_in_full)
     text = [words.say("colon", label=headline, said=heading(brief, words)), *lines_of(summary)]
-    return Message(top_text(text), [*render_message(brief, words, headline).blocks, block_of(summary), row])
+    return Message(top_text(text), [*render_message(brief, words, headline).blocks, block_of(summary), *rows])

@@ -47,17 +47,13 @@ async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_
     await secretary.submit(text=MOTION)
     assert secretary.options("how") == ["Agreed by consensus", "Show of hands"]
     await secretary.submit(how="hands")
-    card = await workspace.said("Votes from the meeting are being recorded:")
-    assert "Vote now" not in shown(card)
-    assert "vote.for" not in str(card)
-    assert "Open to members present" not in shown(card)
     panel = await workspace.said("being recorded for")
     assert "A vote is open" not in shown(panel)
     assert "meeting.here" not in str(panel)
+    assert "vote.for" not in str(panel)
     await secretary.choose("most", "For")
     await secretary.choose("against", ["gp", "dental"])
     await secretary.submit()
-    assert "vote.change" not in str(await workspace.told(GP, "show of hands"))
     chair = await open_from_notice(workspace, LEAD)
     assert chair.submit_label == "Close vote"
     assert "Carried" in await chair.submit()
@@ -65,6 +61,9 @@ async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_
     minutes = await chair.submit(confirmed="yes")
     assert "Meeting closed." in minutes
     assert "RESOLVED (11 for, 1 against): to ratify" in minutes
+    receipt = await workspace.told(GP, "Your vote: Against")
+    assert "vote.change" not in str(receipt)
+    assert "Winter pressures" in shown(await workspace.said("Meeting summary"))
     assert f"RESOLVED (10 for, 2 against): {MOTION}" in minutes
 
 
@@ -89,7 +88,7 @@ async def wait_for_buttons_to_go(workspace, user):
 
 
 def find_objection(workspace, user):
-    return next(message for message in workspace.slack.dms(user) if "You said the vote" in shown(message))
+    return next(message for message in workspace.slack.dms(user) if "That vote no longer" in shown(message))
 
 
 async def test_a_member_whose_hand_was_recorded_wrongly_does_not_lose_their_vote(workspace):
@@ -100,8 +99,9 @@ async def test_a_member_whose_hand_was_recorded_wrongly_does_not_lose_their_vote
     await secretary.put(MOTION, "hands")
     await secretary.choose("most", "For")
     await secretary.submit()
+    await workspace.advance(timedelta(hours=2))  # The write-up is left unfinished, so its receipts are sent.
     for user in (GP, "U0PHARMACY"):
-        await workspace.answer(user, f"The vote was taken {meeting}", "vote.object")
+        await workspace.answer(user, f"recorded you {meeting}", "vote.object")
         await workspace.fill_in(user)
         await workspace.told(user, f"Choose how you voted {meeting}")
     await workspace.answer(GP, "Choose how you voted", "vote.against")

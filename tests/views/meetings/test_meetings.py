@@ -9,6 +9,7 @@ import pytest
 from bot.rules.facts.findings import Finding
 from bot.services.minutes.actions import ActionLine
 from bot.services.read_models.items import ItemBrief
+from bot.services.read_models.meeting import OwnEntry
 from bot.services.read_models.meetings import NamedMeeting
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.views.console.forms import render_agenda
@@ -73,6 +74,10 @@ def messages(own):
             drawn = draw(made, DATA, SAY)
             if drawn is not None:
                 yield f"{kind} ({state})", drawn
+    written_up = brief(own)
+    entry = OwnEntry(decision=written_up.items[2].put[0].decision.id, by="U0LEAD", how="voted", choice="for")
+    entries = (entry, dataclasses.replace(entry, for_seat="gp", objection="vote"))
+    yield "write-up-receipt", AT_MEETINGS["write-up-receipt"](brief(own, own_entries=entries), DATA, SAY)
     line = ActionLine(action=action(own), body=b.body(name=own), late=True, mine=True)
     yield "actions", points.action_list((line,) * 30, SAY)
     yield "no actions", points.action_list((), SAY)
