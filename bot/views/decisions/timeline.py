@@ -16,8 +16,12 @@ if TYPE_CHECKING:
 
 MAX_NOTE = 1000
 _STEP_KEYS = {
-    kind: f"event-{kind}"
-    for kind in ("casting", "casting-declined", "confirmed", "casting-recorded", "entry-confirmed", "entry-refused")
+    "casting": "event-casting",
+    "casting-declined": "event-casting-declined",
+    "casting-recorded": "event-casting-recorded",
+    "confirmed": "event-confirmed",
+    "entry-confirmed": "event-entry-confirmed",
+    "entry-refused": "event-entry-refused",
 }
 
 
