@@ -32,6 +32,7 @@ from bot.services.console.note_drafts import KeepDraft, SaveDrafts, has_drafts, 
 from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
+from bot.services.meetings.mistaken_hands import ClearHands, clear_hands
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting_to_run import find_meetings_to_run
@@ -291,6 +292,11 @@ async def change_stage(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def enter_count_again(desk: HandlerContext, tap: Interaction) -> Answer:
+    await redraw_console(desk, tap, await desk.run(clear_hands, ClearHands(act=tap.act_on_page, decision=tap.value)))
+    return None
+
+
 async def go_to_item(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(take_item, TakeItem(act=tap.act, item=tap.entered("go_to"), reopen=True))
     return await respond_to_meeting_form(desk, tap, result, "item-taken-done")
@@ -303,6 +309,7 @@ ACTIONS = {
     show_of_hands.CHANGED: redraw,
     "console.everyone": tick_everyone,
     "console.others": ask_about_others,
+    "console.recount": enter_count_again,
     "console.supporters": ask_about_supporters,
     **dict.fromkeys(_STAGE_BY_ACTION, change_stage),
     "console.agenda": make_meeting_handler(forms.render_agenda, "item"),

@@ -11,8 +11,10 @@ from bot.services.agenda.declarations import seat_at
 from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, clean_text, parse_amount
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
+from bot.services.common.write_ups import is_written_up
 from bot.services.console.steps import Stage, find_step
 from bot.services.decisions.casting_vote import Confirmed, ConfirmResult, confirm_result
+from bot.services.meetings.closing_checks import check_may_close
 from bot.services.meetings.running import ItemSettled, SettleItem, settle_item
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
@@ -143,13 +145,19 @@ def put_with_all_in_favour(tx: Transaction, command: PutDecision) -> DecisionPut
 
 
 def record_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusal | FieldErrors:
-    """Record a show of hands. If that leaves the vote open, ask the person in the chair to close it."""
+    """Record a show of hands. If that leaves the vote open, ask the person in the chair to close it.
+
+    They are not asked during a write-up, in which the secretary checks the count and then closes the vote.
+    """
     result, tabled = record_show_of_hands(tx, command), tx.tabled(command.decision)
     if not isinstance(result, HandsRecorded) or tabled is None:
         return result
     tx.update_item(tabled.item, progress="")
-    meeting = load_meeting(tx, tabled.meeting)
-    if not result.result and meeting is not None and (chair := meeting.presider) and chair != command.act.person:
+    meeting, motion = load_meeting(tx, tabled.meeting), tx.decision(command.decision)
+    if result.result or meeting is None or motion is None:
+        return result
+    closes_alone = is_written_up(tx, motion) and check_may_close(tx, meeting, motion, command.act.person) is None
+    if (chair := meeting.presider) and chair != command.act.person and not closes_alone:
         tell_at(tx, "close-request", meeting, chair, command.decision, motion=command.decision, by=command.act.person)
     return result
 

@@ -12,6 +12,7 @@ from bot.services.console.starting import Expected, list_expected
 from bot.services.console.steps import MeetingStep, Stage, find_step
 from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
+from bot.services.meetings.mistaken_hands import count_hands
 from bot.services.meetings.quorum import out_of_reach
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.recorded_casting import find_voter_to_record
@@ -30,6 +31,9 @@ from bot.services.votes.show_of_hands import HandsQuery, ShowOfHands, find_show_
 from storage.facts import StandingItem
 
 if TYPE_CHECKING:
+    from collections import Counter
+
+    from bot.rules.facts.record import Choice
     from bot.services.people.meeting_facts import MeetingFacts, MeetingQuery
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.read_models.items import ItemBrief
@@ -72,6 +76,8 @@ class Console:
     can_hand_over: bool = True
     can_fill_vacancy: bool = False
     can_close_vote: bool = False
+    counted: Counter[Choice] | None = None
+    """The show of hands that was recorded on the open motion, if the reader can enter it again."""
     records_casting: bool = False
     """The casting vote is someone else's, and the reader can record it."""
     welcome_draft: str = ""
@@ -140,6 +146,7 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
         return replace(
             console,
             outstanding=outstanding,
+            counted=count_hands(tx, meeting, vote),
             can_close_vote=check_may_close(tx, meeting, vote, reader) is None,
             not_awaited=frozenset(
                 seat for seat in outstanding if console.has_dispersed and not _can_vote(tx, meeting, vote, seat)

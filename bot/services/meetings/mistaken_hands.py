@@ -1,20 +1,43 @@
-"""Set aside the hands that were recorded for someone who was never at the meeting."""
+"""Set aside hands that were recorded by mistake: for someone who was never there, or on the wrong side."""
 
 from __future__ import annotations
 
+from collections import Counter
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import notify, refresh_deputy_vote
+from bot.rules.decision.franchise import build_roll
+from bot.services.common.messages import notify, refresh_card, refresh_deputy_vote
+from bot.services.common.refusals import refuse_unknown
+from bot.services.common.write_ups import find_held_batch
 from bot.services.decisions.objections import void_recorded_vote
-from bot.services.people.at_meeting import open_at
-from storage.facts import DecisionState
+from bot.services.people.at_meeting import load_meeting, open_at, unfit_at
+from bot.services.record.rules_input import build_record, load_facts
+from bot.services.votes.show_of_hands import check_recorder
+from storage.facts import Act, DecisionState
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from bot.rules.facts.findings import Refusal
+    from bot.rules.facts.record import Choice
+    from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Decision, RecordedVote
     from storage.transaction import Transaction
 
-NEVER_THERE = "absent"
-"""The reason that is stored with a hand that was set aside."""
+NEVER_THERE, MISCOUNTED = "absent", "miscounted"
+"""The reasons that are stored with a hand that was set aside."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClearHands:
+    act: Act
+    decision: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HandsCleared:
+    decision: str
 
 
 def set_aside_hands(tx: Transaction, meeting: str, person: str) -> None:
@@ -24,15 +47,54 @@ def set_aside_hands(tx: Transaction, meeting: str, person: str) -> None:
         if decision is None or decision.state is not DecisionState.OPEN:
             continue
         for vote in _list_hands(tx, decision, person):
-            ballot = tx.live_ballot(decision.id, vote.seat)
-            if not void_recorded_vote(tx, decision, vote, NEVER_THERE):
-                continue
-            data = {"ballot": vote.ballot, "why": NEVER_THERE}
-            tx.log(decision.body, "slack:hands:set-aside", {**data, "of_seat": vote.seat}, decision=decision.id)
-            notify(tx, "ballot-void", decision, person, f"{decision.id}:{vote.ballot}", data=data)
-            tx.redraw(key=f"recorded-receipt:{decision.id}:{vote.ballot}:{person}")
-            if ballot is not None:
-                refresh_deputy_vote(tx, ballot)
+            _set_aside(tx, decision, vote, NEVER_THERE, is_told=True)
+
+
+def _set_aside(tx: Transaction, decision: Decision, vote: RecordedVote, why: str, *, is_told: bool) -> None:
+    ballot = tx.live_ballot(decision.id, vote.seat)
+    if not void_recorded_vote(tx, decision, vote, why):
+        return
+    data = {"ballot": vote.ballot, "why": why}
+    tx.log(decision.body, "slack:hands:set-aside", {**data, "of_seat": vote.seat}, decision=decision.id)
+    if is_told:
+        notify(tx, "ballot-void", decision, vote.person, f"{decision.id}:{vote.ballot}", data=data)
+    tx.redraw(key=f"recorded-receipt:{decision.id}:{vote.ballot}:{vote.person}")
+    if ballot is not None:
+        refresh_deputy_vote(tx, ballot)
+
+
+def count_hands(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Counter[Choice] | None:
+    """Return the count of an open vote that the actor can enter again, or None.
+
+    Every vote must be a recorded hand, so that no hidden vote is revealed and no one's own vote is changed.
+    """
+    facts = load_facts(tx, decision)
+    hands = {vote.ballot for vote in tx.recorded_votes(decision.id) if vote.by_show_of_hands}
+    if decision.state is not DecisionState.OPEN or not facts.live_votes or not facts.live_votes.keys() <= hands:
+        return None
+    if unfit_at(tx, "show-of-hands", meeting, tx.act.person) or check_recorder(tx, meeting, decision):
+        return None
+    terms = tx.terms_on(decision)
+    seats = {vote.seat for vote in tx.recorded_votes(decision.id) if vote.ballot in facts.live_votes}
+    voters = seats | {terms.seat(seat).organisation for seat in seats}  # An instructed proxy stays hidden.
+    return Counter(choice for voter, choice in build_roll(terms, build_record(facts)).votes.items() if voter in voters)
+
+
+def clear_hands(tx: Transaction, command: ClearHands) -> HandsCleared | Refusal:
+    """Set aside a show of hands whose vote is still open, so that it can be entered again."""
+    tabled = tx.tabled(command.decision)
+    meeting = load_meeting(tx, tabled.meeting) if tabled else None
+    decision = tx.lock_decision(command.decision, exclusive=True)
+    if tabled is None or meeting is None or decision is None:
+        return refuse_unknown("no-such-decision")
+    if count_hands(tx, meeting, decision) is None:
+        return refuse_unknown("step-changed")
+    has_receipts = find_held_batch(tx, decision) is None
+    for vote in tx.recorded_votes(decision.id):
+        _set_aside(tx, decision, vote, MISCOUNTED, is_told=has_receipts and vote.can_be_disputed_by(vote.person))
+    tx.update_item(tabled.item, progress="hands")
+    refresh_card(tx, decision)
+    return HandsCleared(decision=decision.id)
 
 
 def has_voted_personally(tx: Transaction, decision: Decision, person: str) -> bool:

@@ -240,7 +240,7 @@ def check_hands(tx: Transaction, command: RecordHands) -> CheckedHands | Refusal
 def _build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> ShowOfHands | Finding:
     terms = tx.terms_on(decision)
     finding = unfit_at(tx, "show-of-hands", meeting, tx.act.person) or check_timing("ballot", decision, tx.now())
-    if (finding := finding or _check_terms(terms) or _check_recorder(tx, meeting, decision)) is not None:
+    if (finding := finding or _check_terms(terms) or check_recorder(tx, meeting, decision)) is not None:
         return finding
     facts = load_facts(tx, decision)
     hands = _group_voters(terms, facts, _keep_countable(terms, facts, tuple(_list_voters(tx, terms, facts))))
@@ -272,7 +272,8 @@ def _check_terms(terms: Terms) -> Finding | None:
     return None
 
 
-def _check_recorder(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Finding | None:
+def check_recorder(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Finding | None:
+    """Return a finding if the actor is ruled out of a motion, and so can't record its votes."""
     tabled = tx.tabled(decision.id)
     roll = take_roll(tx, meeting, tx.item(tabled.item) if tabled else None)
     if tx.act.person in list_ruled_out(tx, decision.matter) | roll.ruled_out_people:

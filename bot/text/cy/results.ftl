@@ -581,6 +581,7 @@ void-objected = Dywedoch fod y cofnod ohoni’n anghywir.
 void-recused = Cafodd ei diystyru gan ddyfarniad ar fuddiant.
 void-attends = Mae’r aelod yn dweud eich bod yno i wrando, nid i bleidleisio.
 void-absent = Cafodd ei chofnodi drwy godi dwylo, ond rydych bellach wedi’ch cofnodi’n absennol. Os oeddech yno, rhowch wybod i’r ysgrifennydd.
+void-miscounted = Mae’r bleidlais codi dwylo yn cael ei hailgofnodi. Cewch wybod sut y cawsoch eich cofnodi.
 void-kept = Mae’n aros ar gofnod.
 alternate-ended = Nid ydych yn dirprwyo ar ran { $seat } mwyach.
 alternate-unasked = Nid oes angen i chi ddirprwyo ar ran { $seat } mwyach.

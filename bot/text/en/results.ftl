@@ -609,6 +609,7 @@ void-objected = You said it was recorded incorrectly.
 void-recused = It was set aside by a ruling on an interest.
 void-attends = The member says you were sent to listen, not to vote.
 void-absent = It was recorded in a show of hands, but you’re now recorded as absent. If you were there, tell the secretary.
+void-miscounted = The show of hands is being entered again. You’ll be told how you’re recorded.
 void-kept = It stays on record.
 alternate-ended = You’re no longer deputising for { $seat }.
 alternate-unasked = You no longer need to deputise for { $seat }.

@@ -149,6 +149,7 @@ def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     unrecorded = [seat for seat in console.outstanding if seat in console.not_awaited]
     lead = section(
         strong(turnout),
+        _describe_count(console.counted, words) if console.counted else "",
         _name_voters(console, "console-waiting-for", awaited, words),
         _name_voters(console, "console-no-vote", unrecorded, words),
     )
@@ -177,7 +178,14 @@ def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     if console.outstanding and not console.is_waiting:
         details.append(words.say("console-close-anyway.hint"))
     buttons, menu = ([], [refresh, *menu]) if can_vote else ([refresh], menu)
+    if console.counted is not None:
+        buttons.append(button("console.recount", words.say("console-recount"), motion.decision.id))
     return Middle(blocks=blocks, submit=submit, buttons=buttons, menu=menu, details=details)
+
+
+def _describe_count(count: Mapping[Choice, int], words: Words) -> str:
+    figures = {choice.value: count.get(choice, 0) for choice in Choice}
+    return words.say("console-counted", figures=words.say("figures-votes", **figures))
 
 
 def _name_voters(console: Console, key: str, seats: list[str], words: Words) -> str:

@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
+from tests.stories.meetings.test_late_show_of_hands import start_late
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.usefixtures("swift")]
 LEAD, DEPUTY, GP, SECRETARY = "Carys Llewellyn", "Bethan Rowlands", "Dr Rhodri Pugh", "Mair Hopkin"
@@ -277,3 +278,18 @@ async def test_every_act_around_a_meeting_is_done_on_the_page(demo, visit):
     ahead = (await demo.move(seconds=1))["moments"]
     await demo.move(moment=next(one["id"] for one in ahead if one["label"] == "To the next meeting (cluster)"))
     await play(window, AT_THE_NEXT)
+
+
+async def test_the_secretary_enters_a_late_count_again(demo, visit):
+    demo.now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
+    screen = await start_late(demo, timedelta(days=2))
+    await screen.go_to("Winter pressures")
+    await screen.put("That we hold flu clinics.", "hands")
+    await screen.choose("most", "Against")
+    await screen.submit()
+    await demo.slack.close("U0SECRETARY")
+    steps = (
+        Step(who="Mair Hopkin", types="/quorate run", shows=("Recorded: 0 for, 12 against",), keeps=True),
+        Step(who="Mair Hopkin", at=OPEN, taps="console.recount", shows=("Most voted",), keeps=True),
+    )
+    await play(await visit(), steps)

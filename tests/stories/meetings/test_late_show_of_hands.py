@@ -123,3 +123,15 @@ async def test_a_show_of_hands_that_is_never_entered_can_still_be_closed(workspa
     assert "vote.for" not in str(chair.view)
     assert chair.submit_label.startswith("Close vote")
     assert "Not carried" in await chair.submit()
+
+
+async def test_the_secretary_sees_the_figures_and_can_enter_them_again(workspace):
+    secretary = await start_late(workspace, timedelta(days=2))
+    await secretary.go_to("Winter pressures")
+    await secretary.put(MOTION, "hands")
+    await secretary.choose("most", "Against")
+    assert "Recorded: 0 for, 12 against" in await secretary.submit()
+    await secretary.press("console.recount")
+    await secretary.choose("most", "For")
+    assert "Recorded: 12 for, 0 against" in await secretary.submit()
+    assert "Carried" in await secretary.submit()
