@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
@@ -22,8 +22,9 @@ from bot.services.agenda.agreement import (
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.declarations import ask_to_declare
 from bot.services.agenda.invitations import retell_invited
-from bot.services.agenda.items import is_late, set_title
+from bot.services.agenda.items import is_late, is_other_business, set_title
 from bot.services.agenda.order import place_item
+from bot.services.agenda.other_business import can_raise, find_waiting_item, take_raised_item
 from bot.services.agenda.typed_items import add_linked_item, find_item_links
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
@@ -46,7 +47,7 @@ from bot.services.people.at_meeting import (
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.ruling_requests import redraw_item_requests
-from bot.services.record.matter_links import NewBusiness
+from bot.services.record.matter_links import Links, NewBusiness
 from storage.facts import Act, Agreement, Consent, ItemKind, ItemState, SittingState
 from storage.queries.inbox import service_result
 
@@ -116,50 +117,67 @@ class LeftOut:
 
 
 def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldErrors:
-    """Add an agenda item. If it is late, or the agenda is already agreed, it needs the agenda setters' agreement."""
+    """Add an agenda item. If it is late, or the agenda is already agreed, it needs the agenda setters' agreement.
+
+    Under "Any other business", someone who runs the meeting records that agreement, and the item is taken at once.
+    """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "agenda-item", meeting, command.act.person)
     if finding is not None:
         return refuse_at(tx, "agenda-item", finding, meeting)
-    title, words = clean_text(command.title), clean_text(command.words, lines=True)
-    papers = clean_text(links_typed(command.papers), lines=True)
-    confidential = clean_text(command.confidential, lines=True)
+    command = replace(
+        command,
+        title=clean_text(command.title),
+        words=clean_text(command.words, lines=True),
+        papers=clean_text(links_typed(command.papers), lines=True),
+        confidential=clean_text(command.confidential, lines=True),
+    )
     errors = {
-        "title": check_words(title, name="title", limit=TITLE_LIMIT),
-        "words": check_words(words, name="text", limit=WORDS_LIMIT, required=False),
-        "papers": check_words(papers, name="note", limit=PAPERS_LIMIT, required=False),
-        "confidential": check_words(confidential, name="reason", limit=REASON_LIMIT, required=False),
+        "title": check_words(command.title, name="title", limit=TITLE_LIMIT),
+        "words": check_words(command.words, name="text", limit=WORDS_LIMIT, required=False),
+        "papers": check_words(command.papers, name="note", limit=PAPERS_LIMIT, required=False),
+        "confidential": check_words(command.confidential, name="reason", limit=REASON_LIMIT, required=False),
     }
     if (error := wrong_fields(errors)) is not None:
         return error
+    is_raised = can_raise(tx, meeting, command.act.person)
+    # With anything more than a title, taking the waiting item would lose what was typed.
+    is_title_only = not (command.words or command.papers or command.confidential)
+    item = find_waiting_item(tx, meeting, command.title) if is_raised and is_title_only else None
+    if item is None:
+        links = _find_links(tx, meeting, command)
+        if links.questions is not None:
+            return links.questions
+        meeting = prepared(tx, meeting, tx.now())
+        item = _enter_item(tx, meeting, command, links, late=is_raised or is_late(meeting, tx.now()))
+    if is_raised:
+        meeting = take_raised_item(tx, meeting, item)
+    update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
+    if needs_agreement := item.late and not is_raised:
+        ask_setters(tx, meeting, item.id)
+    if meeting.sitting.state is SittingState.SITTING:
+        refresh_panel(tx, meeting)
+    return ItemAdded(item=item.id, meeting=meeting.meeting.id, title=command.title, late=needs_agreement)
+
+
+def _find_links(tx: Transaction, meeting: MeetingFacts, command: AddItem) -> Links:
     new = NewBusiness(
         body=meeting.body.id,
         person=command.act.person,
-        wording=Wording(title, words),
+        wording=Wording(command.title, command.words),
         answers=command.same_matter,
         can_ask=command.can_ask,
     )
-    links = find_item_links(tx, new)
-    if links.questions is not None:
-        return links.questions
+    return find_item_links(tx, new)
 
-    now = tx.now()
-    meeting = prepared(tx, meeting, now)
-    late = is_late(meeting, now)
-    reason = confidential or None
-    item = add_linked_item(
-        tx, meeting, now, links, title=title, words=words, papers=papers, late=late, confidential=reason
-    )
-    tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(title)})
-    update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
-    if late:
-        ask_setters(tx, meeting, item.id)
 
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)
-    return ItemAdded(item=item.id, meeting=meeting.meeting.id, title=title, late=late)
+def _enter_item(tx: Transaction, meeting: MeetingFacts, command: AddItem, links: Links, *, late: bool) -> AgendaItem:
+    typed = {"title": command.title, "words": command.words, "papers": command.papers}
+    item = add_linked_item(tx, meeting, tx.now(), links, late=late, confidential=command.confidential or None, **typed)
+    tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(item.title)})
+    return item
 
 
 def agreed_seats(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
@@ -224,6 +242,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
 
 
 def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> None:
+    raised = {item.id for item in tx.items(meeting.meeting.id) if is_other_business(item)}
     for item in proposed(tx, meeting):
         tx.update_item(item.id, state=ItemState.ACCEPTED)
         place_item(tx, item)
@@ -232,7 +251,7 @@ def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> N
             set_title(tx, item, item.proposed_title)
     update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
     for item in tx.items(meeting.meeting.id):
-        if item.notified_at is None and item.state is ItemState.ACCEPTED:
+        if item.notified_at is None and item.state is ItemState.ACCEPTED and item.id not in raised:
             tx.update_item(item.id, notified_at=now)
     redraw_questions(tx, meeting)
     redraw_agenda(tx, meeting)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
+from bot.services.agenda.items import is_other_business
 from bot.services.people.at_meeting import change, redraw_agenda, redraw_papers_offer, retell_at, tell_at
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Consent, ItemKind, ItemState
@@ -91,9 +92,10 @@ def get_change_time(item: AgendaItem) -> datetime:
 def find_last_change(tx: Transaction, meeting: MeetingFacts) -> datetime | None:
     """Return when the agenda last changed in a way that needs agreement.
 
-    A late item that was left off again leaves an agreed agenda as it was.
+    A late item that was left off again leaves an agreed agenda as it was, and so does other business.
     """
     items = [item for item in tx.items(meeting.meeting.id) if item.kind is ItemKind.MATTER or item.renamed_at]
+    items = [item for item in items if not is_other_business(item)]
     if meeting.sitting.agenda_agreed_at is not None:
         items = [item for item in items if not (item.late and item.left_off_by and item.notified_at is None)]
     return max(map(get_change_time, items), default=None)

@@ -9,7 +9,7 @@ from bot.rules.calendar.duties import from_meeting
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.parsing.lists import lines_typed
 from bot.services.agenda.item_interests import apply_to_item
-from bot.services.agenda.order import place_item
+from bot.services.agenda.order import is_listed, place_item
 from bot.services.agenda.paper_dates import date_links
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Phase
@@ -20,7 +20,7 @@ from bot.services.people.ruling_requests import forward_requests, redraw_item_re
 from storage.facts import AgendaItem, ItemKind, ItemState
 
 if TYPE_CHECKING:
-    from datetime import datetime
+    from datetime import date, datetime
 
     from bot.rules.terms.parts import Terms
     from storage.facts import Meeting, Sitting
@@ -42,18 +42,21 @@ def is_late(house: MeetingFacts, now: datetime) -> bool:
     """
     if house.sitting.agenda_agreed_at is not None or names_matters(house):
         return True
-    zone = ZoneInfo(house.terms.time_zone)
-    due = [
-        duty.on
-        for duty in from_meeting(
-            house.terms,
-            house.meeting.held_at.astimezone(zone).date(),
-            days_off(house.terms, house.meeting.held_at),
-            kind=house.meeting.kind,
-        )
-        if duty.name == "agenda-items"
-    ]
-    return bool(due) and now.astimezone(zone).date() > due[0]
+    due = find_item_deadline(house)
+    return due is not None and now.astimezone(ZoneInfo(house.terms.time_zone)).date() > due
+
+
+def find_item_deadline(meeting: MeetingFacts) -> date | None:
+    """Return the last day for submitting items to a meeting, or None if the terms set none."""
+    terms, held_at = meeting.terms, meeting.meeting.held_at
+    day = held_at.astimezone(ZoneInfo(terms.time_zone)).date()
+    duties = from_meeting(terms, day, days_off(terms, held_at), kind=meeting.meeting.kind)
+    return next((duty.on for duty in duties if duty.name == "agenda-items"), None)
+
+
+def is_other_business(item: AgendaItem) -> bool:
+    """Return whether an item was raised under "Any other business": it is late, and accepted without being sent out."""
+    return item.late and is_listed(item) and item.notified_at is None
 
 
 def lies_ahead(item: AgendaItem) -> bool:

@@ -91,7 +91,7 @@ console-ratify-refused = Heb ei gadarnhau
 console-ratify-proxy = Dewiswch Cynnal pleidlais, am fod procsi yn erbyn.
 console-not-quorate = Nid oes cworwm ar gyfer yr eitem hon.
 console-address-unconfirmed = Nid yw { $who } yn cyfrif nes bod swyddog yn cadarnhau’r cyfeiriad e-bost.
-console-add-to-decide = I benderfynu rhywbeth, ychwanegwch ef fel eitem.
+console-add-to-decide = I benderfynu rhywbeth, ychwanegwch ef fel eitem. Mae hynny’n cofnodi bod y person yn y gadair wedi’i ganiatáu.
 console-moves-on = Bydd yr eitem hon yn symud i’r cyfarfod nesaf.
 
 ## Motions

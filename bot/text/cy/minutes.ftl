@@ -133,6 +133,10 @@ minute-no-declaration = Ni chafwyd datganiad gan y rhain: { $names }.
 
 minute-welcome = Cofnodwyd presenoldeb ac ymddiheuriadau fel uchod.
 minute-no-other-business = Ni chofnodwyd unrhyw fater arall.
+minute-other-business = { $count ->
+    [one] Codwyd eitem { $numbers } o dan unrhyw fater arall.
+   *[other] Codwyd eitemau { $numbers } o dan unrhyw fater arall.
+}
 minute-took-the-chair = Roedd { $who } yn y gadair ar gyfer yr eitem hon.
 minute-attended-for-item = Yn bresennol ar gyfer yr eitem hon: { $names }.
 minute-views = Anfonodd { $who } y sylwadau hyn ar yr eitem hon:

@@ -91,7 +91,7 @@ console-ratify-refused = Not ratified
 console-ratify-proxy = Choose Take a vote, because a proxy is against.
 console-not-quorate = Not quorate for this item.
 console-address-unconfirmed = { $who } does not count until an officer confirms their email address.
-console-add-to-decide = To decide something, add it as an item.
+console-add-to-decide = To decide something, add it as an item. That records that the person in the chair allowed it.
 console-moves-on = This item will move to the next meeting.
 
 ## Motions

@@ -138,6 +138,10 @@ minute-no-declaration = No declaration was received from { $names }.
 
 minute-welcome = Attendance and apologies were recorded as above.
 minute-no-other-business = No other business was recorded.
+minute-other-business = { $count ->
+    [one] Item { $numbers } was raised as other business.
+   *[other] Items { $numbers } were raised as other business.
+}
 minute-took-the-chair = { CAP($who) } took the chair for this item.
 minute-attended-for-item = { CAP($names) } attended for this item.
 minute-views = { CAP($who) } sent these views on this item:

@@ -188,11 +188,12 @@ def render_noting(console: Console, _entered: Entered, words: Words) -> Middle:
     blocks = [section(*lines)] if any(lines) else []
     blocks += _render_open_actions(console, words)
     if item.item.standing == StandingItem.OTHER_BUSINESS:
+        add = button("agenda.add", words.say("submit-item"), brief.meeting.id)
+        hint = words.say("console-add-to-decide")
         late = waiting(brief, words)
-        buttons = [] if late else [button("agenda.add", words.say("submit-item"), brief.meeting.id)]
-        return Middle(
-            blocks=late, submit="console-next-item", buttons=buttons, details=[words.say("console-add-to-decide")]
-        )
+        is_crowded = any(block.get("block_id") == "late" for block in late)
+        buttons, menu = ([], [add]) if is_crowded else ([add], [])
+        return Middle(blocks=late, submit="console-next-item", buttons=buttons, menu=menu, details=[hint])
     details = presence(brief, words, seats=False) if item.item.standing == StandingItem.WELCOME else []
     return Middle(blocks=blocks, submit="console-next-item", buttons=buttons, details=details)
 

@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Para
+from bot.services.agenda.items import is_other_business
 from bot.text import body_words, own
 from bot.views.decisions.funding import list_balances
 from bot.views.meetings.items import item_title
@@ -25,7 +26,7 @@ from bot.views.papers.minute_names import find_occupant, name_person
 from bot.views.papers.minute_order import sort_as_taken
 from bot.views.papers.minute_results import list_results
 from bot.views.papers.runs import runs, typed
-from storage.facts import ItemKind, ItemState, MinutesState, SittingState
+from storage.facts import ItemKind, ItemState, MinutesState, SittingState, StandingItem
 
 if TYPE_CHECKING:
     from bot.papers.paper import Paper, Part
@@ -173,11 +174,19 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
     parts += [Para(runs=typed(item.item.note, words))] if item.item.note else []
     parts += [*_list_views(item.item.id, brief, words), *list_results(item, brief, words)]
     parts += list_action_lines(item.item.id, brief, words)
+    if item.item.standing == StandingItem.OTHER_BUSINESS:
+        parts += _make_paragraphs(_refer_to_other_business(brief, words), words)
     if len(parts) == 1 and item.item.standing and brief.sitting.state is SittingState.CLOSED:
         parts.append(
             _make_sentence("minute-welcome" if item.item.standing == "welcome" else "minute-no-other-business", words)
         )
     return parts
+
+
+def _refer_to_other_business(brief: MeetingBrief, words: Words) -> list[str]:
+    """Point to the items that were raised as other business, since each is minuted under its own number."""
+    numbers = [str(number) for number, entry in brief.agenda if is_other_business(entry.item)]
+    return [words.say("minute-other-business", numbers=words.listing(numbers), count=len(numbers))] if numbers else []
 
 
 def _describe_people(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
