@@ -29,7 +29,7 @@ from bot.services.people import meeting_facts
 from bot.services.read_models import meeting as meetings
 from bot.services.votes.show_of_hands import CONSENSUS_FIELD
 from bot.views.components import pages
-from bot.views.components.fields import asked_how
+from bot.views.components.fields import render_undeclared
 from bot.views.meetings.consensus_question import add_to_ratification_form, read_reply
 from bot.views.votes import decision_forms, outcome_form
 from storage.facts import SittingState
@@ -150,7 +150,7 @@ async def _render_outcome_form(
     if isinstance(pending, Finding):
         return await render_refusal_page(desk, tap, pending)
     meeting = await read_meeting_brief(desk, tap, pending.meeting.id) if pending.was_run else None
-    return outcome_form.render_form(pending, words, entered, asked_how(meeting, words) if meeting else ())
+    return outcome_form.render_form(pending, words, entered, render_undeclared(meeting, words) if meeting else ())
 
 
 def _read_outcome(tap: Interaction, decision: str, fields: Sequence[str]) -> ItemOutcome:

@@ -293,7 +293,7 @@ def _plan_ratification(console: Console, tap: Interaction, words: Words) -> Plan
     if answer == "consensus" and describe_proxies_against(asked, words):
         return Mistake("ratification", words.say("console-ratify-proxy"))
     decision, entered = console.step.decision, read_entered(tap).hands
-    command = Ratify(act=tap.act, decision=decision, ratified=answer != "refused", declared=tap.entered("declared"))
+    command = Ratify(act=tap.act, decision=decision, ratified=answer != "refused")
     if answer == "consensus" or (answer == "refused" and not entered.most):
         return Call(ratify, command)
     listed = list_hands(decision, asked)
@@ -339,7 +339,6 @@ def _plan_motion(console: Console, tap: Interaction, words: Words) -> Plan:
         budget=tap.entered("budget"),
         consulted=tap.entered("consulted"),
         money=tap.entered(MONEY),
-        declared=tap.entered("declared"),
         replaces=tap.entered("replaces"),
         same_matter=read_matter_answers(tap),
         can_ask=True,

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.facts.findings import Waiting
+from bot.services.agenda.declarations import undeclared
 from bot.services.agenda.items import not_in_notice
 from bot.services.decisions.casting_vote import awaits_chair
 from bot.services.meetings.quorum import inquorate, inquorate_there, without_unsent
@@ -162,11 +163,13 @@ def _find_item_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) ->
     stage = _find_business(tx, meeting, item)
     if stage is Stage.NOTING:
         return _find_item_ruling(tx, meeting, item) or MeetingStep(stage=stage)
-    return (
-        _find_item_ruling(tx, meeting, item)
-        or _find_chair_step(tx, meeting, item)
-        or MeetingStep(stage=stage if _is_quorate(tx, meeting, item) else Stage.NOT_QUORATE, decision=item.decision)
-    )
+    if (step := _find_item_ruling(tx, meeting, item) or _find_chair_step(tx, meeting, item)) is not None:
+        return step
+    if not _is_quorate(tx, meeting, item):
+        return MeetingStep(stage=Stage.NOT_QUORATE, decision=item.decision)
+    if stage in (Stage.MOTION, Stage.RATIFICATION) and undeclared(tx, meeting):
+        return MeetingStep(stage=Stage.DECLARATIONS)
+    return MeetingStep(stage=stage, decision=item.decision)
 
 
 def _find_business(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Stage:

@@ -395,7 +395,7 @@ finding-declarations-unasked = { $count ->
     [one] 1 member present has
    *[other] { $count } members present have
  } not said whether they have an interest
-    .next = Take declarations of interest first, or note how you asked for them.
+    .next = Take declarations of interest first, in Run meeting.
 finding-not-of-this-body = Only people on this committee can declare or read interests
     .next = If you should be on it, tell the secretary.
 finding-no-seat-to-declare-for = Only members and those deputising for them declare interests at a meeting

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, holder_of, own
 from bot.views.components import form
-from bot.views.components.blocks import Block
+from bot.views.components.blocks import Block, paragraph, rich
 from bot.views.components.form import Field
 
 if TYPE_CHECKING:
@@ -58,17 +58,12 @@ def own_ruling(words: Words) -> Block:
     return form.picked(Field(name="votes", label=words.say("own-ruling")), choices, entered="no")
 
 
-def asked_how(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Render the field for how declarations of interest were requested, if any are still outstanding.
-
-    The field appears in the form that opens a vote at a meeting.
-    """
+def render_undeclared(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Render a warning, for a form that decides something at a meeting, if declarations are still outstanding."""
     if not brief.around.undeclared:
         return []
     seats = words.listing([holder_of(brief.terms, seat, words) for seat in brief.around.undeclared])
-    label = words.say("declared-how", cited=declaring_cited(brief, words))
-    hint = words.say("declared-how.hint", seats=seats)
-    return [form.typed(Field(name="declared", label=label, hint=hint), lines=True, most=NOTE)]
+    return [rich(paragraph(words.say("declarations-first", cited=declaring_cited(brief, words), seats=seats)))]
 
 
 def declaring_cited(brief: MeetingBrief, words: Words) -> str:

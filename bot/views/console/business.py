@@ -12,7 +12,7 @@ from bot.text import body_words, holder_of, own, person, plainly, strong, title_
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, bullets, button, paragraph, rich, section
 from bot.views.components.boxes import render_boxes
-from bot.views.components.fields import asked_how, carrier
+from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
 from bot.views.console.parts import MAX_NAME, Entered, Middle, ask, get_item, list_choices, name_person, render_quote
@@ -241,7 +241,7 @@ def _render_open_actions(console: Console, words: Words) -> list[Block]:
 
 
 def render_ratification(console: Console, entered: Entered, words: Words) -> Middle:
-    brief, item, ratification = console.meeting, get_item(console), console.ratification
+    item, ratification = get_item(console), console.ratification
     decision, answer = item.about, entered.values.get("ratification", "")
     if decision is None:
         raise LookupError(item.item.decision)
@@ -264,9 +264,7 @@ def render_ratification(console: Console, entered: Entered, words: Words) -> Mid
         describe_proxies_against(ratification, words) if ratification and answer not in ("vote", "refused") else "",
     ]
     explain = button("decision.explain", words.say("button-how-decided"), decision.id)
-    return Middle(
-        blocks=[*blocks, *asked_how(brief, words)], submit="console-record-outcome", buttons=[explain], details=details
-    )
+    return Middle(blocks=blocks, submit="console-record-outcome", buttons=[explain], details=details)
 
 
 def render_end(console: Console, _entered: Entered, words: Words) -> Middle:

@@ -14,7 +14,6 @@ from bot.services.votes.show_of_hands import allows_show_of_hands
 from bot.text import holder_of, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, section
-from bot.views.components.fields import asked_how
 from bot.views.components.form import Field, question
 from bot.views.console.parts import Entered, Middle, ask, get_item, get_motion, list_choices, name_person, render_quote
 from bot.views.decisions import consulted, funding
@@ -98,7 +97,7 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     blocks += [*ask_replaces(item, words), *(ask_supporters(brief, words) if has_supporters else ())]
     blocks += funding.asked(item.budgets, words, {}, optional=True) if cost else []
     blocks += [block for block in consulted.asked(terms, words) if not block["optional"]]
-    blocks += [*asked_how(brief, words), *before_putting(item, terms, words)]
+    blocks += before_putting(item, terms, words)
     change = button("console.discuss", words.say("console-change-motion"), console.step.key)
     add = [] if has_supporters else [button("console.supporters", words.say("console-add-proposer"), brief.meeting.id)]
     return Middle(blocks=blocks, submit="console-continue", buttons=[change], menu=add)

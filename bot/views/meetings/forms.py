@@ -12,7 +12,7 @@ from bot.views.components import form, pages
 from bot.views.components.blocks import Block, button, context, paragraph, rich
 from bot.views.components.boxes import render_boxes
 from bot.views.components.clock_fields import bank_holiday, clock_change, how_long
-from bot.views.components.fields import asked_how
+from bot.views.components.fields import render_undeclared
 from bot.views.components.form import Field, question
 from bot.views.decisions import consulted, funding
 from bot.views.decisions.rule import class_needs
@@ -141,10 +141,10 @@ def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
         ]
         label = words.say("consensus-asked")
         fields.append(form.picked(Field(name="consensus", label=label, optional=terms.consensus is None), choices))
-    fields += [*asked_how(brief, words), *render_put_options(brief, one, words, is_open=False)]
+    fields += render_put_options(brief, one, words, is_open=False)
     warnings = (dispute_line(one, terms, words), declared_on(one, brief, words), recused_line(one, brief, words))
     intro = "\n".join(filter(None, (item_title(one, words), *warnings)))
-    blocks = [*before_putting(one, terms, words), *fields]
+    blocks = [*render_undeclared(brief, words), *before_putting(one, terms, words), *fields]
     return _render_form(brief, "meeting.put", "put", intro, blocks, words, about=one.item.id)
 
 

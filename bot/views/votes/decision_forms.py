@@ -12,7 +12,7 @@ from bot.services.record.ratification_votes import EVERYBODY, list_free_proxies
 from bot.text import Words, body_words, holder_of, own, plainly, strong, title_of
 from bot.views.components import fields, form, pages
 from bot.views.components.blocks import Block, context, paragraph, rich, section
-from bot.views.components.fields import asked_how
+from bot.views.components.fields import render_undeclared
 from bot.views.components.form import Field, question
 from bot.views.decisions.layout import get_cost, get_title
 from bot.views.decisions.periods import is_veto
@@ -75,7 +75,7 @@ def ratify(
         questions += _ask_free_proxies(asked, words)
     field = question("note", "ratify-note", words, optional=True)
     questions.append(form.typed(field, lines=True, most=REASON))
-    questions += asked_how(at, words) if at is not None else []
+    questions = [*(render_undeclared(at, words) if at is not None else ()), *questions]
     questions += [rich(paragraph(" ".join(facts)))] if facts else []
     return about_decision(brief, words, (f"ratification.{key}", f"ratify-{key}"), intro, questions)
 

@@ -9,6 +9,7 @@ import pytest
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.common.fields import FieldErrors
+from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
@@ -84,3 +85,11 @@ async def test_a_former_member_is_not_asked_to_declare_for_a_meeting_that_was_ne
         meeting_brief, MeetingQuery, PEOPLE["gp"], meeting=meeting, reader=PEOPLE["gp"], channel="C0CLUSTER"
     )
     assert seen.around.mine == ()
+
+
+async def test_an_earlier_forms_answer_is_added_to_the_saved_note_only_if_it_fits(world):
+    meeting, note = await gathered(world), "x" * 19_988
+    await world.do(save_notes, SaveNotes, LEAD, item=(await declarations(world, meeting)).id, shown="", typed=note)
+    assert (await put(world, meeting, declared="Asked aloud.")).errors["declared"].code == "note-too-long"
+    assert (await put(world, meeting, declared="Asked aloud")).ref
+    assert (await declarations(world, meeting)).note == f"{note}\nAsked aloud"

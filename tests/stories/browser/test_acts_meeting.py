@@ -107,7 +107,6 @@ def at_it(after: str) -> tuple[Step, ...]:
         "text": "That we hold flu clinics on Saturdays.",
         "class": "Ordinary",
         "consensus": "Vote in Slack",
-        "declared": "Everybody was asked at the start.",
     }
     declares = {"member": GP, "kind": "Personal", "nature": "His sister is a nurse.", "ruling": "Took part"}
     abstains = {"seat": "Medicines", "reason": "Your shop sells the vaccine."}
@@ -162,6 +161,9 @@ def at_it(after: str) -> tuple[Step, ...]:
         Step(who=LEAD, at=MESSAGES, on=("You asked", "to abstain"), taps="item.rule.take-part"),
         Step(who="Nia Cadwaladr", at=MESSAGES, sees=("You can vote after all",)),
         Step(who=LEAD, types="/quorate run", keeps=True, shows=("Next step",)),
+        Step(who=LEAD, at=OPEN, fills={"text": put["text"]}, shows=("interests to declare?",), keeps=True),
+        Step(who=LEAD, at=OPEN, fills={"interests": "None"}, shows=("How is it being decided?",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="console.discuss", shows=("Next step",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="meeting.put", keeps=True, shows=("Title",)),
         Step(who=LEAD, at=OPEN, fills=put, shows=("Voting is open",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="console.hands", shows=("Most voted",), keeps=True),

@@ -194,7 +194,9 @@ async def test_after_a_ratification_the_page_is_there_again_and_does_not_ask_for
         await workspace.tap(user, "vote.for")
     await begun(workspace)
     await console(workspace).go_to("For ratification")
-    assert "Recorded as ratified." in await console(workspace).submit(ratification="consensus", declared="asked")
+    assert console(workspace).field("ratification") is None
+    await console(workspace).submit(interests="none")
+    assert "Recorded as ratified." in await console(workspace).submit(ratification="consensus")
     assert console(workspace).field("ratification") is None
 
 

@@ -29,17 +29,24 @@ async def note_interest_and_put_motion(workspace, note):
     return screen
 
 
-async def test_saying_how_declarations_were_requested_adds_to_the_note(workspace):
+async def test_declarations_that_were_skipped_are_taken_before_a_motion_and_keep_their_note(workspace):
     screen = await note_interest_and_put_motion(workspace, INTEREST)
-    await screen.submit(how="agreed", declared="Asked aloud.")
-    minutes = await console(workspace).close_meeting(confirmed="yes")
-    assert minutes.index(INTEREST) < minutes.index("Asked aloud.")
+    assert screen.field("how") is None
+    await screen.submit(interests="none")
+    assert screen.title.endswith("Winter pressures")
+    assert "That each practice holds one flu clinic." in screen.text
+    assert "Carried" in await screen.submit(how="agreed")
+    assert INTEREST in await console(workspace).close_meeting(confirmed="yes")
 
 
-async def test_an_answer_that_does_not_fit_beside_the_note_is_refused(workspace):
-    screen = await note_interest_and_put_motion(workspace, "x" * 19_988)
-    assert "by 1 character" in await screen.try_submit(how="agreed", declared="Asked aloud.")
-    assert not await screen.try_submit(how="agreed", declared="Asked aloud")
+async def test_the_full_motion_form_is_refused_until_declarations_are_taken(workspace):
+    await begun(workspace)
+    screen = console(workspace, SECRETARY)
+    await screen.open()
+    await screen.go_to("Winter pressures")
+    assert "Take declarations of interest first" in await screen.press("meeting.put")
+    refusal = await screen.try_submit(text="That we do.", consensus="agreed", **{"class": "ordinary"})
+    assert "7 members present have not said whether they have an interest" in refusal
 
 
 async def test_deferring_an_item_keeps_a_note_that_was_saved_while_the_form_was_open(workspace):
@@ -63,7 +70,8 @@ async def test_two_people_who_edit_the_minutes_at_once_both_keep_their_notes(wor
     await chair.open_business()
     await chair.close_meeting(confirmed="yes")
     await chair.press("minutes.notes")
-    first, second, *_ = (block["block_id"] for block in chair.view["blocks"] if block["type"] == "input")
+    inputs = (block for block in chair.view["blocks"] if block["type"] == "input")
+    first, second, *_ = (block["block_id"] for block in inputs if block["element"].get("multiline"))
     await workspace.slack.command(SECRETARY, secretary.channel, "/quorate minutes")
     await secretary.fill_in("minutes.notes", **{second: INTEREST})
     assert JOINED not in await chair.submit(**{first: "The Lead welcomed everyone."})

@@ -193,14 +193,15 @@ def test_how_long_it_is_called_for_stands_in_the_notice_and_to_whom_it_is_moved_
         assert "Length" not in " ".join(read(AT_MEETINGS[kind](at, data, SAY).blocks)), kind
 
 
-def test_the_form_that_opens_a_vote_asks_how_declarations_were_asked_for_while_some_are_wanting():
+def test_the_forms_that_decide_something_warn_while_declarations_are_outstanding():
     at = brief()
-    fields = [block.get("block_id") for block in meeting_forms.put(at, at.items[1], SAY)["blocks"]]
-    assert "declared" not in fields
+    assert "Take declarations" not in str(meeting_forms.put(at, at.items[1], SAY))
     wanting = brief(around=dataclasses.replace(at.around, undeclared=("lead", "gp")))
-    field = meeting_forms.put(wanting, at.items[1], SAY)["blocks"][-2]
-    assert (field["block_id"], field["optional"]) == ("declared", False)
-    assert "(clause 3.2.7)" in field["label"]["text"]
-    assert "Cluster Lead and General Practice" in field["hint"]["text"]
-    ratifying = decision_forms.ratify(b.closed(), SAY, ratified=True, at=wanting)["blocks"]
-    assert field in ratifying
+    forms = (
+        meeting_forms.put(wanting, at.items[1], SAY),
+        decision_forms.ratify(b.closed(), SAY, ratified=True, at=wanting),
+    )
+    for view in forms:
+        assert "declared" not in [block.get("block_id") for block in view["blocks"]]
+        text = " ".join(read(view["blocks"]))
+        assert "(clause 3.2.7). No declaration from: Cluster Lead and General Practice" in text
