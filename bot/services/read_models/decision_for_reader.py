@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.rules.facts.record import Capacity, Channel
+from bot.rules.facts.record import Channel
 from bot.rules.forecast.standing import outlook
 from bot.services.common.messages import get_body
 from bot.services.decisions.chairs_action import find_rejection, list_denied_links
@@ -16,9 +16,9 @@ from bot.services.decisions.signature import signatories
 from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import presider, presiding_over
-from bot.services.people.unconfirmed_alternates import not_sent
-from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced, SeatBrief, Via
+from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced
 from bot.services.read_models.readers import reader_on
+from bot.services.read_models.seats import seat_briefs
 from bot.services.read_models.withheld import decision_shown
 from bot.services.record.approvals import approvals_missing
 from bot.services.record.awaited_rulings import answered, awaited
@@ -30,7 +30,7 @@ from bot.services.record.entries import is_answerable, list_authors, list_confir
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.first_asked import find_first_asked
 from bot.services.record.outcomes import outcome_now
-from bot.services.record.owing_votes import find_proxied_seats, find_seats_voted_elsewhere, list_outstanding_votes
+from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.periods import periods_of
 from bot.services.record.presence_denials import ratified_since
 from bot.services.record.ratification_meetings import may_be_asked
@@ -49,7 +49,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.record import Choice
     from bot.rules.forecast.standing import Outlook
     from bot.rules.terms.parts import Terms
-    from storage.facts import CastBallotFact, Conflict, Decision, LodgedProxy, Ratification, RecordedVote
+    from storage.facts import Conflict, Decision, LodgedProxy, Ratification, RecordedVote
     from storage.transaction import Transaction
 
 _MOMENT = timedelta(microseconds=1)
@@ -359,86 +359,3 @@ def _hide_instruction(proxy: LodgedProxy, terms: Terms, reader: str | None) -> L
     """Remove a proxy's instruction, except for the member and, unless the ballot is secret, the person they asked."""
     is_asked = proxy.holder_person == reader and proxy.state is OfferState.OFFERED and terms.ballots.shown != "never"
     return proxy if is_asked or proxy.lodged_by == reader else replace(proxy, instruction=None)
-
-
-def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBrief]:
-    alternates, barred, responded = facts.alternates, facts.recused, facts.responded
-    people = facts.holders
-    proxied = find_proxied_seats(terms, facts) if facts.decision.state is DecisionState.OPEN else frozenset()
-    voted_elsewhere = find_seats_voted_elsewhere(facts)
-    return [
-        SeatBrief(
-            seat=seat.id,
-            title=seat.title,
-            person=people[seat.id],
-            alternate=alternates.get(seat.id),
-            answered=seat.id in responded,
-            proxied=seat.id in proxied,
-            recused=seat.id in barred,
-            awaits_alternate=seat.id in facts.ruled.for_alternates - responded,
-            doubled=seat.id in facts.doubled,
-            voted_elsewhere=seat.id in voted_elsewhere,
-            organisations=tuple(seat.organisations),
-        )
-        for seat in terms.seats
-        if seat.id in people
-    ]
-
-
-def seat_briefs(facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> tuple[SeatBrief, ...]:
-    """Describe every seat of the electorate, including its vote only if the terms show votes at this stage."""
-    plain, answered, shown = _list_seats_without_votes(facts, terms), facts.answered, terms.ballots.shown
-    if outcome is not None:
-        chosen_by = {vote.proxy: vote.cast_by for vote in facts.proxy_votes}
-        proxies = {
-            proxy.grantor: replace(proxy, lodged_by=chosen_by.get(proxy.id, proxy.lodged_by))
-            for proxy in reversed(facts.proxies_in_force)
-        }
-        strangers = {
-            seat for seat, person in not_sent(facts.sendings) if seat in answered and answered[seat].cast_by == person
-        }
-        outcome = replace(outcome, refused={**outcome.refused, **dict.fromkeys(facts.set_aside, "recused")})
-        counted = (
-            _add_counted_vote(b, answered.get(b.seat), proxies.get(b.seat), outcome, disavowed=b.seat in strangers)
-            for b in plain
-        )
-        opened = {elector.seat: elector.person for elector in facts.electorate}
-        briefs = (replace(b, since=b.via is Via.SELF and b.cast_by != opened.get(b.seat)) for b in counted)
-        return tuple(
-            replace(brief, voted=None, cast_by="", reason="", on_web=False) if shown == "never" else brief
-            for brief in briefs
-        )
-    if shown == "as-cast" and facts.decision.state is DecisionState.OPEN:
-        return tuple(_add_live_vote(brief, answered.get(brief.seat)) for brief in plain)
-    return tuple(plain)
-
-
-def _add_live_vote(brief: SeatBrief, ballot: CastBallotFact | None) -> SeatBrief:
-    """Add the seat's current ballot to its brief, unless the seat is recused."""
-    if ballot is None or brief.recused:
-        return brief
-    return _add_ballot(brief, ballot)
-
-
-def _add_ballot(brief: SeatBrief, ballot: CastBallotFact) -> SeatBrief:
-    via = Via.SELF if ballot.capacity is Capacity.SELF else Via.ALTERNATE
-    return replace(
-        brief, voted=ballot.choice, via=via, cast_by=ballot.cast_by, reason=ballot.reason or "", on_web=ballot.on_web
-    )
-
-
-def _add_counted_vote(
-    brief: SeatBrief, ballot: CastBallotFact | None, proxy: LodgedProxy | None, outcome: Outcome, *, disavowed: bool
-) -> SeatBrief:
-    """Add the seat's vote to its brief, or the reason that the vote was not counted.
-
-    `disavowed` means that the voter was a deputy whom the member denies having sent.
-    """
-    refused = outcome.refused.get(brief.seat, "")
-    if refused:
-        return replace(brief, not_counted="not-sent" if disavowed else refused)
-    if ballot is not None:
-        return _add_ballot(brief, ballot)
-    if proxy is None or proxy.instruction is None:
-        return brief
-    return replace(brief, voted=proxy.instruction, via=Via.PROXY, cast_by=proxy.lodged_by)

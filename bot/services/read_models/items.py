@@ -13,6 +13,8 @@ from bot.services.conflicts.items_ahead import DECIDED
 from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.meetings.quorum import out_of_reach_now, quorum_on, quorum_on_item
 from bot.services.people.room import is_agreed
+from bot.services.read_models.decision import Via
+from bot.services.read_models.seats import seat_briefs
 from bot.services.record.awaited_rulings import answered
 from bot.services.record.budgets import funding_of
 from bot.services.record.dispute_stage import dispute_before
@@ -30,6 +32,7 @@ if TYPE_CHECKING:
 
     from bot.rules.decision.quorum import Quorum
     from bot.rules.facts.findings import Finding, Outcome
+    from bot.rules.facts.record import Choice
     from bot.services.meetings.quorum import TooFew
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.awaited_rulings import Answered
@@ -86,6 +89,8 @@ class PutBrief:
     by_show_of_hands: bool = False
     names_voters: bool = False
     """False for a secret ballot."""
+    hands: tuple[tuple[str, Choice], ...] = ()
+    """Each person and their counted vote, if a show of hands was divided. A proxy's vote is under its giver."""
     took_part: frozenset[str] = frozenset()
     """The people who voted or, for a consensus, were present."""
 
@@ -225,8 +230,17 @@ def _find_counted_proxies(tx: Transaction, decision: Decision, outcome: Outcome 
     return {seat: holders[seat] for seat in map(str, seats) if seat in holders}
 
 
+def _list_hands(tx: Transaction, decision: Decision, outcome: Outcome | None) -> tuple[tuple[str, Choice], ...]:
+    if outcome is None or not (outcome.votes_against or outcome.abstentions):
+        return ()
+    seats = seat_briefs(load_facts(tx, decision), tx.terms_on(decision), outcome)
+    votes = ((seat.person if seat.via is Via.PROXY else seat.cast_by, seat.voted) for seat in seats)
+    return tuple((person, choice) for person, choice in votes if person and choice is not None)
+
+
 def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decision: Decision) -> PutBrief:
     running, outcome = decision.state is DecisionState.OPEN, ended(tx, decision)
+    by_show_of_hands = any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id))
     return PutBrief(
         decision=with_cost(tx, decision),
         spending=_find_status(tx, decision, meeting.meeting.id),
@@ -238,7 +252,8 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         quorum=quorum_on(tx, meeting, decision) if running else None,
         outcome=outcome,
         proxies=_find_counted_proxies(tx, decision, outcome),
-        by_show_of_hands=any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id)),
+        by_show_of_hands=by_show_of_hands,
+        hands=_list_hands(tx, decision, outcome) if by_show_of_hands else (),
         names_voters=tx.terms_on(decision).ballots.shown != "never",
         took_part=_list_participants(tx, decision, tabled),
         conflicts=tx.conflicts(decision.id),

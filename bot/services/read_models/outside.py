@@ -83,14 +83,16 @@ def last_closed(tx: Transaction, body: str) -> str:
 def told_outside(tx: Transaction, asked: Asked, brief: MeetingBrief) -> MeetingBrief:
     """Redact a meeting's brief for outsiders or the public.
 
-    It keeps only the names that they may read. Corrections are dropped, because the minutes already include them.
+    It keeps only the names that they may read, and not how anyone voted. Corrections are dropped, because the minutes
+    already include them.
     """
     brief = told_to(tx, brief, "")
     around = replace(brief.around, views=(), sendings=(), marks=())
     names = names_told(tx, asked, brief.names)
+    items = (replace(item, put=tuple(replace(put, hands=()) for put in item.put)) for item in brief.items)
     return replace(
         brief,
-        items=tuple(item.withhold_natures(partial(is_publishable, tx)) for item in brief.items),
+        items=tuple(item.withhold_natures(partial(is_publishable, tx)) for item in items),
         minuted=replace(brief.minuted, redrafted_at=()),
         names=names,
         corrections=(),

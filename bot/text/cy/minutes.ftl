@@ -188,6 +188,11 @@ minute-log-unsigned = Cadarnhawyd, yn aros am lofnod
 minute-log-reopened = Cadarnhawyd, yna ailagorwyd
 minute-awaits-signature = Roedd yn dal i aros am lofnod.
 minute-show-of-hands = Pleidleisiwyd drwy godi dwylo.
+minute-voters = { $choice ->
+    [for] O blaid: { $names }.
+    [against] Yn erbyn: { $names }.
+   *[abstain] Ymatal: { $names }.
+}
 minute-casting-vote-used = Defnyddiwyd pleidlais fwrw am fod y bleidlais yn gyfartal.
 minute-vote-disputed-by = Heriodd { $names } { $count ->
     [one] y bleidlais a gofnodwyd ar ran yr aelod

@@ -193,6 +193,11 @@ minute-log-unsigned = Ratified, awaiting signature
 minute-log-reopened = Ratified, then reopened
 minute-awaits-signature = It still awaited a signature.
 minute-show-of-hands = A show of hands was taken.
+minute-voters = { $choice ->
+    [for] For: { $names }.
+    [against] Against: { $names }.
+   *[abstain] Abstained: { $names }.
+}
 minute-casting-vote-used = The tie was decided by casting vote.
 minute-vote-disputed-by = { CAP($names) } disputed { $count ->
     [one] the vote

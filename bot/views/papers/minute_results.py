@@ -48,11 +48,12 @@ _NAMING_FACTS = ("group", "group_classes", "blocked_by", "missing", "lacking")
 
 
 def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full: bool = True) -> list[Part]:
-    """Return the lines for an item's motions and its outcome. Without `in_full`, leave out what led up to a motion."""
+    """Return the lines for an item's motions and its outcome. Without `in_full`, omit the lead-up and the names."""
     parts: list[Part] = []
     for put in item.put:
         parts += _make_paragraph(_introduce_motion(put, brief, words), words) if in_full else []
         parts += _describe_motion(put, brief, words)
+        parts += _make_paragraph(_name_voters(put, brief, words), words) if in_full else []
     if item.about is not None:
         parts += _make_paragraph(_explain_urgency(item.about, brief, words), words)
         parts += _describe_earlier_decision(item, item.about, brief, words)
@@ -159,6 +160,16 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
         since = f"{ended_as(outcome, put.dispute, words)} {way_out(put.dispute, words)}".strip()
         parts += _make_paragraph([words.say("minutes-since", said=since)], words)
     return parts
+
+
+def _name_voters(put: PutBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    """Say who voted for, who voted against and who abstained in a show of hands."""
+    sides = {choice: [name_person(who, brief, words) for who, vote in put.hands if vote is choice] for choice in Choice}
+    return [
+        words.say("minute-voters", choice=choice.value, names=words.listing(names))
+        for choice, names in sides.items()
+        if names
+    ]
 
 
 def _describe_objections(put: PutBrief, dispute: Dispute | None, brief: MeetingBrief, words: Words) -> list[str]:
