@@ -103,6 +103,7 @@ AT_MEETINGS: Mapping[str, Render] = {
     "invited": _require_meeting(invitations.invited),
     "invited-to-all": _require_meeting(invitations.invited_to_all),
     "invitation-ended": _require_meeting(invitations.ended),
+    "invitation-recorded": _require_meeting(invitations.render_recorded),
     "no-longer-invited": _require_meeting(invitations.render_uninvited),
     "guest-by-hand": _require_meeting(invitations.by_hand),
     "meeting-moved": _require_meeting(moving.moved),

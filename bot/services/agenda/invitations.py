@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.items import too_late
-from bot.services.common.permissions import not_met
+from bot.services.common.permissions import INVITERS, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.at_meeting import (
@@ -19,6 +19,7 @@ from bot.services.people.at_meeting import (
     tell_at,
     unfit_at,
 )
+from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Act, Invitation, PersonKind, SittingState
 from storage.facts.around_meetings import InvitationChange, InvitationState
@@ -74,16 +75,43 @@ def invite(tx: Transaction, command: Invite) -> Invited | Refusal:
     item = tx.item(command.item)
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "invitation", meeting, command.act.person) or _check_invitee(
-        tx, meeting, item, command.person
-    )
+    finding = check_may_invite(tx, meeting, command.act.person, item.id)
+    finding = finding or _check_invitee(tx, meeting, item, command.person)
     if finding is not None:
         return refuse_at(tx, "invitation", finding, meeting)
 
-    invitation_id = enter_invitation(tx, meeting, item, command.person, command.act.person, access=command.access)
+    inviter = name_inviter(tx, meeting, command.person)
+    invitation_id = enter_invitation(tx, meeting, item, command.person, inviter, access=command.access)
     if meeting.sitting.state is SittingState.SITTING:
         refresh_panel(tx, meeting)
     return Invited(invitation=invitation_id, item=item.id, meeting=meeting.meeting.id, person=command.person)
+
+
+def check_may_invite(tx: Transaction, meeting: MeetingFacts, person: str, item: str = "") -> Finding | None:
+    """Return why the person can neither invite a guest nor record that the Chair did, or None."""
+    finding, inviter = unfit_at(tx, "invitation", meeting, person), _find_inviter(tx, meeting, person)
+    if finding is not None or inviter == person:
+        return finding
+    if not inviter or (item and is_item_hidden(tx, item, person)):
+        return not_met(meeting.terms, "not-inviting", "invitation")
+    return None
+
+
+def _find_inviter(tx: Transaction, meeting: MeetingFacts, person: str) -> str:
+    """Return the person if they can invite in their own right, or else whoever chairs the meeting, if anyone."""
+    if not roles_at(tx, meeting, person).isdisjoint(INVITERS):
+        return person
+    return next(filter(None, (meeting.presider, *map(meeting.holders.get, meeting.terms.may_preside))), "")
+
+
+def name_inviter(tx: Transaction, meeting: MeetingFacts, guest: str) -> str:
+    """Return whose invitation the acting user is entering. If it is the Chair's, log that and tell the Chair."""
+    inviter = _find_inviter(tx, meeting, tx.act.person)
+    if inviter != tx.act.person:
+        data = {"meeting": meeting.meeting.id, "person": guest, "by": inviter}
+        tx.log(meeting.body.id, "slack:meeting:invitation-recorded", data)
+        tell_at(tx, "invitation-recorded", meeting, inviter, tx.new_id(), guest=guest, by=tx.act.person)
+    return inviter
 
 
 def enter_invitation(
@@ -171,7 +199,7 @@ def why_not_invite(tx: Transaction, query: MeetingQuery) -> Finding | None:
     meeting = load_meeting(tx, query.meeting, lock=False)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here").finding
-    return unfit_at(tx, "invitation", meeting, query.act.person)
+    return check_may_invite(tx, meeting, query.act.person)
 
 
 def retell_invited(tx: Transaction, house: MeetingFacts, item: str) -> None:

@@ -59,6 +59,8 @@ TERMS_SECTIONS: Mapping[str, Callable[[Terms], Said | None]] = {
 
 _MEETING_RUNNERS = (Role.PRESIDING, Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT)
 _AGENDA_SETTERS = (Role.CHAIR, Role.VICE_CHAIR, Role.AGENDA_SETTER)
+INVITERS = (Role.PRESIDING, *_AGENDA_SETTERS)
+"""Those who invite guests in their own right. A secretary records that the Chair did."""
 _PARTICIPANTS = (*_MEETING_RUNNERS, Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE)
 PERMISSIONS: Mapping[str, Authority] = {
     "withdrawal": _permit(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
@@ -163,10 +165,8 @@ PERMISSIONS: Mapping[str, Authority] = {
     "agenda-item": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS),
     "agenda-edit": _permit_at_meeting(Phase.AHEAD, "not-editing-agenda", *_MEETING_RUNNERS, Role.AGENDA_SETTER),
     "presence": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS, Role.INVITED),
-    "invitation": _permit_at_meeting(Phase.OPEN, "not-inviting", Role.PRESIDING, *_AGENDA_SETTERS, rule="invitation"),
-    "invitation-end": _permit_at_meeting(
-        Phase.OPEN, "not-inviting", Role.PRESIDING, *_AGENDA_SETTERS, rule="invitation"
-    ),
+    "invitation": _permit_at_meeting(Phase.OPEN, "not-inviting", *INVITERS, Role.SECRETARIAT, rule="invitation"),
+    "invitation-end": _permit_at_meeting(Phase.OPEN, "not-inviting", *INVITERS, Role.SECRETARIAT, rule="invitation"),
     "nothing-declared": _permit_at_meeting(
         Phase.OPEN, "no-seat-to-declare-for", Role.HOLDER, Role.ALTERNATE, rule="declaring"
     ),

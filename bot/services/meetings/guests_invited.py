@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.agenda.invitations import BELONGING
+from bot.services.agenda.invitations import BELONGING, check_may_invite, name_inviter
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -48,7 +48,7 @@ def invite_guest(tx: Transaction, command: InviteGuest) -> GuestInvited | Refusa
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     is_attendance = not command.person and unfit_at(tx, "attendance", meeting, command.act.person) is None
-    finding = None if is_attendance else unfit_at(tx, "invitation", meeting, command.act.person)
+    finding = None if is_attendance else check_may_invite(tx, meeting, command.act.person)
     if finding is None and command.person:
         finding = _check_invitee(tx, meeting, command.person)
     if finding is not None:
@@ -62,7 +62,7 @@ def invite_guest(tx: Transaction, command: InviteGuest) -> GuestInvited | Refusa
         meeting = change(tx, meeting, called_at=now)
     note(tx, meeting, "", who, PresenceState.EXPECTED, now)
     if command.person:
-        tell_at(tx, "invited-to-all", meeting, command.person, by=command.act.person)
+        tell_at(tx, "invited-to-all", meeting, command.person, by=name_inviter(tx, meeting, command.person))
     elif meeting.sitting.state is SittingState.SITTING:
         note(tx, meeting, "", who, PresenceState.ATTENDING, now)
     noted(tx, meeting)

@@ -103,6 +103,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
         (ACTED, "meeting"),
     ),
     **dict.fromkeys(("invited", "invited-to-all", "invitation-ended", "no-longer-invited"), (ACTED, "attendance")),
+    "invitation-recorded": (ACTED, "attendance"),
     "guest-by-hand": (TROUBLE, "attendance"),
     "file": (ACTED, ""),
     "files-barred": (TROUBLE, ""),

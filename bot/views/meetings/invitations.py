@@ -90,6 +90,13 @@ def ended(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     return render_message(brief, words, words.say("invitation-over"), lines, title=item_title(item, words))
 
 
+def render_recorded(brief: MeetingBrief, data: Data, words: Words) -> Message:
+    """Tell the Chair that the secretary has recorded an invitation in their name."""
+    guest = person(text_of(data, "guest"), words.say("somebody"))
+    line = words.say("invitation-recorded", who=_name_sender(data, words), guest=guest)
+    return render_message(brief, words, words.say("headline-invitation-recorded"), [line])
+
+
 def _name_sender(data: Data, words: Words) -> str:
     return person(text_of(data, "by"), words.say("somebody"))
 

@@ -23,7 +23,7 @@ async def a_voting_member_calls_an_extraordinary_meeting(room):
 @clause("1.1")
 async def the_chair_invites_others_for_an_item(room):
     """Only an alternate chair can invite a guest to speak on an item."""
-    assert "Only those who take the chair" in await room.types("SECRETARY", "/quorate invite")
+    assert "Only those who take the chair" in await room.types("COUNCILS151OFFICER", "/quorate invite")
     await room.types(COUNCIL, "/quorate invite")
     await room.sends(COUNCIL, item=room.choice(COUNCIL, "Day care costs"), person="U0FINANCE", access="no")
     assert "You can speak, but not vote" in await room.told("FINANCE", "Day care costs")

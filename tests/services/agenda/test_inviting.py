@@ -32,6 +32,14 @@ async def test_whoever_is_invited_stands_at_that_item_alone_and_is_told(either):
     assert "slack:meeting:invited" in await either.events()
 
 
+@pytest.mark.parametrize(("by", "told"), [(SECRETARY, [(LEAD, SECRETARY, COLLEAGUE)]), (LEAD, [])])
+async def test_the_secretary_records_the_chairs_invitation_and_the_chair_is_told(world, by, told):
+    await invites(world, await called(world), by=by)
+    assert [(message["to"], message["data"]["by"]) for message in await world.parcels("invited")] == [(COLLEAGUE, LEAD)]
+    receipts = await world.parcels("invitation-recorded")
+    assert [(receipt["to"], receipt["data"]["by"], receipt["data"]["guest"]) for receipt in receipts] == told
+
+
 @pytest.mark.parametrize("person", [COLLEAGUE, GUEST, STRANGER])
 async def test_a_guest_or_somebody_from_a_partner_can_be_invited(world, person):
     assert (await invites(world, await called(world), person)).person == person

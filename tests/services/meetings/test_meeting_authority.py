@@ -46,7 +46,7 @@ WHO = {
     **dict.fromkeys(("agenda-item", "presence", "correction"), BELONGING),
     **dict.fromkeys(("beginning", "presiding", "attendance", "item", "minutes-sending", "minutes-approval"), RUNNING),
     **dict.fromkeys(("minutes-noting", "witnessing"), RUNNING),
-    **dict.fromkeys(("invitation", "invitation-end"), frozenset({LEAD, PEOPLE["development-manager"]})),
+    **dict.fromkeys(("invitation", "invitation-end"), RUNNING | {PEOPLE["development-manager"]}),
     **dict.fromkeys(("action", "confidence", "venue"), RUNNING),
     **dict.fromkeys(("nothing-declared", "view-shared", "short-notice"), frozenset(PEOPLE.values())),
     **dict.fromkeys(("minutes-copying", "minutes-release"), RUNNING),

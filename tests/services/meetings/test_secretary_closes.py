@@ -83,6 +83,7 @@ async def test_she_adds_a_guest_and_closes_a_meeting_that_the_terms_give_to_the_
     await adopt_with(world, lambda terms: terms["meetings"]["closing"].update(closed_by=["chair"]))
     meeting = await gathered(world)
     accepted(await world.do(invite_guest, InviteGuest, SECRETARY, meeting=meeting, name="11 residents"))
-    refused(await world.do(invite_guest, InviteGuest, SECRETARY, meeting=meeting, person=COLLEAGUE), "not-inviting")
+    accepted(await world.do(invite_guest, InviteGuest, SECRETARY, meeting=meeting, person=COLLEAGUE))
+    assert [message["data"]["by"] for message in await world.parcels("invited-to-all")] == [LEAD]
     refused(await world.do(close_meeting, CloseMeeting, PEOPLE["gp"], meeting=meeting, confirmed=True), "may-not-close")
     accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
