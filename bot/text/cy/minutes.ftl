@@ -138,6 +138,10 @@ minute-no-declaration = Ni chafwyd datganiad gan y rhain: { $names }.
 
 minute-welcome = Cofnodwyd presenoldeb ac ymddiheuriadau fel uchod.
 minute-no-other-business = Ni chofnodwyd unrhyw fater arall.
+minute-other-business = { $count ->
+    [one] Codwyd eitem { $numbers } o dan unrhyw fater arall.
+   *[other] Codwyd eitemau { $numbers } o dan unrhyw fater arall.
+}
 minute-took-the-chair = Roedd { $who } yn y gadair ar gyfer yr eitem hon.
 minute-attended-for-item = Yn bresennol ar gyfer yr eitem hon: { $names }.
 minute-views = Anfonodd { $who } y sylwadau hyn ar yr eitem hon:
@@ -189,6 +193,11 @@ minute-log-unsigned = Cadarnhawyd, yn aros am lofnod
 minute-log-reopened = Cadarnhawyd, yna ailagorwyd
 minute-awaits-signature = Roedd yn dal i aros am lofnod.
 minute-show-of-hands = Pleidleisiwyd drwy godi dwylo.
+minute-voters = { $choice ->
+    [for] O blaid: { $names }.
+    [against] Yn erbyn: { $names }.
+   *[abstain] Ymatal: { $names }.
+}
 minute-casting-vote-used = Defnyddiwyd pleidlais fwrw am fod y bleidlais yn gyfartal.
 minute-vote-disputed-by = Heriodd { $names } { $count ->
     [one] y bleidlais a gofnodwyd ar ran yr aelod

@@ -143,6 +143,10 @@ minute-no-declaration = No declaration was received from { $names }.
 
 minute-welcome = Attendance and apologies were recorded as above.
 minute-no-other-business = No other business was recorded.
+minute-other-business = { $count ->
+    [one] Item { $numbers } was raised as other business.
+   *[other] Items { $numbers } were raised as other business.
+}
 minute-took-the-chair = { CAP($who) } took the chair for this item.
 minute-attended-for-item = { CAP($names) } attended for this item.
 minute-views = { CAP($who) } sent these views on this item:
@@ -194,6 +198,11 @@ minute-log-unsigned = Ratified, awaiting signature
 minute-log-reopened = Ratified, then reopened
 minute-awaits-signature = It still awaited a signature.
 minute-show-of-hands = A show of hands was taken.
+minute-voters = { $choice ->
+    [for] For: { $names }.
+    [against] Against: { $names }.
+   *[abstain] Abstained: { $names }.
+}
 minute-casting-vote-used = The tie was decided by casting vote.
 minute-vote-disputed-by = { CAP($names) } disputed { $count ->
     [one] the vote
