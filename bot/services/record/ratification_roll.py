@@ -124,7 +124,7 @@ def _convert_roll(tx: Transaction, roll: MeetingRoll) -> MeetingVote:
 
     acting = frozenset(alternate.seat for alternate in alternates)
     return MeetingVote(
-        present=in_order(record.present | acting),
+        present=in_order((record.present | acting) - record.doubled),
         acting=in_order(acting),
         vacant=in_order(record.vacant),
         doubled=in_order(record.doubled),

@@ -281,3 +281,15 @@ async def test_a_ruled_out_lead_records_the_answer_if_the_terms_let_no_one_else(
     world.now = MEETING + timedelta(days=1)
     response = await records(world, decision, present=SEATS)
     assert not isinstance(response, Refusal), response
+
+
+async def test_someone_with_two_roles_is_listed_and_counted_once(world):
+    await adopt(world, terms_data(), seats={**PEOPLE, "dental": PEOPLE["pharmacy"]}, fill=FILL)
+    decision = await world.opened()
+    await world.votes(decision, [seat for seat in SEATS if seat != "dental"])
+    await world.close(decision)
+    await convene(world, await next_meeting(world), 8)
+    asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
+    assert len(asked.vote.counted) == 7
+    form = decision_forms.ratify(await world.brief(decision), EN, ratified=True, asked=asked)
+    assert "Who voted against?" in str(form)
