@@ -49,6 +49,7 @@ NOT_FROM_AN_ENUM = {
     *("asked-words-{}", "asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
     *("card-{}", "column-{}", "consensus-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
     *("duty-became-{}", "earlier-ruling-{}", "replay-{}", "setup-{}", "site-{}", "submit-{}", "title-{}"),
+    "terms-part-{}",
 }
 """Patterns that are filled from literals or from the terms, and share some words with an enum by chance."""
 

@@ -106,7 +106,7 @@ async def read_pack(world, meeting):
     """Return a pack's own text, and the minutes that it encloses."""
     text = said_in(drawn(await load(world, Document.PACK, meeting), words("en")))
     own_text, _, enclosed = text.partition("Approved on")
-    return own_text, enclosed.rpartition("Signed")[0]
+    return own_text, enclosed.rpartition("Produced from the record")[0]
 
 
 async def email(world, meeting):
