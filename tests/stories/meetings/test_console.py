@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.services.agenda.notes import merge_notes
-from bot.services.meetings import closing_checks
+from bot.services.record import entries
 from bot.views.components.blocks import button
 from tests.stories.forms import read_store, wait_for_confirmation
 from tests.stories.meetings.running import GP, LEAD, SECRETARY, THERE, called, console, day, workspace
@@ -157,10 +157,12 @@ async def test_the_secretarys_record_closes_the_vote(workspace, secretary):
 async def test_two_people_see_the_same_step_and_the_chair_closes_what_the_secretary_may_not(
     workspace, chair, secretary, monkeypatch
 ):
-    monkeypatch.setattr(closing_checks, "has_interest", lambda _tx, _matter, person: person == SECRETARY)
+    monkeypatch.setattr(entries, "has_interest", lambda _tx, _matter, person: person == SECRETARY)
     await secretary.submit(text=MOTION)
     assert MOTION in await chair.open()
     await chair.submit(how="hands")
+    # A member's own vote can't wait on an entry that might be refused.
+    await workspace.slack.press(GP, CHANNEL, (await workspace.said(MOTION))["ts"], "vote.against")
     await secretary.open()
     await secretary.choose("most", "Against")
     assert "Carys Llewellyn closes the vote" in await secretary.submit()
