@@ -79,7 +79,7 @@ _PUBLIC_FIELDS = {
     "Periods": "discussed_until extended veto_until unopposed sent_above is_urgent downtime_minutes",
     "ReaderBrief": """
         person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee
-        counted reminds corrects voted_at voted_for not_yet is_former_opener has_cover_ended deputy_vote
+        counted reminds corrects voted_at voted_for not_yet is_former_opener has_cover_ended has_left_seat deputy_vote
     """,
     "Replaced": "ref halted disputed in_force",
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed",

@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from bot.text import holder_of
 from bot.views.decisions.titles import by_names
-from bot.views.decisions.wording import voters
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -28,13 +27,10 @@ def is_asked(brief: DecisionBrief, seat: SeatBrief) -> bool:
 def count_turnout(brief: DecisionBrief) -> tuple[int, int]:
     """Return how many have voted and how many are asked to, counting organisations where they are the voters.
 
-    At a meeting, those who voted and then left still count, and so do those who vote by proxy.
+    Those who voted and then left the meeting or the committee still count, and so do those who vote by proxy.
     """
-    if brief.room is None:
-        invited = voters(brief)
-    else:
-        seats = (seat for seat in brief.seats if seat.seat in brief.terms.voters and not seat.recused)
-        invited = tuple(seat for seat in seats if seat.has_voted or is_asked(brief, seat))
+    seats = (seat for seat in brief.seats if seat.seat in brief.terms.voters and not seat.recused)
+    invited = tuple(seat for seat in seats if seat.has_voted or is_asked(brief, seat))
     return len(_collect_units(brief, (seat for seat in invited if seat.has_voted))), len(_collect_units(brief, invited))
 
 

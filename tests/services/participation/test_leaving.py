@@ -25,6 +25,7 @@ from bot.services.record.roll import take_roll
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.text import words
+from bot.views.decisions.presence import count_turnout
 from bot.views.messages import render
 from bot.views.votes.presence_denied import objection
 from storage.facts import PersonKind, ReceivedBy
@@ -192,3 +193,12 @@ async def test_the_successor_and_not_the_former_chair_acts_on_a_meeting_that_was
     reader = (await look(world, meeting, OTHER)).reader
     assert (reader.sets_agenda, reader.stands_down) == (True, True)
     accepted(await world.do(service, command, OTHER, **fields))
+
+
+async def test_the_card_still_counts_the_vote_of_someone_who_has_left(world):
+    decision = await world.opened()
+    await world.votes(decision, ["gp", "dental"])
+    await resign(world, "dental")
+    assert count_turnout(await world.brief(decision)) == (2, 12)
+    await resign(world, "nursing")
+    assert count_turnout(await world.brief(decision)) == (2, 11)

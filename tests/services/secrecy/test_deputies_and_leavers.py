@@ -21,6 +21,7 @@ from bot.services.read_models import minutes_editions
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
 from bot.services.votes.my_votes import VotesQuery, my_votes
+from bot.views.decisions.readers import is_vote_changeable
 from storage.facts import PresenceState
 from tests.services.alternates.naming import answer, name
 from tests.services.conflicts.test_conflicts import declare, rule
@@ -174,6 +175,7 @@ async def test_a_member_who_leaves_keeps_their_receipt_but_not_the_confidential_
     assert await world.look(lambda tx: is_item_hidden(tx, item, DENTIST))
     brief = await world.brief(decision, DENTIST)
     assert "Okapi" not in repr(brief)
+    assert not is_vote_changeable(brief)
     (receipt,) = await world.ask(my_votes, VotesQuery, DENTIST)
     assert (receipt.ref, receipt.choice) == (brief.ref, "for")
     await world.close(decision)
