@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.services.people.meeting_hours import was_observed
 from bot.text import Words, body_words, own, person, title_of
 
 if TYPE_CHECKING:
@@ -63,7 +64,7 @@ def _name_attendee(brief: MeetingBrief, entry: Presence, words: Words, *, seats:
     """Name an attendee, with the seat that a deputy acts for and the time at which anyone left."""
     shown = seats or entry.state == "acting"
     name = _name_with_seat(brief, entry.seat, entry.person, words) if shown else who(brief, entry.person)
-    if entry.state != "left":
+    if entry.state != "left" or not was_observed(brief.meeting, brief.sitting, entry.at):
         return name
     return words.say("left-at", who=name, time=words.clock(entry.at, brief.meeting.zone))
 
