@@ -95,6 +95,13 @@ class Denial:
     said: Denies
     words: str
     at: datetime
+    recorded_by: str | None = None
+    """The officer who said that the person was never there. None if it is the person's own word."""
+
+    @property
+    def kind(self) -> str:
+        """What the member said, or "corrected" if an officer said it."""
+        return "corrected" if self.recorded_by else self.said.value
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -55,6 +55,7 @@ class Denials(Row, table=True):
     said: Denies = column(Words(Denies))
     words: str = column(Text())
     at: datetime = column(Instant())
+    recorded_by: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("decisions", "decision"),

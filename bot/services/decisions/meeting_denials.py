@@ -70,7 +70,8 @@ def copy_denial(tx: Transaction, denial: Denial, decision: str, seat: str) -> De
 def log_denial(tx: Transaction, body: str, denial: Denial, *, disputed: bool | None = None) -> None:
     """Log a denial. `disputed` is left out for one that was made before the decision was taken."""
     data = {"meeting": denial.meeting, "of_seat": denial.seat, "said": denial.said.value}
-    effect = {"of": denial.person} if disputed is None else {"disputed": disputed}
+    effect: dict[str, object] = {} if disputed is None else {"disputed": disputed}
+    effect |= {"of": denial.person} if disputed is None or denial.recorded_by else {}
     words = tx.text(denial.words) if denial.words else None
     tx.log(body, DENIED, {**data, **effect, "words": words}, decision=denial.decision)
 
@@ -79,9 +80,10 @@ def apply_earlier_denials(tx: Transaction, ident: str, meeting: str) -> None:
     """Apply what members have already said about a meeting to a motion or ratification that it has just decided.
 
     A member who has checked in since is left out. So is one whose proxy depends on whether they were there, because
-    they are asked again.
+    they are asked again. An officer's correction is left out too, because the attendance list already has it.
     """
-    standing = [denial for denial in find_latest_denials(tx, meeting) if denial.said is not Denies.NOTHING]
+    own = (denial for denial in find_latest_denials(tx, meeting) if denial.recorded_by is None)
+    standing = [denial for denial in own if denial.said is not Denies.NOTHING]
     decision = tx.decision(ident) if standing else None
     if decision is None:
         return

@@ -180,6 +180,26 @@ def record_absence(tx: Transaction, decision: Decision, seat: str, *, is_absent:
     apply_to_meeting(tx, denial)
 
 
+def dispute_attendance(tx: Transaction, meeting: str, seat: str, person: str) -> None:
+    """Apply an officer's word that someone was never at a meeting to the decisions that have already counted them.
+
+    A result that depends on them is disputed. Ticking them again does not undo that, as they may have arrived later.
+    """
+    denial = Denial(
+        team=tx.team,
+        id=tx.new_id(),
+        meeting=meeting,
+        decision="",
+        seat=seat,
+        person=person,
+        said=Denies.ABSENT,
+        words="",
+        at=tx.now(),
+        recorded_by=tx.act.person if tx.act.person != person else None,
+    )
+    apply_to_meeting(tx, denial)
+
+
 def _are_minutes_approved(tx: Transaction, meeting: str) -> bool:
     sitting = tx.sitting(meeting)
     return sitting is not None and sitting.minutes is MinutesState.APPROVED
@@ -258,7 +278,8 @@ def _announce_denial(tx: Transaction, facts: DecisionFacts, denial: Denial, *, i
     data = {"person": denial.person, "seat": denial.seat, "said": denial.said.value, "words": denial.words}
     denied = f"{decision.id}:{denial.meeting}:{denial.seat}"
     about = f"{denied}:{Denies.NOTHING}" if denial.said is Denies.NOTHING else denied
-    people = sorted({*recorders, *tx.officers(decision.body, SECRETARIAT)} - {denial.person})
+    author = denial.recorded_by or denial.person
+    people = sorted({*recorders, *tx.officers(decision.body, SECRETARIAT), denial.person} - {author})
     for key in (denied, f"{denied}:{Denies.NOTHING}"):
         for to in ("", *(f":{person}" for person in people)):
             tx.redraw(key=f"count-denied:{key}{to}")

@@ -17,6 +17,8 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.decisions.casting_vote import review_ties
+from bot.services.decisions.meeting_denials import list_business
+from bot.services.decisions.presence_denied import dispute_attendance
 from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_back
 from bot.services.meetings.mistaken_hands import NEVER_THERE, has_voted_personally, set_aside_hands
 from bot.services.people.address_checks import request_address_checks
@@ -38,7 +40,7 @@ from bot.services.people.meeting_hours import dispersed
 from bot.services.people.meeting_notices import redraw_invited
 from bot.services.people.proxy_notices import update_proxy_notices
 from bot.services.people.ruling_requests import forward_meeting_requests
-from bot.services.people.stays import NOT_THERE
+from bot.services.people.stays import NOT_THERE, find_attenders
 from storage.facts import Act, MandateKind, Presence, PresenceState, SittingState
 from storage.queries.inbox import service_result
 
@@ -214,6 +216,7 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
 
     now = tx.now()
     places = _find_places(tx, meeting)
+    attenders = find_attenders(tx, meeting.meeting.id) if list_business(tx, meeting.meeting.id) else set()
     for seat, state_name in changes.items():
         state = PresenceState(state_name)
         if seat in places:
@@ -222,6 +225,9 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
             note(tx, meeting, place, places[seat], PresenceState.ATTENDING if is_present else state, now)
         elif (holder := meeting.holders.get(seat)) is not None:
             occupant = meeting.there.get(seat, holder)
+            is_mistake = state is PresenceState.EXPECTED or (occupant == holder and state in NOT_THERE)
+            if is_mistake and (seat, occupant) in attenders:
+                dispute_attendance(tx, meeting.meeting.id, seat, occupant)
             if occupant != holder and state is PresenceState.EXPECTED:
                 set_aside_hands(tx, meeting.meeting.id, occupant)
                 put_out(tx, meeting, seat, occupant, NEVER_THERE)

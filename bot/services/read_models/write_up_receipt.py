@@ -50,7 +50,7 @@ def _list_entries(tx: Transaction, facts: DecisionFacts, person: str) -> Iterato
             )
     counted = counted_as(tx, facts, person)
     if counted is not None and counted.by != person and counted.seat not in facts.recused:
-        said = (denial.said.value for denial in tx.denials(decision) if denial.person == person)
+        said = (denial.kind for denial in tx.denials(decision) if denial.person == person)
         objection = next(said, "nothing")
         yield OwnEntry(
             decision=decision,

@@ -52,6 +52,8 @@ class WaitingEntry:
     agreed: bool
     casting: Choice | None
     is_disputed: bool = False
+    newcomers: tuple[str, ...] = ()
+    """Those present whose appointments were entered after the meeting."""
 
 
 def add_entry_step(
@@ -196,6 +198,8 @@ def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingE
         outcome = None if facts is None else outcome_now(tx, facts.as_confirmed)
         if facts is None or facts.room is None or outcome is None:
             continue
+        held = tx.meeting(meeting)
+        newcomers = _list_newcomers(tx, held, tx.terms_on(motion)) if held else set()
         casting = facts.recorded_casting.choice if facts.recorded_casting else None
         entry = WaitingEntry(
             decision=motion,
@@ -203,6 +207,7 @@ def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingE
             agreed=facts.room.agreed,
             casting=casting,
             is_disputed=is_disputed(tx, motion),
+            newcomers=tuple(person for person in facts.room.there.values() if person in newcomers),
         )
         for person in list_confirmers(tx, facts):
             messages = requests.setdefault(person, [])

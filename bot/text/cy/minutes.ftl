@@ -39,10 +39,7 @@ minute-as-chair = { CAP($chair) }
 minute-in-chair = yn y gadair
 minute-as-secretary = Ysgrifennydd
 minute-as-deputy = { $alternate } ar ran { $member }
-minute-attendance-disputed = Mae anghydfod am y presenoldeb: { $count ->
-    [one] mae { $names } yn dweud nad oedd yn bresennol.
-   *[other] mae { $names } yn dweud nad oeddent yn bresennol.
- }
+minute-attendance-disputed = Mae anghydfod am y presenoldeb: efallai nad oedd { $names } yn bresennol.
 minute-quorum-disputed = Hebddynt, ni fyddai cworwm wedi bod yn y cyfarfod.
 minute-unnamed-deputy = { $alternate } nas enwir ar ran { $member }
 minute-unnamed = rhywun nad yw’n aelod
@@ -204,6 +201,7 @@ minute-vote-disputed-by = Heriodd { $names } { $count ->
    *[other] y pleidleisiau a gofnodwyd ar eu rhan
 }.
 minute-vote-disputed = Aelodau a heriodd y bleidlais a gofnodwyd ar eu rhan: { $count }.
+minute-count-corrected = Cofnodir bellach fod { $count } aelod a gafodd eu cyfrif yn absennol.
 minute-result-stands = Ni effeithiodd hyn ar y canlyniad.
 minute-represented-by-proxy = Cynrychiolwyd { $member } drwy brocsi (deiliad: { $holder }).
 minute-presented = Cyflwynwyd yr eitem hon gan { $who }.

@@ -477,6 +477,7 @@ entry-intro = { $count ->
    *[other] Cofnodwyd y rhain ar gyfer y cyfarfod ar { $date }. Ni fyddant mewn grym nes i chi eu cadarnhau.
 }
 entry-casting = Eich pleidlais fwrw: { $choice }
+entry-newcomers = Yn cyfrif { $who }, y cofnodwyd y penodiad ar ôl y cyfarfod
 entry-result = Os caiff ei gadarnhau: { $result }
 button-entry-confirm = { $count ->
     [one] Cadarnhau’r canlyniad
@@ -633,10 +634,12 @@ counted-how-settled = Nid yw’r canlyniad yn dibynnu ar eich ateb.
 counted-how-gone = Os arhosoch ac anghytuno, bydd eich cywiriad yn berthnasol i benderfyniadau diweddarach hefyd.
 counted-said-absent = Rydych wedi dweud eich bod yn absennol. Mae’r sianel wedi cael gwybod.
     .away = Rydych wedi dweud eich bod yn absennol. Mae’r pwyllgor wedi cael gwybod.
+counted-said-corrected = Cofnodir bellach eich bod yn absennol o’r cyfarfod hwn. Os oeddech yno, dywedwch.
 counted-said-agreeing = Rydych wedi dweud nad oeddech yn cytuno. Mae’r sianel wedi cael gwybod.
     .away = Rydych wedi dweud nad oeddech yn cytuno. Mae’r pwyllgor wedi cael gwybod.
 count-denied-absent = Mae { $who } yn dweud bod y cofnod yn anghywir: roedd yr aelod yn absennol.
 count-denied-agreeing = Mae { $who } yn dweud bod y cofnod yn anghywir: nid oedd yr aelod yn cytuno.
+count-denied-corrected = Cafodd { $who } ei gyfrif, ond cofnodir absenoldeb o’r cyfarfod bellach.
 count-denied-nothing = Mae { $who } bellach yn dweud bod y cofnod yn gywir.
 button-were-you-there = Cadarnhau presenoldeb
 not-so-said = Beth ddigwyddodd?

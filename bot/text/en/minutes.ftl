@@ -45,10 +45,7 @@ minute-as-chair = { CAP($chair) }
 minute-in-chair = in the chair
 minute-as-secretary = Secretary
 minute-as-deputy = { $alternate } for { $member }
-minute-attendance-disputed = The attendance is disputed: { $count ->
-    [one] { $names } says that they were absent.
-   *[other] { $names } say that they were absent.
- }
+minute-attendance-disputed = The attendance is disputed: { $names } may have been absent.
 minute-quorum-disputed = Without them, the meeting would not have been quorate.
 minute-unnamed-deputy = an unnamed { $alternate } for { $member }
 minute-unnamed = a non-member
@@ -211,6 +208,10 @@ minute-vote-disputed-by = { CAP($names) } disputed { $count ->
 minute-vote-disputed = { $count ->
     [one] 1 member disputed the vote recorded for them.
    *[other] { $count } members disputed the votes recorded for them.
+}
+minute-count-corrected = { $count ->
+    [one] 1 member who was counted is now recorded as absent.
+   *[other] { $count } members who were counted are now recorded as absent.
 }
 minute-result-stands = This did not affect the result.
 minute-represented-by-proxy = { CAP($member) } was represented by proxy, held by { $holder }.

@@ -607,8 +607,8 @@ finding-already-confirmed = This result has already been confirmed
 finding-overtaken = This decision has been replaced by a new vote, { $ref }
     .next = If that was a mistake, withdraw the new proposal before it closes.
 finding-count-disputed = This result is disputed. { $count ->
-    [one] 1 member says they were
-   *[other] { $count } members say they were
+    [one] 1 member may have been
+   *[other] { $count } members may have been
  } wrongly counted at the meeting, which would change it
     .next = The { $chair } or the proposer can start a new vote.
 finding-votes-disputed = This result is disputed. { $count ->

@@ -505,6 +505,7 @@ entry-intro = { $count ->
    *[other] These were recorded for the meeting on { $date }. They have no effect until you confirm them.
 }
 entry-casting = Your casting vote: { $choice }
+entry-newcomers = Counts { $who }, whose appointment was entered after the meeting
 entry-result = If confirmed: { $result }
 button-entry-confirm = { $count ->
     [one] Confirm result
@@ -661,10 +662,12 @@ counted-how-settled = The result does not depend on your answer.
 counted-how-gone = If you stayed and disagreed, your correction also covers later decisions.
 counted-said-absent = You said you were absent. The channel has been told.
     .away = You said you were absent. The committee has been told.
+counted-said-corrected = You’re now recorded as absent from this meeting. If you were there, say so.
 counted-said-agreeing = You said you did not agree. The channel has been told.
     .away = You said you did not agree. The committee has been told.
 count-denied-absent = { $who } says the record is incorrect: they were absent.
 count-denied-agreeing = { $who } says the record is incorrect: they did not agree.
+count-denied-corrected = { $who } was counted, but is now recorded as absent from the meeting.
 count-denied-nothing = { $who } now says the record is correct.
 button-were-you-there = Confirm attendance
 not-so-said = What happened?

@@ -566,6 +566,10 @@ votes-objected-disputed = { $count ->
     [one] The result could depend on that vote, so it is disputed.
    *[other] The result could depend on those votes, so it is disputed.
  } Do not act on it, sign it or ratify it.
+counts-corrected = { $count ->
+    [one] { $seats } is now recorded as absent from the meeting.
+   *[other] { $seats } are now recorded as absent from the meeting.
+ }
 counts-denied = { $count ->
     [one] { $seats } says the meeting’s record of them is incorrect.
    *[other] { $seats } say the meeting’s record of them is incorrect.

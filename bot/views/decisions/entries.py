@@ -52,6 +52,7 @@ def _describe(entry: WaitingEntry, words: Words) -> str:
         words.money(pence) if pence else "",
         figures or words.say("figures-votes", **counts),
         words.say("entry-casting", choice=words.say(f"choice-{entry.casting}")) if entry.casting else "",
+        words.say("entry-newcomers", who=words.listing(map(person, entry.newcomers))) if entry.newcomers else "",
         words.say("entry-result", result=result),
     )
 

@@ -87,7 +87,10 @@ def objections(brief: DecisionBrief, words: Words) -> str:
 
 def denied(dispute: Dispute, terms: Terms, words: Words) -> str:
     """Name the members who deny being present as counted, and say if the ratification falls as a result."""
-    sentence = _say_with_holders("counts-denied", tuple(denial.seat for denial in dispute.denials), terms, words)
+    own_seats = tuple(denial.seat for denial in dispute.denials if not denial.recorded_by)
+    corrected = tuple(denial.seat for denial in dispute.denials if denial.recorded_by)
+    said = _say_with_holders("counts-denied", own_seats, terms, words)
+    sentence = f"{said} {_say_with_holders('counts-corrected', corrected, terms, words)}".strip()
     return f"{sentence} {words.say('ratification-fallen')}" if dispute.fallen else sentence
 
 

@@ -104,7 +104,11 @@ def _describe_counts(brief: DecisionBrief, outcome: Outcome, words: Words) -> st
 def agreed_there(outcome: Outcome, dispute: Dispute | None, terms: Terms, words: Words) -> str:
     """Say that everyone at a meeting was recorded as agreeing, and name any members who have denied it."""
     line = words.say("tally-agreed-there", there=outcome.present)
-    seats = [holder_of(terms, denial.seat, words) for denial in dispute.denials] if dispute is not None else []
+    seats = [
+        holder_of(terms, denial.seat, words)
+        for denial in (dispute.denials if dispute else ())
+        if not denial.recorded_by
+    ]
     if not seats:
         return line
     return words.say("tally-agreed-denied", said=line, seats=words.listing(seats))

@@ -25,6 +25,7 @@ OBJECTIONS = {
     "vote": "recorded-objected",
     "withdrawn": "recorded-stands-again",
     "absent": "counted-said-absent",
+    "corrected": "counted-said-corrected",
     "agreeing": "counted-said-agreeing",
 }
 

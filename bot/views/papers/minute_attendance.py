@@ -43,11 +43,11 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
 
 
 def describe_disputed_attendance(brief: MeetingBrief, words: Words) -> list[str]:
-    """Name those who are listed but say that they were absent, and say if the quorum depends on them."""
+    """Name those who are listed but are said to have been absent, and say if the quorum depends on them."""
     names = [name_person(who, brief, words) for who in brief.minuted.denying]
     if not names:
         return []
-    sentence = words.say("minute-attendance-disputed", names=words.listing(names), count=len(names))
+    sentence = words.say("minute-attendance-disputed", names=words.listing(names))
     return [f"{sentence} {words.say('minute-quorum-disputed')}" if brief.minuted.is_quorum_disputed else sentence]
 
 

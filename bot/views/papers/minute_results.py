@@ -174,16 +174,18 @@ def _name_voters(put: PutBrief, brief: MeetingBrief, words: Words) -> list[str]:
 
 def _describe_objections(put: PutBrief, dispute: Dispute | None, brief: MeetingBrief, words: Words) -> list[str]:
     """Say who disputes how they were counted in a vote, and whether the result stands all the same."""
-    seats = [] if dispute is None or put.agreed else _list_objectors(dispute)
-    if dispute is None or not seats:
+    if dispute is None:
         return []
-    if put.names_voters:
+    corrected = {denial.seat for denial in dispute.denials if denial.recorded_by}.difference(dispute.seats)
+    seats = [] if put.agreed else [seat for seat in _list_objectors(dispute) if seat not in corrected]
+    sentences = [words.say("minute-count-corrected", count=len(corrected))] if corrected else []
+    if seats and put.names_voters:
         names = words.listing([name_member(seat, brief, words) for seat in seats])
-        sentence = words.say("minute-vote-disputed-by", names=names, count=len(seats))
-    else:
-        sentence = words.say("minute-vote-disputed", count=len(seats))
+        sentences.append(words.say("minute-vote-disputed-by", names=names, count=len(seats)))
+    elif seats:
+        sentences.append(words.say("minute-vote-disputed", count=len(seats)))
     is_unaffected = dispute.stands and not (dispute.refused or dispute.fallen)
-    return [sentence, words.say("minute-result-stands") if is_unaffected else ""]
+    return [*sentences, words.say("minute-result-stands") if sentences and is_unaffected else ""]
 
 
 def _list_objectors(dispute: Dispute) -> list[str]:

@@ -50,7 +50,7 @@ def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
         lead,
         Quote("" if answer == "agreed" else own_lines(brief.text, TEXT, words.say("cut-here-closed"))),
         words.say(f"counted-{how}", answer=answer),
-        words.say(f"counted-said-{denial.said}") if denial else words.say(advice[how]) if how in advice else "",
+        words.say(f"counted-said-{denial.kind}") if denial else words.say(advice[how]) if how in advice else "",
         actions("object", buttons.about(brief, "vote.object", label, words)),
     )
 
@@ -69,7 +69,7 @@ def count_denied(brief: DecisionBrief, data: Data, words: Words) -> Message:
     who, seat = text_of(data, "person"), text_of(data, "seat")
     denial = next((denial for denial in _get_denials(brief) if (denial.person, denial.seat) == (who, seat)), None)
     lead = words.say(
-        f"count-denied-{denial.said if denial else 'nothing'}", who=speaker(brief, by_name(brief, who), seat, words)
+        f"count-denied-{denial.kind if denial else 'nothing'}", who=speaker(brief, by_name(brief, who), seat, words)
     )
     reason = Quote(own(denial.words, MAX_REASON_LENGTH) if denial else "")
     return compose_about(brief, words, lead, reason, objections(brief, words), *to_open_again(brief, words))

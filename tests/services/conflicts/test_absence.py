@@ -174,7 +174,7 @@ async def test_the_draft_minutes_say_that_the_attendance_is_disputed(world, is_s
 
     await says(world, first, "gp", Denies.ABSENT)
     text = await read()
-    assert f"The attendance is disputed: Person {PEOPLE['gp']} says that they were absent." in text
+    assert f"The attendance is disputed: Person {PEOPLE['gp']} may have been absent." in text
     assert ("would not have been quorate" in text) is is_quorum_disputed
     await says(world, first, "gp", Denies.NOTHING)
     assert "disputed" not in await read()

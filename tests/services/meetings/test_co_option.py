@@ -13,6 +13,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.papers.minute_attendance import list_attendance
 from tests.services.deciding import adopt
+from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, gathered, look, put
 from tests.services.secrecy.months import accepted
 from tests.services.world import COLLEAGUE, FILL, PEOPLE, SEATS, SECRETARY, terms_data
@@ -59,6 +60,8 @@ async def test_a_co_opted_member_counts_from_the_next_motion(world, tmp_path, de
     await finish_meeting(world, meeting)
     if delay == LATER:
         assert await get_result(world, following) == ("undetermined", "confirmation")
+        (request,) = await Inbox(world, "confirmation-request").texts(LEAD)
+        assert "whose appointment was entered after the meeting" in request
         accepted(await answer(world, "lead", following))
     assert [await get_figures(world, motion) for motion in (election, following)] == [(6, 11), (7, 12)]
     assert {await get_result(world, motion) for motion in (election, following)} == {("carried",)}

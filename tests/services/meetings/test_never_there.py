@@ -1,10 +1,12 @@
-"""Correcting someone who was marked present by mistake, while a vote is still open."""
+"""Correcting someone who was marked present by mistake."""
 
 from __future__ import annotations
 
 import pytest
 
+from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
+from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.attendance import NoteOthers, guest_key, note_others
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.people.stays import load_attendance
@@ -13,9 +15,10 @@ from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import named
 from tests.services.conflicts.denying import hands
-from tests.services.meeting_world import HELD, LEAD, called, close, gathered, here, look, put
+from tests.services.inbox import Inbox
+from tests.services.meeting_world import HELD, LEAD, called, close, gathered, here, look, matters, put
 from tests.services.meetings.test_everybody_heard import gives_proxy, sits
-from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
+from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 TENTH = SEATS[9]
 
@@ -83,13 +86,35 @@ async def test_the_hand_can_be_recorded_again_if_the_correction_was_the_mistake(
     assert await count(world, decision) == ("carried", 9)
 
 
-async def test_a_closed_vote_keeps_its_hands_and_its_attendance(world):
-    meeting = await gathered(world, SEATS[1:10])
+@pytest.mark.parametrize(
+    ("present", "state", "is_disputed"),
+    [(10, "expected", True), (10, "apologies", True), (10, "left", False), (11, "expected", False)],
+)
+async def test_a_closed_vote_keeps_its_hands_but_is_disputed_if_they_decided_it(world, present, state, is_disputed):
+    meeting = await gathered(world, SEATS[1:present])
     decision = await put_spending(world, meeting)
     await hands(world, decision, LEAD)
-    await mark(world, meeting, TENTH, "apologies")
-    assert await count(world, decision) == ("carried", 9)
+    await mark(world, meeting, TENTH, state)
+    assert await count(world, decision) == ("carried", present - 1)
     assert PEOPLE[TENTH] in await list_attenders(world, meeting)
+    signed = await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True)
+    assert isinstance(signed, Refusal) is is_disputed
+    told = "\n".join(await Inbox(world, "count-denied").texts(PEOPLE[TENTH]))
+    assert ("was counted, but is now recorded as absent" in told) is is_disputed
+    assert "says" not in told
+
+
+async def test_arriving_later_counts_on_later_votes_and_leaves_the_earlier_one_disputed(world):
+    meeting = await gathered(world, SEATS[1:10])
+    first = await put_spending(world, meeting)
+    await hands(world, first, LEAD)
+    await mark(world, meeting, TENTH, "expected")
+    await mark(world, meeting, TENTH, "present")
+    item = (await matters(world, meeting))[1].id
+    second = (await put(world, meeting, LEAD, item, title="Flu", text="That we hold flu clinics.")).decision
+    await hands(world, second, LEAD)
+    assert (await world.brief(second)).dispute is None
+    assert not (await world.brief(first)).dispute.stands
 
 
 async def test_a_hand_raised_for_a_proxy_goes_with_its_holder(world):

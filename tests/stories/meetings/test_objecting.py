@@ -24,7 +24,7 @@ async def test_a_member_whose_hand_was_recorded_says_that_they_were_absent(works
     assert (await workspace.fill_in(GP, absent=["absent"])).errors == {}
     await chair.press("meeting.close")
     minutes = await chair.submit(confirmed="yes")
-    assert f"The attendance is disputed: @{GP} says that they were absent." in minutes
+    assert f"The attendance is disputed: @{GP} may have been absent." in minutes
     assert "would not have been quorate" not in minutes
 
 
