@@ -31,6 +31,7 @@ EXPECTED = {
         "inquorate": {"status_code": "no-decision", "result_code": "inquorate"},
         "waits for signature, ratification": {"status_code": "awaiting", "waiting_for": ["ratification", "signature"]},
         "declined, waits for signature": {"status_code": "signature-declined", "waiting_for": ["signature"]},
+        "to be confirmed": {"status_code": "awaiting", "waiting_for": ["confirmation"]},
         "meeting": {"how_code": "meeting-vote"},
         "meeting, agreed": {"how_code": "meeting-agreed"},
         "remote, agreed": {"how_code": "remote-agreed"},

@@ -22,6 +22,10 @@ from storage.store import open_store
 
 from .commands import DOCUMENTS, NOW, fixed_clock, import_first
 
+RELEASED_WAITS = tuple(wait for wait in Waiting if wait.value != "confirmation")
+"""What a decision of 0.1 or 0.2 could wait for."""
+NEW_CASE = "to be confirmed"
+"""No release had this case, so it is left out of the vocabulary."""
 LANGUAGES = ("en", "cy")
 DAY, LATER = date(2026, 12, 3), date(2027, 1, 14)
 PARTS = ("decisions", "interests", "attendance", "acting", "to_ratify", "terms")
@@ -59,6 +63,8 @@ def record_vocabulary(briefs):
     """Return lines of `case | English | Welsh`, by table and column."""
     samples = {}
     for table, columns, case, brief in list_cases(briefs):
+        if case == NEW_CASE:
+            continue
         sheets = [find_sheet(brief, table, language) for language in LANGUAGES]
         for column in columns.split():
             values = [read_cell(sheet, column) for sheet in sheets]
@@ -146,7 +152,8 @@ def _list_standings(line):
     for result in Result:
         yield result.value, _end(line, result=result)
         yield f"{result} and disputed", replace(_end(line, result=result), dispute=dispute)
-    for waits in (*combinations(Waiting, 1), *combinations(Waiting, 2), tuple(Waiting)):
+    yield NEW_CASE, _end(line, waiting_for=frozenset(Waiting).difference(RELEASED_WAITS))
+    for waits in (*combinations(RELEASED_WAITS, 1), *combinations(RELEASED_WAITS, 2), RELEASED_WAITS):
         waiting = _end(line, waiting_for=frozenset(waits))
         yield f"waits for {', '.join(waits)}", waiting
         if waits in ((Waiting.SIGNATURE,), (Waiting.SIGNATURE, Waiting.RATIFICATION)):

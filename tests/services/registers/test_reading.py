@@ -134,4 +134,4 @@ async def test_a_notice_waits_for_the_close_and_says_first_that_it_was_withdrawn
     await withdraws(world, decision)
     told = await tree(world, "notice", PEOPLE["gp"], about=decision)
     assert told.status == "Withdrawn"
-    assert "Withdrawn" in told.parts[1].runs[0].words
+    assert "Withdrawn" in told.parts[0].runs[0].words

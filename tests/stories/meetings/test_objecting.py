@@ -20,7 +20,8 @@ async def test_a_member_whose_hand_was_recorded_says_that_they_were_absent(works
     chair = console(workspace, LEAD)
     await chair.open()
     assert "Carried" in await chair.submit()
-    await workspace.answer(GP, "show of hands", "vote.object")
+    await workspace.move(seconds=2 * 3600)  # An unfinished write-up's receipts come after two hours.
+    await workspace.answer(GP, "Check how", "vote.object")
     assert (await workspace.fill_in(GP, absent=["absent"])).errors == {}
     await chair.press("meeting.close")
     minutes = await chair.submit(confirmed="yes")
