@@ -9,7 +9,7 @@ PYTEST = $(BIN)/python -m pytest --dist worksteal
 QUICK_WORKERS = 2
 WORKERS = 4
 # `make test-sample` runs one in SAMPLE of the long tests, chosen by SEED. Change it after each release.
-SAMPLE = 90
+SAMPLE = 180
 SEED = 1
 # A lock file lists every package, so pip has nothing to resolve (--no-deps). Without that flag, older versions of pip
 # reject the lock as soon as a package that is required with an extra has a newer release.

@@ -42,6 +42,9 @@ def test_third(kind): pass
     "tests/faults/test_fault.py": """
 import pytest
 def test_fault(): pass
+@pytest.mark.repeats(in_ci=2)
+@pytest.mark.parametrize("n", [1, 2, 3])
+def test_many(n): pass
 @pytest.mark.parametrize("step", [1, 2])
 @pytest.mark.parametrize("database_url", ["sqlite", "postgres"])
 def test_kill(database_url, step): pass
@@ -50,7 +53,7 @@ def test_kill(database_url, step): pass
     "tests/stories/test_other.py": "def test_other_story(): pass",
 }
 LATER = "second third[sqlite] "
-KILLS = "kill[sqlite-1] kill[sqlite-2] kill[postgres-1]"
+KILLS = "kill[sqlite-1] kill[sqlite-2] kill[postgres-1] many[1] many[2]"
 
 
 def collect(folder, *arguments, **environment):
@@ -86,7 +89,7 @@ def test_every_test_is_in_exactly_one_tier():
     [
         ("--tier quick", "plain twin[sqlite] main_story first[a]"),
         ("--tier e2e", "marked page twin[postgresql] fault other_story first[postgres] first[b] " + LATER + KILLS),
-        ("--tier long", "proof slow kill[postgres-2] third[postgres]"),
+        ("--tier long", "proof slow kill[postgres-2] many[3] third[postgres]"),
         ("--tier e2e --tier long tests/services", "slow first[postgres] first[b] third[postgres] " + LATER),
         ("--tier e2e --tier long --sample 1000000 tests/services", "first[postgres] first[b] " + LATER),
         ("--tier quick tests/stories", "main_story other_story"),

@@ -2,7 +2,7 @@
 
 The first line that applies to a test decides its tier:
 
-1. `long`: it has the `long` marker, or repeats on PostgreSQL what CI already runs on SQLite.
+1. `long`: it has the `long` marker, is a later variant under `repeats`, or repeats on PostgreSQL what CI runs on SQLite.
 2. `e2e`: it has the `e2e`, `browser` or `postgres` marker, or `PATHS` says so.
 3. `quick`: every other test.
 """
@@ -10,6 +10,7 @@ The first line that applies to a test decides its tier:
 from __future__ import annotations
 
 import hashlib
+from collections import Counter
 from collections.abc import Iterable
 from pathlib import Path
 
@@ -58,15 +59,23 @@ PATHS = {
 }
 """The most specific path applies. The quick tier does not even import the files under an `e2e` path."""
 ONCE_ON_POSTGRES = (
+    "tests/evidence/test_released.py",
     "tests/faults/outgoing",
+    "tests/faults/test_delivery.py",
     "tests/faults/test_lost_answers.py",
+    "tests/faults/test_repeats.py",
     "tests/faults/test_undeliverable.py",
+    "tests/oauth",
+    "tests/operating/test_restore_records.py",
     "tests/services",
+    "tests/storage/test_released_go_on.py",
+    "tests/stories/test_restore.py",
 )
-"""These test something other than the database, so only the first test of each file on PostgreSQL is e2e."""
+"""These repeat the same steps on each database, so only the first test of each file on PostgreSQL is e2e."""
 
 _QUICK_TEST = pytest.StashKey[pytest.Item]()
 _RUN_ON_POSTGRES = pytest.StashKey[set[str]]()
+_VARIANTS = pytest.StashKey[Counter[str]]()
 _running_tier: str | None = None
 
 
@@ -120,6 +129,11 @@ def pytest_itemcollected(item):
     """Add the markers that follow from a test's fixtures, parameters and position in its file."""
     if "browser" in item.fixturenames:
         item.add_marker("browser")
+    if (repeats := item.get_closest_marker("repeats")) is not None:
+        seen = item.parent.stash.setdefault(_VARIANTS, Counter())
+        seen[item.originalname] += 1
+        if seen[item.originalname] > repeats.kwargs["in_ci"]:
+            item.add_marker("long")
     parameters = item.callspec.params.values() if hasattr(item, "callspec") else ()
     if any(_names_postgres(value) for value in parameters):
         item.add_marker("postgres")

@@ -56,6 +56,7 @@ def test_nothing_acknowledged_is_lost_however_often_it_is_killed(tmp_path, slack
     prove(f"kill-{kind}", part, lambda: _kill(tmp_path, kind, slack, kills, 20261222 + 2 * part))
 
 
+@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 def test_told_to_end_in_a_storm_it_ends_within_ten_seconds_and_loses_nothing(tmp_path, slack, kind):
     database = sqlite_url(tmp_path) if kind == "sqlite" else postgres_url()

@@ -74,6 +74,7 @@ def bytes_of(office, ident):
     return office.slack.stage.files[ident].data
 
 
+@pytest.mark.repeats(in_ci=1)
 async def test_both_languages_come_as_two_files_in_one_message(database_url, soon):
     async with office_with_a_meeting(database_url) as office:
         await ask(office, tongue="both")
@@ -83,6 +84,7 @@ async def test_both_languages_come_as_two_files_in_one_message(database_url, soo
         assert titles == ["en-GB", "cy-GB"]
 
 
+@pytest.mark.repeats(in_ci=3)
 @pytest.mark.parametrize("step", STEPS)
 @pytest.mark.parametrize(
     "weather",
@@ -106,6 +108,7 @@ async def test_a_lost_answer_before_or_after_each_step_makes_no_second_message(d
         assert len(files_of(office)) == 1
 
 
+@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize("times", [1, 2])
 async def test_where_slack_says_yes_and_shows_nothing_the_file_is_sent_anew_and_then_as_text(
     database_url, soon, monkeypatch, times
