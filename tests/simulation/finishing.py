@@ -119,7 +119,7 @@ def _must_pass_on(users: CuriousUsers, button: Button) -> bool:
     """Return whether someone else must be asked instead. A task is derived, so it passes with the role by itself."""
     meeting = users.steps.parts.meetings.get(button.value)
     is_over = meeting is not None and meeting.ends is not None and meeting.ends <= users.steps.now()
-    return not (is_over or button.name == "task.open" or _has_part(users, button.screen.readers[0]))
+    return not (is_over or button.name in ("task.open", "duty.done") or _has_part(users, button.screen.readers[0]))
 
 
 def _has_part(users: CuriousUsers, person: str) -> bool:
