@@ -4,12 +4,23 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from bot.rules.facts.record import Channel
 from bot.services.common.cover import MEETING_LENGTH, list_cover_at, list_current_cover, list_meeting_cover
 from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import check_period, get_seat_holders
+from bot.services.people.recusals import recusals_on
 from bot.services.people.stays import load_attendance
-from storage.facts import Decision, DecisionState, Mandate, MandateKind, MinutesState, OfferState, SittingState
+from storage.facts import (
+    Decision,
+    DecisionState,
+    Mandate,
+    MandateKind,
+    MinutesState,
+    Nomination,
+    OfferState,
+    SittingState,
+)
 from storage.transaction import Transaction
 
 
@@ -89,6 +100,18 @@ def _list_nominators(tx: Transaction, decision: Decision, deputy: str, *, at_mee
         # A standing deputy is entered on every motion, even if the member is there.
         and not (at_meeting and nomination.standing)
         and check_period(tx, decision, tx.terms_on(decision), nomination) is None
+        and not _ran_out(tx, decision, nomination)
     ]
     holders = get_seat_holders(tx, decision, tx.electorate(decision.id)) if nominations else {}
     return {holders.get(nomination.seat) or nomination.nominated_by for nomination in nominations}
+
+
+def _ran_out(tx: Transaction, decision: Decision, nomination: Nomination) -> bool:
+    """Return whether a vote between meetings outlasted a deputy's period, and no later cover or ruling kept them on."""
+    over_at = get_end_time(decision) if decision.channel is Channel.REMOTE else None
+    mandate = tx.mandate(nomination.mandate) if over_at and nomination.mandate else None
+    if over_at is None or mandate is None or mandate.ends_at is None or over_at <= mandate.ends_at:
+        return False
+    later = list_cover_at(tx, decision.body, over_at, MandateKind.ALTERNATE)
+    is_renewed = any((cover.seat, cover.person) == (mandate.seat, mandate.person) for cover in later)
+    return not is_renewed and mandate.seat not in recusals_on(tx, decision.id).for_alternates

@@ -38,7 +38,7 @@ from tests.services.minutes.stored_world import (
     text,
 )
 from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY
+from tests.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SEATS, SECRETARY
 
 DENTIST, SECRET = PEOPLE["dental"], {"title": "Okapi", "confidential": "A tender"}
 AUGUST = {"scope": "period", "first": "2027-08-02", "last": "2027-08-06"}
@@ -87,6 +87,15 @@ async def test_reading_an_open_vote_ends_with_the_period(world, seconds, reads):
     await cover(world, scope="period", last="2026-11-24")
     decision = await world.opened(**SECRET)
     world.now = datetime(2026, 11, 25, tzinfo=UTC) + timedelta(seconds=seconds)
+    assert await reads_vote(world, decision) is reads
+
+
+@pytest.mark.parametrize(("days", "reads"), [(-1, False), (0, True), (1, True)])
+async def test_a_closed_vote_is_read_only_if_the_period_lasted_to_its_close(world, days, reads):
+    await cover(world, scope="period", last=str(DEADLINE.date() + timedelta(days=days)))
+    decision = await world.opened(**SECRET)
+    await world.close(decision)
+    world.now += timedelta(days=5)
     assert await reads_vote(world, decision) is reads
 
 
