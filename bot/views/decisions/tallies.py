@@ -103,6 +103,8 @@ def _describe_counts(brief: DecisionBrief, outcome: Outcome, words: Words) -> st
 
 def agreed_there(outcome: Outcome, dispute: Dispute | None, terms: Terms, words: Words) -> str:
     """Say that everyone at a meeting was recorded as agreeing, and name any members who have denied it."""
+    if outcome.present is None:  # Its record was refused, so no one was counted.
+        return ""
     line = words.say("tally-agreed-there", there=outcome.present)
     seats = [
         holder_of(terms, denial.seat, words)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.text import Words, own
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, quote, rich
@@ -148,5 +149,7 @@ def _offer_new_vote(brief: DecisionBrief, prompt: str, words: Words) -> list[Blo
     if prompt == "meeting" and brief.room is not None:
         return [actions("again", button("meeting.run", words.say("button-run"), brief.room.meeting))]
     if not brief.terms.channels[Channel.REMOTE].allowed:
-        return [actions("again", buttons.about(brief, "agenda.bring", words.say("button-next-agenda"), words))]
+        is_on_agenda = brief.outcome is not None and brief.outcome.result in (Result.REFERRED, Result.DEFERRED)
+        bring = buttons.about(brief, "agenda.bring", words.say("button-next-agenda"), words)
+        return [] if is_on_agenda else [actions("again", bring)]
     return [actions("again", buttons.about(brief, "decision.again", words.say("button-again"), words))]

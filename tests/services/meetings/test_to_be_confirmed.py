@@ -9,6 +9,7 @@ import pytest
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
+from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
@@ -25,6 +26,7 @@ from bot.views.decisions.result import result
 from bot.views.papers.minute_results import list_results
 from bot.views.votes.steps import confirmation_request
 from storage.facts import Step, StepKind
+from storage.facts.around_meetings import Denies
 from tests.model.counting import PMG_VOTERS
 from tests.model.life import Life
 from tests.model.product import enter_hands
@@ -261,6 +263,16 @@ async def test_the_confirmer_is_told_of_an_objection_that_could_change_the_resul
     accepted(await world.do(object_to_vote, ObjectToVote, PEOPLE[MEMBERS[-1]], decision=decision))
     assert (await world.brief(decision)).dispute.stands is not bool(against)
     assert f"If confirmed: {said}" in "\n".join(await inbox.texts(LEAD))
+
+
+async def test_the_minutes_open_after_an_agreed_motion_is_denied_and_then_refused(world):
+    meeting = await start_write_up(world)
+    decision = accepted(await put(world, meeting, SECRETARY, consensus="agreed", **SPENDING)).decision
+    accepted(await world.do(deny, Deny, PEOPLE["dental"], decision=decision, said=Denies.ABSENT))
+    accepted(await answer(world, "lead", decision, is_correct=False))
+    brief = await look(world, meeting, SECRETARY)
+    item = next(item for item in brief.items if item.put)
+    assert list_results(item, brief, ENGLISH)[0].runs[0].words.startswith("NO DECISION")
 
 
 async def test_an_item_whose_result_waits_is_not_minuted_as_deferred(world):
