@@ -532,7 +532,10 @@ votes-objected-disputed = { $count ->
     [one] Gallai’r canlyniad ddibynnu ar y bleidlais honno, felly mae dan anghydfod.
    *[other] Gallai’r canlyniad ddibynnu ar y pleidleisiau hynny, felly mae dan anghydfod.
  } Peidiwch â gweithredu arno, ei lofnodi na’i gadarnhau.
-counts-corrected = Cofnodir bellach fod { $seats } yn absennol o’r cyfarfod.
+counts-corrected = { $count ->
+    [one] Cofnodir bellach fod { $seats } yn absennol o’r cyfarfod.
+   *[other] Cofnodir bellach fod { $seats } i gyd yn absennol o’r cyfarfod.
+ }
 counts-denied = { $count ->
     [one] Mae { $seats } yn dweud bod cofnod y cyfarfod o’r aelod yn anghywir.
    *[other] Mae { $seats } yn dweud bod cofnod y cyfarfod ohonynt yn anghywir.
