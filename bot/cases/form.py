@@ -100,6 +100,14 @@ class ProxyFacts(Form):
     instruct: Choice | None = None
 
 
+class CountFacts(Form):
+    """The hands of those present who have no ballot, counted without names."""
+
+    for_: Annotated[int, Field(ge=0)] = Field(default=0, alias="for")
+    against: Annotated[int, Field(ge=0)] = 0
+    abstain: Annotated[int, Field(ge=0)] = 0
+
+
 class Expectation(Form):
     """The results that a case expects. It must give at least one key."""
 
@@ -234,6 +242,7 @@ class DecisionCase(Case):
     had_quorum: bool = False
     objects: tuple[Seat, ...] | None = None
     ballots: dict[Seat, Choice] = Field(default_factory=dict)
+    count: CountFacts | None = None
     casting: Choice | Literal["declined", "lapsed"] | None = None
     entry: Entry | None = None
     signed: bool | None = None

@@ -6,14 +6,14 @@ from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from bot.cases.form import DecisionCase
+from bot.cases.form import CountFacts, DecisionCase
 from bot.rules.conduct.actors import SECRETARIAT
 from bot.rules.conduct.periods import voting_begins
 from bot.rules.conduct.votes import check_voting_period
-from bot.rules.decision.missed import Missed, exclude_lapsed, find_lapses
+from bot.rules.decision.missed import Lapses, Missed, exclude_lapsed, find_lapses
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Outcome, Result
-from bot.rules.facts.record import Alternate, Ballot, Capacity, CastingEnd, Channel, Choice, Proxy, Record
+from bot.rules.facts.record import Alternate, Ballot, Capacity, CastingEnd, Channel, Choice, Proxy, Record, UnnamedCount
 from bot.rules.forecast.early import may_close_early
 from bot.rules.terms.parts import Terms
 from bot.terms.bank_holidays import bank_holidays
@@ -94,6 +94,7 @@ def record_of(case: DecisionCase, terms: Terms | None = None) -> Record:
         had_quorum=case.had_quorum,
         objections=None if case.objects is None else frozenset(case.objects),
         ballots=_build_ballots(case),
+        unnamed=_build_count(case.count),
         casting=case.casting if isinstance(case.casting, Choice) else None,
         casting_ended=None if case.casting is None or isinstance(case.casting, Choice) else CastingEnd(case.casting),
         entry=case.entry,
@@ -101,8 +102,17 @@ def record_of(case: DecisionCase, terms: Terms | None = None) -> Record:
         unopposed=case.unopposed,
         ratified=case.ratified,
     )
-    missed = {seat: Missed(**counts.model_dump()) for seat, counts in case.missed.items()}
-    return record if terms is None else exclude_lapsed(record, find_lapses(terms, missed))
+    return record if terms is None else exclude_lapsed(record, _find_lapses(terms, case))
+
+
+def _find_lapses(terms: Terms, case: DecisionCase) -> Lapses:
+    return find_lapses(terms, {seat: Missed(**counts.model_dump()) for seat, counts in case.missed.items()})
+
+
+def _build_count(count: CountFacts | None) -> UnnamedCount | None:
+    if count is None:
+        return None
+    return UnnamedCount(votes_for=count.for_, votes_against=count.against, abstentions=count.abstain)
 
 
 def _build_ballots(case: DecisionCase) -> tuple[Ballot, ...]:

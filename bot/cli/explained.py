@@ -241,6 +241,8 @@ def _render_votes(terms: Terms, record: Record, wording: Words) -> Iterator[str]
         if seats:
             voted = {"choice": wording.say(f"choice-{choice}"), "count": len(seats)}
             yield wording.say("case-voted", seats=_join_titles(terms, seats, wording), **voted)
+    if record.unnamed is not None:
+        yield wording.say("case-count", **dict(zip(map(str, Choice), record.unnamed.figures, strict=True)))
     if record.casting is not None:
         yield wording.say("case-casting", choice=wording.say(f"choice-{record.casting}"))
     if record.casting_ended is not None:

@@ -155,6 +155,7 @@ def changed(terms: Terms, record: Record, changes: Changes) -> Record:
     return replace(
         record,
         ballots=(*unchanged, *added),
+        unnamed=None if changes.alone else record.unnamed,
         proxies=() if changes.alone else record.proxies,
         unreasoned=record.unreasoned.difference(changes.ballots),
         recused=record.recused | changes.conflicts,

@@ -16,6 +16,7 @@ PARTS = (
     "people",
     "absences",
     "counting",
+    "unnamed",
     "doubts",
     "decisions",
     "texts",

@@ -380,6 +380,7 @@ full-stop = { $sentence }.
 pair = { $first } { $second }
 
 # Results that 0.2.0 did not have.
+result-count-unusable = Dim penderfyniad: nid yw’r cyfrif yn ei setlo
 result-not-confirmed = Dim penderfyniad: cofnod heb ei gadarnhau
 result-undetermined-heading-confirmation = I’w gadarnhau
 waits-confirmation = cadarnhad bod y cofnod yn gywir

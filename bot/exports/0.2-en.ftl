@@ -383,6 +383,7 @@ full-stop = { $sentence }.
 pair = { $first } { $second }
 
 # Results that 0.2.0 did not have.
+result-count-unusable = No decision: the count does not settle it
 result-not-confirmed = No decision: not confirmed
 result-undetermined-heading-confirmation = To be confirmed
 waits-confirmation = confirmation of the record

@@ -228,6 +228,8 @@ def _choose_result_key(outcome: Outcome) -> str:
     """Return the key of the message that describes how a decision ended."""
     if outcome.is_refused_entry:
         return "result-not-confirmed"
+    if outcome.count_problem is not None:
+        return "result-count-unusable"
     if any(finding.code == "class-not-here" for finding in outcome.findings):
         return "not-to-be-taken-so"
     if any(finding.code == "urgent-authority" and finding.met is False for finding in outcome.findings):

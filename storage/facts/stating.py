@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.rules.facts.record import Capacity, Choice
+from bot.rules.facts.record import Capacity, Choice, UnnamedCount
 
 
 class Said(StrEnum):
@@ -143,3 +143,24 @@ class RecordedVote:
     def disowned(self) -> bool:
         """Whether the member's objection stands."""
         return self.objected_at is not None and self.withdrawn_at is None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StoredCount:
+    """A motion's votes as three numbers. Its latest row applies, and three zeros say that it has no count."""
+
+    team: str
+    id: str
+    decision: str
+    recorded_by: str
+    at: datetime
+    votes_for: int
+    votes_against: int
+    abstentions: int
+    seats: str
+    """The seats that could vote when it was entered, separated by commas."""
+
+    @property
+    def count(self) -> UnnamedCount | None:
+        count = UnnamedCount(votes_for=self.votes_for, votes_against=self.votes_against, abstentions=self.abstentions)
+        return count if count.total else None

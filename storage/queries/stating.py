@@ -11,7 +11,7 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.guidance import Guidance
 from storage.facts.proposals import Proposal
-from storage.facts.stating import MoneyWord, RecordedVote, Statement, Step
+from storage.facts.stating import MoneyWord, RecordedVote, Statement, Step, StoredCount
 from storage.queries.row_mapper import RowMapper
 from storage.queries.scope import TransactionScope
 
@@ -19,6 +19,7 @@ STATEMENTS = RowMapper(Statement, t.Statements)
 STEPS = RowMapper(Step, t.Steps, by="decision")
 RECORDED = RowMapper(RecordedVote, t.RecordedVotes, by="ballot")
 MONEY = RowMapper(MoneyWord, t.MoneyWords)
+COUNTS = RowMapper(StoredCount, t.UnnamedCounts)
 PROPOSALS, GUIDANCE = RowMapper(Proposal, t.Proposals), RowMapper(Guidance, t.Guidances)
 _m = MONEY.table.c
 _s, _p, _r = STATEMENTS.table.c, STEPS.table.c, RECORDED.table.c
@@ -43,6 +44,9 @@ _SELECT_ANSWERED = Prepared(
 )
 _SELECT_STEPS = Prepared(STEPS.select().where(_p.decision == bindparam("decision")).order_by(_p.at))
 _SELECT_MONEY_WORDS = Prepared(MONEY.select().where(_m.decision == bindparam("decision")).order_by(_m.number))
+_SELECT_COUNTS = Prepared(
+    COUNTS.select().where(COUNTS.table.c.decision == bindparam("decision")).order_by(COUNTS.table.c.number)
+)
 _SELECT_RECORDED = Prepared(RECORDED.select().where(_r.decision == bindparam("decision")).order_by(_r.at, _r.ballot))
 _SELECT_RECORDED_FOR = Prepared(RECORDED.select().where(_r.person == bindparam("person")).order_by(_r.at, _r.ballot))
 _RECORD_OBJECTION = Prepared(
@@ -118,6 +122,18 @@ class StatementQueries(TransactionScope):
     def money_words(self, decision: str) -> tuple[MoneyWord, ...]:
         """Return the statements about whether a decision commits money, oldest first."""
         return self._all(MONEY, _SELECT_MONEY_WORDS, decision=decision)
+
+    def add_unnamed_count(self, count: StoredCount) -> None:
+        self._add(COUNTS, count)
+
+    def unnamed_counts(self, decision: str) -> tuple[StoredCount, ...]:
+        """Return every count without names that was entered for a motion, oldest first."""
+        return self._all(COUNTS, _SELECT_COUNTS, decision=decision)
+
+    def unnamed_count(self, decision: str) -> StoredCount | None:
+        """Return the count that applies to a motion, or None if it has none."""
+        counts = self.unnamed_counts(decision)
+        return counts[-1] if counts and counts[-1].count else None
 
     def add_recorded_vote(self, vote: RecordedVote) -> None:
         """Store who recorded a ballot for someone, and how it was received. Add the ballot itself first."""

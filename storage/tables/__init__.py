@@ -71,7 +71,7 @@ from storage.tables.people import Attendances, Bodies, FormerNames, Offices, Peo
 from storage.tables.petitions import Backings, Petitions
 from storage.tables.practices import Practices
 from storage.tables.proposals import Proposals
-from storage.tables.stating import MoneyWords, RecordedVotes, Statements, Steps
+from storage.tables.stating import MoneyWords, RecordedVotes, Statements, Steps, UnnamedCounts
 from storage.tables.uploads import UploadFiles, Uploads
 
 __all__ = [
@@ -165,6 +165,7 @@ __all__ = [
     "Texts",
     "ToldLines",
     "Translations",
+    "UnnamedCounts",
     "UploadFiles",
     "Uploads",
     "Versions",

@@ -104,3 +104,23 @@ class RecordedVotes(Row, table=True):
         holds("objection", "objection = '' OR objected_at IS NOT NULL"),
         holds("another", "recorded_by <> person OR received = 'show-of-hands'"),
     )
+
+
+class UnnamedCounts(Row, table=True):
+    __tablename__ = "unnamed_counts"
+    number: int | None = number()
+    team: str
+    id: str
+    decision: str
+    recorded_by: str
+    at: datetime = column(Instant())
+    votes_for: int = column(Number)
+    votes_against: int = column(Number)
+    abstentions: int = column(Number)
+    seats: str = column(Text())
+    __table_args__ = (
+        owned("decisions", "decision"),
+        UniqueConstraint("team", "id"),
+        Index(None, "team", "decision"),
+        holds("figures", "votes_for >= 0 AND votes_against >= 0 AND abstentions >= 0"),
+    )

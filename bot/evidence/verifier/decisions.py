@@ -14,6 +14,7 @@ from bot.evidence.verifier.limits import Zipped
 from bot.evidence.verifier.log import sha256
 from bot.evidence.verifier.people import Count
 from bot.evidence.verifier.terms import Terms
+from bot.evidence.verifier.unnamed import FIGURES
 
 CAST = ("slack:ballot:cast", "slack:ballot:recorded")
 CASTING_ENDS = {
@@ -53,6 +54,7 @@ class Decisions:
         ident = data.get("decision")
         self.absences.add(kind, data)
         self.follow_entry(kind, ident, said)
+        self.follow_count(kind, ident, data)
         if kind == "slack:decision:opened":
             self.open[ident] = {"opened": data, "ballots": {}}
             self.electorate(ident, data)
@@ -121,6 +123,8 @@ class Decisions:
             self.problems.append(f"{ref}: the votes that were counted are not those in the log.")
         if not {*data["ballots"]} <= {*latest.values()}:
             self.problems.append(f"{ref}: a vote was counted that its member had changed.")
+        if [(record.get("unnamed") or {}).get(field, 0) for field in FIGURES.values()] != known.get("unnamed", [0] * 3):
+            self.problems.append(f"{ref}: the count without names is not the one in the log.")
         if bool(record.get("entry")) != (ident in self.authors):
             self.problems.append(f"{ref}: the record and the log disagree on whether it had to be confirmed.")
         if record.get("vote_called", False) != known.get("called", False):
@@ -162,6 +166,11 @@ class Decisions:
             if result != data.get("result"):
                 self.problems.append(f"{ref}: without a casting vote it is {result}, and not {data.get('result')}.")
         known["casting_ended"] = why
+
+    def follow_count(self, kind: str, ident: str, data: Any) -> None:
+        """Remember the latest count without names on an open motion. Three zeros mean that it has none."""
+        if kind == "slack:count:recorded" and ident in self.open:
+            self.open[ident]["unnamed"] = [data.get(choice) for choice in FIGURES]
 
     def follow_entry(self, kind: str, ident: str, said: Any) -> None:
         """Check that a result was confirmed once, not by its author, and as the votes that were recorded give it."""
@@ -240,6 +249,7 @@ def at_meeting(terms: Terms, record: Any, kind: str, vote: Any) -> Any:
         "attempt": 1,
         "vote_called": False,
         "entry": None,
+        "unnamed": None,
         "present": [seat for seat in vote["present"] if seat not in acting],
         "alternates": [details.get(seat, {"seat": seat, **plain}) for seat in acting],
         "presiding": vote.get("presiding") or None,

@@ -8,8 +8,12 @@ from typing import Any
 
 from bot.evidence.verifier.counting import Ended, certain
 from bot.evidence.verifier.terms import Terms
+from bot.evidence.verifier.unnamed import hands_recorded, named_records
 
+QUESTIONS = ("there", "sent", "ruled")
 MAX_DOUBTS = 6
+MAX_WAYS = 500
+"""The most ways of casting a count without names that are tried."""
 
 
 class TooManyDoubtsError(Exception):
@@ -20,15 +24,29 @@ def decided(terms: Terms, record: Any) -> Ended:
     """Return the outcome if it is the same however the open questions are answered, or else "undetermined"."""
     if incomplete(terms, record):
         return Ended("undetermined")
-    doubts = sum(len(unanswered(record, name)) for name in ("there", "sent", "ruled"))
+    doubts = sum(len(unanswered(record, name)) for name in QUESTIONS)
     if doubts > MAX_DOUBTS:
         raise TooManyDoubtsError
-    ended = whatever(terms, record, ("there", "sent", "ruled"))
-    if record.get("entry") == "refused":
+    ended = whoever_voted(terms, record) if record.get("unnamed") else whatever(terms, record, QUESTIONS)
+    if ended is None or record.get("entry") == "refused":
         return Ended("undetermined")
     if record.get("entry") and not ended.waiting & {"ruling", "member", "casting-vote"}:
         return ended._replace(result="undetermined", waiting=frozenset({"confirmation"}))
     return ended
+
+
+def whoever_voted(terms: Terms, record: Any) -> Ended | None:
+    """Return the outcome of a count without names, or None if it is too large or depends on who voted."""
+    ways: list[Ended] = []
+    for named in named_records(terms, record):
+        ways.append(whatever(terms, named, QUESTIONS))
+        if (ways[-1].result, ways[-1].waiting) != (ways[0].result, ways[0].waiting):
+            return None
+        if len(ways) > MAX_WAYS:
+            raise TooManyDoubtsError
+    if len({way.votes for way in ways}) > 1:
+        return ways[0]._replace(votes=hands_recorded(terms, record))
+    return ways[0] if ways else None
 
 
 def incomplete(terms: Terms, record: Any) -> bool:

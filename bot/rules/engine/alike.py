@@ -6,14 +6,16 @@ Among interchangeable seats, it matters how many answers go each way, but not wh
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Container, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Container, Hashable, Iterable, Iterator, Sequence
 from itertools import product
 from typing import TypeVar
 
 from bot.rules.conduct.actors import get_own_seat
+from bot.rules.decision.entitled import find_proxy_voters
 from bot.rules.decision.quorum import list_comparisons
 from bot.rules.facts.comparing import Count, Measure
 from bot.rules.facts.record import Alternate, Ballot, Channel, Record
+from bot.rules.facts.sets import SUM, VOTES
 from bot.rules.terms.parts import Terms
 
 T = TypeVar("T")
@@ -79,6 +81,55 @@ def make_seat_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:
         )
 
     return seat_key
+
+
+def list_vote_comparisons(terms: Terms, record: Record) -> tuple[Count, ...]:
+    """Return the comparisons that can depend on how anyone voted, as opposed to who was present."""
+    return tuple(
+        count
+        for count in list_comparisons(terms, record)
+        if not {*count.what.split(SUM), *(count.base or "").split(SUM)}.isdisjoint(VOTES)
+    )
+
+
+def make_rule_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:
+    """Return a function that gives the same key to seats whose votes the terms count in the same way."""
+    comparisons, groups = list_vote_comparisons(terms, record), tuple(_list_restricted_groups(terms, record))
+    seat_counts = Counter(name for seat in terms.seats for name in seat.organisations)
+    by_organisation = terms.ballots.unit == "organisation"
+
+    def rule_key(seat: str) -> Hashable:
+        return (
+            by_organisation and _organisation_key(terms, record, seat, comparisons, seat_counts),
+            seat in terms.leads.values() and by_organisation,
+            terms.weights.get(seat),
+            *(seat in seats for seats in groups),
+            *(_comparison_key(comparison, seat) for comparison in comparisons),
+        )
+
+    return rule_key
+
+
+def make_voter_key(terms: Terms, record: Record, entitled: Collection[str]) -> Callable[[str], Hashable]:
+    """Return a key for each seat in a count without names. Swapping the votes of two with one key changes no result.
+
+    This is coarser than `make_seat_key`, because someone who is certainly present is so however they vote.
+    """
+    rule_key, seat_key = make_rule_key(terms, record), make_seat_key(terms, record)
+    in_doubt = record.unruled.union(
+        record.unsure, (alternate.seat for alternate in record.alternates if alternate.unruled or alternate.unconfirmed)
+    )
+    free = find_proxy_voters(record).intersection(entitled) if _are_proxies_only_votes(terms, record) else frozenset()
+    special = in_doubt.union(proxy.grantor for proxy in record.proxies if proxy.unruled or proxy.grantor not in free)
+    return lambda seat: ("special", seat_key(seat)) if seat in special else (seat in free, rule_key(seat))
+
+
+def _are_proxies_only_votes(terms: Terms, record: Record) -> bool:
+    """Return whether casting a free proxy can neither add to the attendance nor take another proxy over a limit."""
+    rule, held = terms.proxies, Counter(proxy.holder for proxy in record.proxies)
+    if rule is None or rule.counts_as_present:
+        return False
+    return max(held.values(), default=0) <= rule.per_holder and (rule.at_most is None or held.total() <= rule.at_most)
 
 
 def _list_seat_sets(terms: Terms, record: Record) -> list[Container[str]]:

@@ -11,6 +11,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterator
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 from itertools import chain
 from typing import Literal, NamedTuple
 
@@ -19,6 +20,7 @@ from bot.rules.decision.outcome import decide_certain
 from bot.rules.decision.sufficiency import find_missing_facts
 from bot.rules.engine.alike import enumerate_distinct_subsets, make_seat_key
 from bot.rules.engine.ends import make_cached_decider
+from bot.rules.engine.unnamed import decide_count
 from bot.rules.facts.findings import OPEN_QUESTIONS, Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Entry, Proxy, Record, Weighed
 from bot.rules.schema.basics import Said
@@ -48,23 +50,30 @@ def decide(terms: Terms, record: Record, at: datetime | None = None) -> Outcome:
     terms.decision_class(record.decision_class)  # An unknown class is an error, whatever else is missing.
     if gaps := find_missing_facts(terms, record):
         return Outcome(result=Result.UNDETERMINED, findings=gaps)
-    has_unruled_ballot = any(ballot.unruled for ballot in record.ballots)
-    if not (record.unsure or record.unruled or record.alternates or record.proxies or has_unruled_ballot):
-        outcome = decide_certain(terms, record)  # No answer can be missing.
+    if record.unnamed is None:
+        outcome = _decide_named(terms, record)
     else:
-        decider = make_cached_decider(terms)
-        outcome = _decide_all_scenarios(terms, record, _QUESTIONS, _choose_strategy(terms, record, decider), decider)
+        outcome = decide_count(terms, record, record.unnamed, partial(_decide_named, terms))
     if record.closes_at is not None and at is not None and at < record.closes_at:
         findings = (Finding(code="still-open", facts={"closes_at": record.closes_at.isoformat()}), *outcome.findings)
         return replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=findings)
     return outcome if record.entry is None else _withhold_result(outcome, record.entry)
 
 
+def _decide_named(terms: Terms, record: Record) -> Outcome:
+    """Return the outcome of a record in which every vote has a name."""
+    has_unruled_ballot = any(ballot.unruled for ballot in record.ballots)
+    if not (record.unsure or record.unruled or record.alternates or record.proxies or has_unruled_ballot):
+        return decide_certain(terms, record)  # No answer can be missing.
+    decider = make_cached_decider(terms)
+    return _decide_all_scenarios(terms, record, _QUESTIONS, _choose_strategy(terms, record, decider), decider)
+
+
 def _withhold_result(outcome: Outcome, entry: Entry) -> Outcome:
     """Return the outcome of a record that is not confirmed. Other questions come first, as it is confirmed once."""
     if entry is Entry.REFUSED:
         return Outcome(result=Result.UNDETERMINED, findings=(Finding(code="entry-refused", met=False),))
-    if not outcome.waiting_for.isdisjoint(OPEN_QUESTIONS):
+    if outcome.is_void or not outcome.waiting_for.isdisjoint(OPEN_QUESTIONS):
         return outcome
     findings = (Finding(code="entry-unconfirmed"), *outcome.findings)
     return replace(
@@ -81,6 +90,11 @@ def count_missing_answers(record: Record) -> int:
 def enumerate_rulings(terms: Terms, record: Record) -> Iterator[Record]:
     """Yield the record under each distinct combination of outstanding rulings, starting with no one barred."""
     return _enumerate_scenarios(terms, record, _MAY_VOTE)
+
+
+def enumerate_answers(terms: Terms, record: Record) -> Iterator[Record]:
+    """Yield the record under each distinct combination of all its missing answers."""
+    return _enumerate_all_scenarios(terms, record, _QUESTIONS)
 
 
 def _decide_all_scenarios(

@@ -101,6 +101,16 @@ class Outcome:
         return any(finding.code == "entry-refused" for finding in self.findings)
 
     @property
+    def count_problem(self) -> Finding | None:
+        """Why nothing was decided, if a count without names does not fit or its result depends on who voted."""
+        return next((finding for finding in self.findings if finding.code in ("count-too-large", "names-needed")), None)
+
+    @property
+    def is_void(self) -> bool:
+        """Whether the record decides nothing and waits for no one, so that the motion has to be put again."""
+        return self.is_refused_entry or self.count_problem is not None
+
+    @property
     def cites(self) -> tuple[str, ...]:
         """The distinct clauses that the findings cite, in the order in which they were applied."""
         return tuple(dict.fromkeys(f.clause for f in self.findings if f.clause))
@@ -112,6 +122,9 @@ CODES: Mapping[str, str] = {
     "still-open": "The decision is still open. facts: closes_at",
     "entry-unconfirmed": "One person recorded the result, and a second has yet to confirm it. facts: none",
     "entry-refused": "The record of the result was not confirmed, so nothing was decided. met; facts: none",
+    "unnamed-count": "The votes were counted without names. facts: for, against, abstain",
+    "count-too-large": "A count without names has more votes than could be cast. met; facts: votes, entitled",
+    "names-needed": "The result of a count without names could depend on who voted. met; facts: why",
     "blank-open": "A number that the terms leave blank has not been filled. facts: blank",
     "channel-not-allowed": "The terms give no power to decide in this channel. facts: channel",
     "decided-remotely": "The decision was taken outside a meeting. facts: channel",

@@ -136,6 +136,25 @@ class Alternate:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class UnnamedCount:
+    """A vote at a meeting that was recorded as numbers of hands. It leaves out ballots and instructed proxies."""
+
+    votes_for: int = 0
+    votes_against: int = 0
+    abstentions: int = 0
+    set_aside: frozenset[str] = frozenset()
+    """Seats that could vote when the hands were counted, and whose vote no longer counts. Any hand may be theirs."""
+
+    @property
+    def figures(self) -> tuple[int, int, int]:
+        return self.votes_for, self.votes_against, self.abstentions
+
+    @property
+    def total(self) -> int:
+        return sum(self.figures)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
     """Everything that `decide` knows about one decision. Seats are identified by the IDs that the terms define.
 
@@ -195,6 +214,8 @@ class Record:
     """Why no casting vote is awaited any more. A tie is then not carried."""
     entry: Entry | None = None
     """None if the record needs no confirmation, or has had it."""
+    unnamed: UnnamedCount | None = None
+    """The votes of those present who have no ballot, if they were counted without names."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

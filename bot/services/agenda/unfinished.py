@@ -90,9 +90,9 @@ def is_unfinished(tx: Transaction, item: AgendaItem, *, is_over: bool) -> bool:
 
 
 def _lacks_confirmation(tx: Transaction, motion: Decision) -> bool:
-    """Return whether the record of a motion is unconfirmed or refused, and the motion has not been put again."""
+    """Return whether the record of a motion is unconfirmed or void, and the motion has not been put again."""
     outcome = ended(tx, motion)
-    is_lacking = outcome is not None and (Waiting.CONFIRMATION in outcome.waiting_for or outcome.is_refused_entry)
+    is_lacking = outcome is not None and (Waiting.CONFIRMATION in outcome.waiting_for or outcome.is_void)
     return is_lacking and not list_later_votes(tx, motion)
 
 

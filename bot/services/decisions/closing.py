@@ -180,7 +180,9 @@ def close_and_announce(
     tx.log(decision.body, "clock:decision:closed", log_entry, decision=decision.id)
     tx.checkpoint(decision.body, closes=decision.id)
     _announce_result(tx, decision, facts, outcome, closed_at)
-    if outcome.result is not Result.UNDETERMINED:  # Otherwise the answer that it waits for updates them.
+    if (
+        outcome.result is not Result.UNDETERMINED or outcome.is_void
+    ):  # Otherwise the answer that it waits for updates them.
         update_agendas(tx, decision.body)
     if is_waiting_tie(outcome) and (closed := tx.decision(decision.id)) is not None:
         outcome = ended(tx, closed) or outcome  # The tie has ended already if no one can give the casting vote.

@@ -46,6 +46,6 @@ def _can_become_spending(tx: Transaction, decision: Decision) -> bool:
 
 def _is_undecided(tx: Transaction, decision: Decision) -> bool:
     outcome = ended(tx, decision)
-    if outcome is None or outcome.is_refused_entry or is_being_written_up(tx, decision):
+    if outcome is None or outcome.is_void or is_being_written_up(tx, decision):
         return decision.state is DecisionState.OPEN
     return outcome.result is Result.UNDETERMINED and not opened_again(tx, decision)

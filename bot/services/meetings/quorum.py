@@ -131,4 +131,6 @@ def _assume_all_in_favour(record: Record) -> Record:
         for proxy in record.proxies
         if proxy.instruction is not None or can_cast_free_proxy(proxy.holder, record.present, acting)
     )
-    return replace(record, ballots=ballots, proxies=proxies, unruled=frozenset(), objections=None, closes_at=None)
+    return replace(
+        record, ballots=ballots, proxies=proxies, unruled=frozenset(), objections=None, closes_at=None, unnamed=None
+    )

@@ -20,6 +20,7 @@ from bot.services.record.outcomes import outcome_at_close, outcome_now
 from bot.services.record.ratification_votes import judged_there, on_record
 from bot.services.record.restored import DEADLINE_MOVED
 from bot.services.record.rules_input import load_facts
+from bot.services.record.unnamed_counts import COUNT_RECORDED, describe_count
 from storage.facts import Act, DecisionState
 from storage.proof.going_through import GoingThrough
 from storage.queries.audit import verify_chain
@@ -162,6 +163,7 @@ def _find_problems(tx: Transaction, decision: Decision, events: list[Mapping[str
     if electorate_digest(facts.electorate) != decision.electorate_sha:
         yield "its electorate is not the one that was frozen"
     yield from _check_ballots(tx, decision, events)
+    yield from _check_counts(tx, decision, [event["data"] for event in events if event["type"] == COUNT_RECORDED])
     yield from _check_money(tx, facts, _list_money_entries(events))
     closings = [event for event in events if event["type"] == CLOSED]
     if decision.state is not DecisionState.CLOSED:
@@ -206,6 +208,14 @@ def _check_money(tx: Transaction, facts: DecisionFacts, logged: list[Mapping[str
     judged = kind.id if kind and words and words[-1].commits else decision.decision_class
     if decision.money_class != (judged if words else None):
         yield "the class that judges it does not follow from its terms and the log"
+
+
+def _check_counts(tx: Transaction, decision: Decision, logged: list[Mapping[str, Any]]) -> Iterator[str]:
+    stored = [describe_count(count) for count in tx.unnamed_counts(decision.id)]
+    if len(stored) != len(logged) or any(
+        not row.items() <= data.items() for row, data in zip(stored, logged, strict=True)
+    ):
+        yield "its count without names is not what the log says"
 
 
 def _check_outcome(tx: Transaction, facts: DecisionFacts, closings: list[Mapping[str, Any]]) -> Iterator[str]:

@@ -70,7 +70,8 @@ def hold_if_unchecked(tx: Transaction, meeting: MeetingFacts, motion: Decision, 
         return
     is_interested = has_interest(tx, motion.matter, person)
     facts = load_facts(tx, replace(motion, closed_at=closes_at))
-    has_recorded = any(vote.recorded_by == person for vote in tx.recorded_votes(motion.id))
+    recorded = (*tx.recorded_votes(motion.id), tx.unnamed_count(motion.id))
+    has_recorded = any(votes is not None and votes.recorded_by == person for votes in recorded)
     if person == meeting.presider and not (has_recorded or (facts.room and facts.room.agreed)):
         return  # Other people gave or recorded every vote.
     outcome = decide(terms, build_record(facts, at_close=True), at=closes_at)

@@ -6,7 +6,17 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.missed import NO_LAPSES, Lapses
-from bot.rules.facts.record import THIRD_EDITION, Capacity, CastingEnd, Channel, Choice, Entry, Ruling, Weighed
+from bot.rules.facts.record import (
+    THIRD_EDITION,
+    Capacity,
+    CastingEnd,
+    Channel,
+    Choice,
+    Entry,
+    Ruling,
+    UnnamedCount,
+    Weighed,
+)
 from bot.services.people.recusals import Recusals, find_stopped_deputies, possible_recusals, recusals
 from bot.services.people.room import Room
 from bot.services.people.unconfirmed_alternates import latest
@@ -103,6 +113,10 @@ class DecisionFacts:
     """True while an open proposal is going to ratification as agreed in the plan, and no vote has been called."""
     unconfirmed: frozenset[str] = frozenset()
     """The deputies who cannot vote until their email address is confirmed. At a motion they are not in `room`."""
+    unnamed: UnnamedCount | None = None
+    """The votes on a motion, if they were recorded as numbers without names."""
+    count_voters: Mapping[str, str] = field(default_factory=dict)
+    """By seat, the people whom that count can include. Each is treated as having voted. A proxy's has its holder."""
 
     @property
     def consenting(self) -> bool:

@@ -95,7 +95,7 @@ def list_later_votes(tx: Transaction, decision: Decision) -> tuple[Decision, ...
     later: list[Decision] = []
     for vote in tx.opened_again(decision.id):
         outcome = ended(tx, vote)
-        undecided = outcome is not None and (outcome.result in UNDECIDED or outcome.is_refused_entry)
+        undecided = outcome is not None and (outcome.result in UNDECIDED or outcome.is_void)
         undecided = undecided or vote.state is DecisionState.WITHDRAWN
         if undecided or vote.channel is Channel.URGENT:
             later += list_later_votes(tx, vote)

@@ -49,8 +49,11 @@ def without(facts: DecisionFacts, said: Iterable[Denial], recorded: Collection[s
     if room is None or not said:
         return facts
     absent = {denial.person for denial in said if denial.said is Denies.ABSENT}
+    objectors = {denial.person for denial in said}
+    in_count = frozenset(seat for seat, person in facts.count_voters.items() if person in objectors)
     facts = replace(
         facts,
+        unnamed=facts.unnamed and replace(facts.unnamed, set_aside=in_count),
         ballots=tuple(vote for vote in facts.ballots if vote.cast_by not in absent or vote.id not in recorded),
         proxy_votes=tuple(vote for vote in facts.proxy_votes if vote.cast_by not in absent or vote.id not in recorded),
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.entitled import list_entitled, set_aside_lost_votes
 from bot.rules.decision.missed import exclude_lapsed
 from bot.rules.decision.stages import find_objectors
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
@@ -35,6 +36,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
 
+    from bot.rules.facts.record import UnnamedCount
     from bot.rules.terms.parts import Terms
     from bot.services.people.room import Room
     from storage.facts import Conflict, Decision, Nomination, Statement, Step
@@ -82,8 +84,22 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         needs_no_vote=can_call_vote(terms, decision, steps),
         wants_reasons="against" in (terms.ballots.reasons or ()),
     )
-    facts = _infer_weighing(_mark_second_hand_presence(facts, terms), terms)
+    facts = _infer_weighing(_mark_second_hand_presence(_load_count(tx, facts, terms), terms), terms)
     return replace(facts, denials=tx.denials(decision.id)) if facts.presence_unsure else facts
+
+
+def _load_count(tx: Transaction, facts: DecisionFacts, terms: Terms) -> DecisionFacts:
+    stored = None if facts.room is None else tx.unnamed_count(facts.decision.id)
+    return facts if stored is None else with_count(facts, terms, stored.count)
+
+
+def with_count(facts: DecisionFacts, terms: Terms, count: UnnamedCount | None) -> DecisionFacts:
+    """Return the facts with this count without names, and the people whom it can include."""
+    if count is None or facts.room is None:
+        return replace(facts, unnamed=None, count_voters={})
+    people = {proxy.grantor: proxy.holder_person for proxy in facts.proxies_in_force} | dict(facts.room.there)
+    seats = list_entitled(terms, build_record(facts, at_close=True))
+    return replace(facts, unnamed=count, count_voters={seat: people[seat] for seat in seats if seat in people})
 
 
 def _find_unconfirmed(tx: Transaction, decision: Decision, nominations: tuple[Nomination, ...]) -> frozenset[str]:
@@ -96,6 +112,12 @@ def _find_unconfirmed(tx: Transaction, decision: Decision, nominations: tuple[No
 
 def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
     """Convert stored facts to a `Record`. `at_close` leaves out what came later, such as rulings and a signature."""
+    if facts.unnamed is None or at_close:
+        return _convert_facts(facts, at_close=at_close)
+    return set_aside_lost_votes(_convert_facts(facts, at_close=True), _convert_facts(facts, at_close=False))
+
+
+def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
     facts = rewind_to_close(facts) if at_close else apply_denials(facts)
     decision, room, statements, ballots = facts.decision, facts.room, facts.statements, build_ballots(facts)
     seats = {elector.seat: elector.person for elector in facts.electorate}
@@ -136,6 +158,7 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         vote_called=facts.vote_called,
         casting_ended=None if at_close else facts.casting_ended,
         entry=get_entry(step for step in facts.steps if not at_close or step.kind is StepKind.TO_CONFIRM),
+        unnamed=facts.unnamed,
     )
     return exclude_lapsed(record, facts.lapses)
 

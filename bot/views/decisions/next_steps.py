@@ -51,7 +51,7 @@ class NextSteps:
         status, money = find_status(brief, outcome), "yes" if involves_spending(brief) else "no"
         if status == "not-ratified":
             return self.words.say("not-ratified-what")
-        if status in {"declined", "vetoed", "not-confirmed"} or is_stopped(brief):
+        if status in {"declined", "vetoed", "not-confirmed", "count-unusable"} or is_stopped(brief):
             return self.words.say("hold-stop", money=money)
         if status == "confirmation":
             return self.words.say("hold-yet", money=money)
@@ -117,8 +117,13 @@ class NextSteps:
         if status == "declined" and brief.signature is not None:
             day = (words.date if self.in_document else words.past)(brief.signature.at, brief.zone)
             return words.say("next-signature-declined", who=by_names(brief, [brief.signature.person], words), date=day)
-        if status == "not-confirmed":
-            return words.say("next-not-confirmed")
+        if self.outcome.is_void:
+            problem = self.outcome.count_problem
+            return (
+                words.say("next-count-unusable", why=words.finding(problem, brief.terms))
+                if problem
+                else words.say("next-not-confirmed")
+            )
         if status == "invalid":
             unmet = next((finding for finding in self.outcome.findings if finding.met is False), None)
             return words.finding(unmet, brief.terms, marked=True) if unmet else words.say("next-incomplete")

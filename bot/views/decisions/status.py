@@ -19,7 +19,7 @@ _ICONS = {
     **dict.fromkeys(("final", "casting-vote", "chairs-action"), "✅"),
     **dict.fromkeys(("not-final", "chairs-action-not-final", "tied", "ruling", "member", "signature"), "⏳"),
     "confirmation": "⏳",
-    "not-confirmed": "⚠️",
+    **dict.fromkeys(("not-confirmed", "count-unusable"), "⚠️"),
     **dict.fromkeys(("not-carried", "tie-falls", "no-consensus"), "❌"),
     **dict.fromkeys(("inquorate", "disputed", "replaced", "deferred", "dispute-procedure", "invalid"), "⚠️"),
     **dict.fromkeys(("declined", "vetoed", "not-ratified"), "🛑"),
@@ -62,6 +62,8 @@ def find_status(brief: DecisionBrief, outcome: Outcome) -> str:
 def _find_undetermined_status(brief: DecisionBrief, outcome: Outcome) -> str:
     if is_declined(brief, outcome):
         return "declined"
+    if outcome.count_problem is not None:
+        return "count-unusable"
     waits = (Waiting.MEMBER, Waiting.RULING, Waiting.CONFIRMATION, Waiting.SIGNATURE)
     awaited = (wait.value for wait in waits if wait in outcome.waiting_for)
     return next(awaited, "not-confirmed" if outcome.is_refused_entry else "invalid")

@@ -52,7 +52,7 @@ def classify_status(line: DecisionLine) -> Status:
         return Status.RECONSIDERED
     if line.is_disputed:
         return Status.DISPUTED
-    if line.outcome is not None and (line.outcome.result in UNDECIDED or line.outcome.is_refused_entry):
+    if line.outcome is not None and (line.outcome.result in UNDECIDED or line.outcome.is_void):
         return Status.NO_DECISION
     if Waiting.SIGNATURE in line.waits and line.signature is not None and not line.signature.signed:
         return Status.SIGNATURE_DECLINED

@@ -1,0 +1,32 @@
+"""Check whether a count without names can be recorded."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.rules.decision.entitled import set_aside_lost_votes
+from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide, enumerate_answers
+from bot.rules.facts.findings import Finding, Waiting
+
+if TYPE_CHECKING:
+    from bot.rules.facts.record import Record, UnnamedCount
+    from bot.rules.terms.parts import Terms
+
+
+def check_count(terms: Terms, record: Record, count: UnnamedCount) -> Finding | None:
+    """Return why this count cannot decide the record, or None if it can. It replaces any count that the record has.
+
+    A result may wait for a ruling or a member's answer only if no answer would then make it depend on names. It may
+    not wait for someone who gave a proxy to say whether they came, because a vote in their name would settle that.
+    """
+    record = replace(record, unnamed=count, entry=None)
+    outcome = decide(terms, record)
+    awaited = next((wait for wait in (Waiting.RULING, Waiting.MEMBER) if wait in outcome.waiting_for), None)
+    if awaited is None:
+        return outcome.count_problem
+    scenarios = (set_aside_lost_votes(record, scenario) for scenario in enumerate_answers(terms, record))
+    needs_names = (awaited is Waiting.MEMBER and bool(record.unsure)) or any(
+        tried >= 1 << MAX_MISSING_ANSWERS or decide(terms, scenario).is_void for tried, scenario in enumerate(scenarios)
+    )
+    return Finding(code="names-needed", met=False, facts={"why": awaited.value}) if needs_names else None
