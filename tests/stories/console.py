@@ -35,7 +35,8 @@ class Console:
         def has_name(block_id: str) -> bool:
             plain = block_id.partition("~")[0]
             is_hands = plain.startswith("hands.") and plain.split(".", 2)[2] == name
-            return plain == name or is_hands or (name == "notes" and plain.startswith("notes."))
+            is_count = plain.startswith("count.") and f"count.{plain.rpartition('.')[2]}" == name
+            return plain == name or is_hands or is_count or (name == "notes" and plain.startswith("notes."))
 
         inputs = (block for block in self.view["blocks"] if block["type"] == "input")
         return next((block for block in inputs if has_name(block["block_id"])), None)
@@ -78,6 +79,8 @@ class Console:
 
     async def choose(self, name: str, wanted: Any) -> str:
         """Set a field without submitting. The screen is re-rendered if the field asks for that."""
+        if name == "most" and self.field("count.for"):
+            await self.press("console.names")
         block, value = self._find(name, wanted)
         self.taps += len(value) + 1 if isinstance(value, list) else "options" in block["element"]
         if block.get("dispatch_action"):
@@ -149,6 +152,11 @@ class Console:
         await self.discuss()
         await self.submit(text=text, amount=amount)
         return await self.submit(how=how, **values)
+
+    async def count(self, *figures: object) -> str:
+        """Enter a show of hands as for, against and abstained, and return any errors."""
+        names = ("count.for", "count.against", "count.abstain")
+        return await self.try_submit(**{name: str(figure) for name, figure in zip(names, figures, strict=False)})
 
     async def put_in_full(self, **values: Any) -> str:
         """Put a motion through More options."""

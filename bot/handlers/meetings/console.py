@@ -41,6 +41,7 @@ from bot.views.components import form
 from bot.views.components.boxes import TYPING, add_spare_boxes, restore_boxes
 from bot.views.console import forms
 from bot.views.console.business import PRESENT, WELCOME
+from bot.views.console.motions import HANDS_FORM, NAMES, NUMBERS
 from bot.views.console.parts import CHANGED
 from bot.views.console.screen import CALLBACK, NOTES, has_long_menu, read_step
 from bot.views.meetings import left_rules, pages, show_of_hands
@@ -278,6 +279,11 @@ async def ask_about_supporters(desk: HandlerContext, tap: Interaction) -> Answer
     return None
 
 
+async def switch_hands_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    await _redraw_with(desk, tap, {**tap.all_entered, HANDS_FORM: NAMES if tap.name == "console.names" else NUMBERS})
+    return None
+
+
 async def _redraw_with(desk: HandlerContext, tap: Interaction, values: Mapping[str, str]) -> None:
     entered = replace(read_entered(tap), values=values, nonce="")
     await desk.update_modal(tap, await render_current(desk, tap, entered=entered))
@@ -308,6 +314,8 @@ ACTIONS = {
     TYPING: change_notes,
     show_of_hands.CHANGED: redraw,
     "console.everyone": tick_everyone,
+    "console.names": switch_hands_form,
+    "console.numbers": switch_hands_form,
     "console.others": ask_about_others,
     "console.recount": enter_count_again,
     "console.supporters": ask_about_supporters,

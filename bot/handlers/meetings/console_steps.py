@@ -45,6 +45,7 @@ from bot.services.meetings.tabling import AGREED, VOTE, PutDecision, put_decisio
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
+from bot.services.votes.counts import RecordCount
 from bot.services.votes.show_of_hands import (
     CONSENSUS_FIELD,
     RecordHands,
@@ -61,6 +62,7 @@ from bot.views.console.parts import get_item, get_motion
 from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_step
 from bot.views.decisions.money import MONEY
 from bot.views.meetings.consensus_question import read_reply, render_questions
+from bot.views.meetings.count_form import has_count_fields
 from bot.views.meetings.times import read_times
 from bot.views.minutes import drafted
 from bot.views.votes.decision_forms import describe_proxies_against, field_errors
@@ -354,10 +356,11 @@ def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:
         return None  # It was submitted before the names on each side could be rendered.
     reply = read_reply(tap.entered(CONSENSUS_FIELD))
     # Hands copied from notes afterwards are easy to get wrong, so the secretary sees the count before she closes it.
-    closes = not console.has_dispersed
-    command = RecordHands(
-        act=tap.act, decision=console.step.decision, entered=entered, consensus=reply, closes_for_chair=closes
-    )
+    closes, decision = not console.has_dispersed, console.step.decision
+    if has_count_fields(values := tap.all_entered):
+        count = RecordCount(act=tap.act, decision=decision, entered=values, consensus=reply, closes_for_chair=closes)
+        return Call(commands.record_hands, count)
+    command = RecordHands(act=tap.act, decision=decision, entered=entered, consensus=reply, closes_for_chair=closes)
     return Call(commands.record_hands, command)
 
 

@@ -54,7 +54,7 @@ _PUBLIC_FIELDS = {
         terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
         asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
-        meeting_at dated_at entry entered_by confirmers
+        meeting_at dated_at entry entered_by confirmers counted_by
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
         referred_to proposed_by
     """,

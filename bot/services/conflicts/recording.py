@@ -20,6 +20,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import Presiding, choose_ruler
 from bot.services.people.ruling_requests import describe_item_request
 from bot.services.record.outcomes import list_motions
+from bot.services.record.unnamed_counts import map_count_voters
 from storage.facts import Act, DecisionState, InError, ItemConflict
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
@@ -141,7 +142,8 @@ def _was_ruling_recorded(tx: Transaction, entry: ItemConflict) -> bool:
 def _has_voted(tx: Transaction, vote: str, entry: ItemConflict) -> bool:
     ballots = ((ballot.seat, ballot.cast_by) for ballot in tx.ballots(vote))
     proxies = ((proxy.grantor, proxy.holder_person) for proxy in tx.proxies(vote))
-    return any(seat == entry.seat or person == entry.declared_by for seat, person in (*ballots, *proxies))
+    voters = (*ballots, *proxies, *map_count_voters(tx, vote).items())
+    return any(seat == entry.seat or person == entry.declared_by for seat, person in voters)
 
 
 def _store_ruling(tx: Transaction, subject: ItemSubject, entry: ItemConflict, ruling: Ruling, ruler: str) -> None:

@@ -16,10 +16,11 @@ from bot.services.console.steps import Stage, find_step
 from bot.services.decisions.casting_vote import Confirmed, ConfirmResult, confirm_result
 from bot.services.meetings.closing_checks import check_may_close
 from bot.services.meetings.running import ItemSettled, SettleItem, settle_item
-from bot.services.meetings.show_of_hands import record_show_of_hands
+from bot.services.meetings.show_of_hands import record_count, record_show_of_hands
 from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
 from bot.services.people.at_meeting import load_meeting, refuse_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.votes.counts import RecordCount
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, HandsRecorded, RecordHands, find_show_of_hands
 from storage.facts import Act, ItemState
 from storage.queries.inbox import service_result
@@ -144,12 +145,13 @@ def put_with_all_in_favour(tx: Transaction, command: PutDecision) -> DecisionPut
     return replace(motion, result=hands.result) if isinstance(hands, HandsRecorded) else motion
 
 
-def record_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusal | FieldErrors:
+def record_hands(tx: Transaction, command: RecordHands | RecordCount) -> HandsRecorded | Refusal | FieldErrors:
     """Record a show of hands. If that leaves the vote open, ask the person in the chair to close it.
 
     They are not asked during a write-up, in which the secretary checks the count and then closes the vote.
     """
-    result, tabled = record_show_of_hands(tx, command), tx.tabled(command.decision)
+    result = record_count(tx, command) if isinstance(command, RecordCount) else record_show_of_hands(tx, command)
+    tabled = tx.tabled(command.decision)
     if not isinstance(result, HandsRecorded) or tabled is None:
         return result
     tx.update_item(tabled.item, progress="")

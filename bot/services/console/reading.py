@@ -27,6 +27,7 @@ from bot.services.record.budgets import budgets_now
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.ballots import check_ballot
+from bot.services.votes.counts import CountForm, find_count_form
 from bot.services.votes.show_of_hands import HandsQuery, ShowOfHands, find_show_of_hands
 from storage.facts import StandingItem
 
@@ -65,6 +66,8 @@ class Console:
     ratification: MeetingAsked | None = None
     hands: ShowOfHands | None = None
     """The list for a show of hands, if the reader can record one on the open motion."""
+    count_form: CountForm | None = None
+    """The same show of hands as three numbers, if it can be entered without names."""
     open_actions: tuple[ActionPoint, ...] = ()
     """Open actions from earlier meetings, shown under matters arising."""
     corrections_made: int = 0
@@ -141,6 +144,8 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
     if step.stage in (Stage.HANDS, Stage.VOTE):
         listed = find_show_of_hands(tx, HandsQuery(act=query.act, decision=step.decision))
         console = replace(console, hands=listed if isinstance(listed, ShowOfHands) and listed.hands else None)
+    if step.stage is Stage.HANDS and console.hands is not None:
+        return replace(console, count_form=find_count_form(tx, console.hands))
     if step.stage is Stage.VOTE and (vote := tx.decision(step.decision)) is not None:
         outstanding = list_outstanding_votes(tx.terms_on(vote), load_facts(tx, vote))
         return replace(

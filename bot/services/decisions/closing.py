@@ -264,4 +264,5 @@ def find_result_recipients(tx: Transaction, facts: DecisionFacts, outcome: Outco
         voters = {person for seat, person in facts.holders.items() if person and terms.seat(seat).votes}
         people |= set() if is_crowd(voters) else voters
         people.update(list_deputies(tx, facts.decision))
+    people.update(facts.count_voters[seat] for seat in facts.acting.intersection(facts.count_voters))
     return people | uncounted | {ballot.cast_by for ballot in facts.ballots if ballot.capacity is Capacity.ALTERNATE}

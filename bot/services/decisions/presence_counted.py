@@ -35,7 +35,7 @@ class Counts(StrEnum):
 
     `agreed` is among those who all agreed, `ratified` is among those asked to ratify, and `silent` is present without
     voting. `proxied` is like `silent` for a member whose proxy counts only if they were absent. `gone` is not counted,
-    because someone else recorded that they had left.
+    because someone else recorded that they had left. `unnamed` is among those whose hands were counted without names.
     """
 
     AGREED = "agreed"
@@ -43,6 +43,7 @@ class Counts(StrEnum):
     SILENT = "silent"
     PROXIED = "proxied"
     GONE = "gone"
+    UNNAMED = "unnamed"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -144,9 +145,12 @@ def _list_counted(tx: Transaction, facts: DecisionFacts) -> Iterator[Counted]:
     build = partial(Counted, meeting=meeting.id, held_at=meeting.held_at.isoformat())
     no_hand = _find_without_hand(tx, facts)
     agreed_by = next((step.person for step in facts.steps if step.kind is StepKind.AGREED), decision.opened_by)
+    count = tx.unnamed_count(decision.id) if facts.unnamed else None
     for seat, person in room.there.items():
         if room.agreed:
             yield build(seat=seat, person=person, by=agreed_by, how=Counts.AGREED)
+        elif count is not None and person in facts.count_voters.values():
+            yield build(seat=seat, person=person, by=count.recorded_by, how=Counts.UNNAMED)
         elif (by := no_hand.get(seat) or room.vouched.get(seat)) and person not in voted:
             how = Counts.PROXIED if seat in facts.presence_unsure else Counts.SILENT
             yield build(seat=seat, person=person, by=by, how=how)
@@ -167,7 +171,7 @@ def tell_counted(tx: Transaction, ident: str) -> None:
 
     If spending was agreed without a vote, notify them all. For other agreements, notify those who did not check in
     themselves. After a vote, notify only those whose denial could change the result, or whom a show of hands recorded
-    as not voting.
+    as not voting. After a count without names, notify everyone in it.
     """
     decision = tx.decision(ident)
     if decision is None:
@@ -182,7 +186,9 @@ def tell_counted(tx: Transaction, ident: str) -> None:
         members = [member for member in counted if member.how is how]
         if how is Counts.AGREED:
             members = _filter_agreed(tx, facts, members)
-        elif not members or not (_is_awaited(decision, how) or _can_change_result(tx, facts, members)):
+        elif how is not Counts.UNNAMED and not (
+            members and (_is_awaited(decision, how) or _can_change_result(tx, facts, members))
+        ):
             members = [member for member in members if member.seat in no_hand]
         for member in members:
             _notify_counted(tx, decision, member)

@@ -130,6 +130,8 @@ def _has_taken_part(facts: DecisionFacts, person: str) -> bool:
     room, seats, strangers = facts.room, {elector.seat for elector in facts.electorate}, not_sent(facts.sendings)
     voted = {ballot.cast_by for ballot in facts.ballots if (ballot.seat, ballot.cast_by) not in strangers}
     voted |= {vote.cast_by for vote in facts.proxy_votes}
+    voted |= {proxy.lodged_by for proxy in facts.proxies_in_force if proxy.grantor in facts.count_voters}
+    voted |= {voter for seat, voter in facts.count_voters.items() if (seat, voter) not in strangers}
     voted |= {proxy.lodged_by for proxy in facts.proxies_in_force if proxy.instruction is not None}
     voted |= {response.person for response in facts.consensus.values()} if facts.consenting else set()
     agreed = room.there.items() if room and room.agreed else ()

@@ -16,6 +16,7 @@ from bot.services.record.entries import has_personal_votes, needs_second_person
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
+from bot.services.record.unnamed_counts import map_count_voters
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -71,6 +72,7 @@ def tell_earlier_voters(tx: Transaction, house: MeetingFacts, decision: Decision
         if tabled is not None and motion.item == tabled.item
     ]
     voters = {ballot.cast_by for motion in motions if motion != decision.id for ballot in tx.ballots(motion)}
+    voters.update(*(map_count_voters(tx, motion).values() for motion in motions if motion != decision.id))
     for person in sorted(voters.difference(house.there.values(), {tx.act.person})):
         notify(tx, "result-notice", decision, person, decision.id)
 

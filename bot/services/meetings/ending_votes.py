@@ -20,6 +20,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.entries import hold_if_unchecked
 from bot.services.record.roll import take_roll
+from bot.services.votes.counts import check_count_stands
 from storage.facts import Act, ItemState
 
 if TYPE_CHECKING:
@@ -53,6 +54,7 @@ def close_vote(tx: Transaction, command: CloseVote) -> Closed | Refusal:
     now = tx.now()
     finding = check_may_close(tx, meeting, decision, command.act.person) or check_timing("ballot", decision, now)
     finding = finding or check_chair_is_free(take_roll(tx, meeting, item))
+    finding = finding or check_count_stands(tx, decision)
     finding = finding or not_heard(tx, meeting, decision, asked=command.asked, money=command.money)
     if finding is not None:
         return refuse_at(tx, "vote-closing", finding, meeting)

@@ -7,19 +7,20 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll
+from bot.rules.facts.record import Choice
 from bot.services.common.messages import notify, refresh_card, refresh_deputy_vote
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import find_held_batch
 from bot.services.decisions.objections import void_recorded_vote
 from bot.services.people.at_meeting import load_meeting, open_at, unfit_at
 from bot.services.record.rules_input import build_record, load_facts
+from bot.services.record.unnamed_counts import store_count
 from bot.services.votes.show_of_hands import check_recorder
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
-    from bot.rules.facts.record import Choice
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Decision, RecordedVote
     from storage.transaction import Transaction
@@ -66,14 +67,18 @@ def _set_aside(tx: Transaction, decision: Decision, vote: RecordedVote, why: str
 def count_hands(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Counter[Choice] | None:
     """Return the count of an open vote that the actor can enter again, or None.
 
-    Every vote must be a recorded hand, so that no hidden vote is revealed and no one's own vote is changed.
+    Every vote must be a recorded hand, so that no hidden vote is revealed and no one's own vote is changed. A count
+    without names is separate from any such votes, and can always be entered again.
     """
     facts = load_facts(tx, decision)
     hands = {vote.ballot for vote in tx.recorded_votes(decision.id) if vote.by_show_of_hands}
-    if decision.state is not DecisionState.OPEN or not facts.live_votes or not facts.live_votes.keys() <= hands:
+    has_only_hands = bool(facts.live_votes) and facts.live_votes.keys() <= hands
+    if decision.state is not DecisionState.OPEN or not (has_only_hands or facts.unnamed):
         return None
     if unfit_at(tx, "show-of-hands", meeting, tx.act.person) or check_recorder(tx, meeting, decision):
         return None
+    if facts.unnamed is not None:
+        return Counter(dict(zip(Choice, facts.unnamed.figures, strict=True)))
     terms = tx.terms_on(decision)
     seats = {vote.seat for vote in tx.recorded_votes(decision.id) if vote.ballot in facts.live_votes}
     voters = seats | {terms.seat(seat).organisation for seat in seats}  # An instructed proxy stays hidden.
@@ -89,9 +94,12 @@ def clear_hands(tx: Transaction, command: ClearHands) -> HandsCleared | Refusal:
         return refuse_unknown("no-such-decision")
     if count_hands(tx, meeting, decision) is None:
         return refuse_unknown("step-changed")
-    has_receipts = find_held_batch(tx, decision) is None
-    for vote in tx.recorded_votes(decision.id):
-        _set_aside(tx, decision, vote, MISCOUNTED, is_told=has_receipts and vote.can_be_disputed_by(vote.person))
+    if tx.unnamed_count(decision.id) is not None:
+        store_count(tx, decision, None)
+    else:
+        has_receipts = find_held_batch(tx, decision) is None
+        for vote in tx.recorded_votes(decision.id):
+            _set_aside(tx, decision, vote, MISCOUNTED, is_told=has_receipts and vote.can_be_disputed_by(vote.person))
     tx.update_item(tabled.item, progress="hands")
     refresh_card(tx, decision)
     return HandsCleared(decision=decision.id)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.services.common.messages import refresh_card
 from bot.services.decisions.closing import Closed
 from bot.services.meetings.closing_checks import check_may_close, just_taken_back, money_taken_back
 from bot.services.meetings.ending_votes import CloseVote, close_vote
@@ -12,6 +13,8 @@ from bot.services.meetings.hands_as_consensus import resolve_consensus
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.rules_input import load_facts
+from bot.services.record.unnamed_counts import store_count
+from bot.services.votes.counts import CheckedCount, RecordCount, check_entered_count
 from bot.services.votes.show_of_hands import (
     CheckedHands,
     ConsensusReply,
@@ -39,7 +42,27 @@ def record_show_of_hands(tx: Transaction, command: RecordHands) -> HandsRecorded
         if result is not None:
             return result
     recorded = store_hands(tx, command)
-    if not isinstance(recorded, HandsRecorded) or not _can_close(tx, recorded, for_chair=command.closes_for_chair):
+    return _close_if_able(tx, recorded, command) if isinstance(recorded, HandsRecorded) else recorded
+
+
+def record_count(tx: Transaction, command: RecordCount) -> HandsRecorded | Refusal | FieldErrors:
+    """Record a show of hands as three numbers, with no vote in anyone's name. It closes as a named one does."""
+    checked = check_entered_count(tx, command)
+    if not isinstance(checked, CheckedCount):
+        return checked
+    if checked.unanimous is not None and command.consensus in (ConsensusReply.UNANSWERED, ConsensusReply.YES):
+        result = resolve_consensus(tx, checked.unanimous, command.consensus)
+        if result is not None:
+            return result
+    decision = checked.decision
+    store_count(tx, decision, checked.count)
+    refresh_card(tx, decision)
+    recorded = HandsRecorded(decision=decision.id, ref=decision.ref, votes=checked.count.total, not_voting=())
+    return _close_if_able(tx, recorded, command)
+
+
+def _close_if_able(tx: Transaction, recorded: HandsRecorded, command: RecordHands | RecordCount) -> HandsRecorded:
+    if not _can_close(tx, recorded, for_chair=command.closes_for_chair):
         return recorded
     closed = close_vote(tx, CloseVote(act=command.act, decision=recorded.decision, asked=True))
     return replace(recorded, result=closed.result.value) if isinstance(closed, Closed) else recorded

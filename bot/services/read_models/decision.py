@@ -85,11 +85,13 @@ class SeatBrief:
     """The vote is open, and one that counts has been cast for this seat by proxy."""
     on_web: bool = False
     """`voted` was cast on the web page. It is false whenever `voted` is hidden."""
+    in_count: bool = False
+    """A count without names can include its vote, so it is treated as having voted."""
 
     @property
     def has_voted(self) -> bool:
         """Whether the turnout counts this seat: it has voted or responded in person, by deputy or by proxy."""
-        return self.answered or self.proxied
+        return self.answered or self.proxied or self.in_count
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -194,6 +196,8 @@ class DecisionBrief:
     """The votes that a secretary recorded. Only the member and the recorder see the evidence."""
     taken_down: frozenset[str] = frozenset()
     """The references of the recorded votes that still count."""
+    counted_by: str = ""
+    """Who recorded the votes as a count without names, if anyone did."""
     presiding: str | None = None
     """The person in the chair for this decision now, or None if no one is eligible."""
     opened_as: str = ""

@@ -131,9 +131,15 @@ def _describe_recorded(tx: Transaction, facts: DecisionFacts, recorded: tuple[Re
     meeting = tx.meeting(facts.room.meeting) if recorded and facts.room else None
     return {
         "recorded": recorded,
+        "counted_by": _find_counter(tx, facts),
         "meeting_at": meeting.held_at if meeting else None,
         "taken_down": frozenset(vote.ballot for vote in recorded).intersection(facts.live_votes if recorded else ()),
     }
+
+
+def _find_counter(tx: Transaction, facts: DecisionFacts) -> str:
+    stored = tx.unnamed_count(facts.decision.id) if facts.unnamed else None
+    return stored.recorded_by if stored else ""
 
 
 def _describe_stage(facts: DecisionFacts) -> dict[str, Any]:
@@ -338,7 +344,7 @@ def _load_names(
     acted = [*(vote.cast_by for vote in facts.ballots), *(vote.lodged_by for vote in facts.proxies_in_force)]
     acted += [step.person for step in (facts.signature, *facts.steps) if step is not None]
     acted += [facts.decision.opened_by, *(conflict.declared_by for conflict in facts.conflicts)]
-    acted += [proposer] if proposer else []
+    acted += filter(None, (proposer, _find_counter(tx, facts)))
     acted += [entry.recorded_by for entry in (*recorded, facts.ratification) if entry is not None]
     acted += [conflict.ruled_by for conflict in facts.conflicts if conflict.ruled_by]
     acted += [nomination.person for nomination in facts.nominations]

@@ -25,6 +25,7 @@ from bot.services.record.ratification_meetings import answer_at
 from bot.services.record.roll import find_unconfirmed_at, take_roll
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import find_spending_status, with_cost
+from bot.services.record.unnamed_counts import map_count_voters
 from storage.facts import DecisionState, ItemKind, MinutesState, SittingState
 
 if TYPE_CHECKING:
@@ -212,13 +213,15 @@ def _count_votes(tx: Transaction, decision: Decision) -> int:
     """Count the ballots and, as the card of an open vote does, the votes cast by proxy."""
     has_proxies = decision.state is DecisionState.OPEN and tx.proxies(decision.id)
     proxied = find_proxied_seats(tx.terms_on(decision), load_facts(tx, decision)) if has_proxies else ()
-    return len({*proxied, *(ballot.seat for ballot in tx.ballots(decision.id))})
+    return len({*proxied, *(ballot.seat for ballot in tx.ballots(decision.id)), *map_count_voters(tx, decision.id)})
 
 
 def _list_participants(tx: Transaction, decision: Decision, tabled: Tabled) -> frozenset[str]:
     if is_agreed(tx, decision, tabled):
         return frozenset(tx.present_seats(tabled.meeting, until=decision.closed_at).values())
-    return frozenset(ballot.cast_by for ballot in tx.ballots(decision.id))
+    return frozenset(ballot.cast_by for ballot in tx.ballots(decision.id)).union(
+        map_count_voters(tx, decision.id).values()
+    )
 
 
 def _find_counted_proxies(tx: Transaction, decision: Decision, outcome: Outcome | None) -> dict[str, str]:
@@ -240,7 +243,8 @@ def _list_hands(tx: Transaction, decision: Decision, outcome: Outcome | None) ->
 
 def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decision: Decision) -> PutBrief:
     running, outcome = decision.state is DecisionState.OPEN, ended(tx, decision)
-    by_show_of_hands = any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id))
+    has_count = tx.unnamed_count(decision.id) is not None
+    by_show_of_hands = not has_count and any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id))
     return PutBrief(
         decision=with_cost(tx, decision),
         spending=_find_status(tx, decision, meeting.meeting.id),

@@ -31,6 +31,7 @@ def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBr
             alternate=alternates.get(seat.id),
             answered=seat.id in responded,
             proxied=seat.id in proxied,
+            in_count=seat.id in facts.count_voters,
             recused=seat.id in barred,
             awaits_alternate=seat.id in facts.ruled.for_alternates - responded,
             doubled=seat.id in facts.doubled,

@@ -54,7 +54,7 @@ def missing_rulings(facts: DecisionFacts) -> tuple[Conflict, ...]:
     """Return the declared interests on which a ruling could still change whose votes count."""
     barred, possibly = facts.ruled.people, facts.unruled.people
     seats = find_unruled_seats(facts) | {seat for seat, who in facts.alternates.items() if who in possibly - barred}
-    people = {ballot.cast_by for ballot in facts.ballots} | set(facts.alternates.values())
+    people = {ballot.cast_by for ballot in facts.ballots} | {*facts.alternates.values(), *facts.count_voters.values()}
     people |= {who for proxy in facts.proxies_in_force for who in (proxy.lodged_by, proxy.holder_person)}
     return tuple(
         conflict

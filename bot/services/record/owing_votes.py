@@ -25,7 +25,7 @@ def unused_proxies(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
 
 def list_uncast_proxies(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
     """Return the free proxies in force whose holders could choose a vote, and have not."""
-    if facts.consenting or facts.discussing or facts.needs_no_vote:
+    if facts.consenting or facts.discussing or facts.needs_no_vote or facts.unnamed:
         return ()
     return tuple(
         proxy
@@ -65,7 +65,7 @@ def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
 
     At a meeting, those present are listed until it ends. A seat is left out if its organisation has already voted.
     """
-    if facts.discussing or facts.needs_no_vote:
+    if facts.discussing or facts.needs_no_vote or facts.unnamed:
         return ()
     settled = facts.responded | facts.recused | {proxy.grantor for proxy in _list_usable_proxies(facts)}
     settled |= spoken_for(terms, facts)
@@ -97,7 +97,7 @@ def list_outstanding_votes(terms: Terms, facts: DecisionFacts) -> tuple[str, ...
 
     An organisation's vote is settled only once its lead has voted. No choice is read, so the answer reveals none.
     """
-    if facts.room is None or facts.room.agreed:
+    if facts.room is None or facts.room.agreed or facts.unnamed:
         return ()
     record = build_record(facts)
     able = {seat for seat, person in facts.room.there.items() if person not in facts.ruled.people | facts.unconfirmed}

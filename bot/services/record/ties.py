@@ -131,11 +131,12 @@ def is_tie_in_doubt(tx: Transaction, facts: DecisionFacts) -> bool:
 
     How they voted is not read, so the answer does not reveal it.
     """
-    voters = {ballot.cast_by for ballot in facts.ballots}
+    voters = {ballot.cast_by for ballot in facts.ballots}.union(facts.count_voters.values())
     for proxy in facts.proxies_in_force:
-        voters |= {proxy.lodged_by} if proxy.instruction else set()
+        voters |= {proxy.lodged_by} if proxy.instruction or proxy.grantor in facts.count_voters else set()
     voters |= {vote.cast_by for vote in facts.proxy_votes}
     senders = {facts.holders.get(ballot.seat) for ballot in facts.ballots if ballot.capacity is Capacity.ALTERNATE}
+    senders |= {facts.holders.get(seat) for seat in facts.acting.intersection(facts.count_voters)}
     counted = {get_interest_id(conflict) for conflict in facts.conflicts}
     return any(
         interest.declared_by in voters

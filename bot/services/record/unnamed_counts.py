@@ -8,6 +8,8 @@ from bot.services.record.rules_input import load_facts, with_count
 from storage.facts.stating import StoredCount
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from bot.rules.facts.record import UnnamedCount
     from storage.facts import Decision
     from storage.transaction import Transaction
@@ -41,3 +43,9 @@ def store_count(tx: Transaction, decision: Decision, count: UnnamedCount | None)
 def describe_count(stored: StoredCount) -> dict[str, object]:
     """Return a count's entry in the audit log. Three zeros mean that there is no count."""
     return {"count": stored.id, "for": stored.votes_for, "against": stored.votes_against, "abstain": stored.abstentions}
+
+
+def map_count_voters(tx: Transaction, motion: str) -> Mapping[str, str]:
+    """Return, by seat, the people who are treated as having voted because a motion has a count without names."""
+    decision = tx.decision(motion) if tx.unnamed_count(motion) else None
+    return load_facts(tx, decision).count_voters if decision else {}

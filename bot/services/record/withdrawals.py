@@ -56,6 +56,6 @@ def check_free_to_end(facts: DecisionFacts, terms: Terms, person: str) -> Findin
         return None
     voters = {ballot.cast_by for ballot in facts.ballots} | {answer.person for answer in facts.consensus.values()}
     voters |= {proxy.lodged_by for proxy in facts.proxies_in_force if proxy.instruction}
-    if not voters - {person}:
+    if not voters.union(facts.count_voters.values()) - {person}:
         return None
     return not_met(terms, "ruled-out-of-withdrawing" if is_ruled_out else "ruling-before-withdrawing", "conflicts")

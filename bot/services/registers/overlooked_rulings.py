@@ -91,7 +91,7 @@ def _had_vote(tx: Transaction, decision: Decision, entry: Conflict | ItemConflic
     if decision.channel is Channel.URGENT:
         return decision.opened_by == person
     facts = load_facts(tx, decision)
-    voters = {ballot.seat: ballot.cast_by for ballot in facts.ballots}
+    voters = {ballot.seat: ballot.cast_by for ballot in facts.ballots} | dict(facts.count_voters)
     voters |= {seat: answer.person for seat, answer in facts.consensus.items()} if facts.consenting else {}
     voters |= facts.room.there if facts.room is not None and facts.room.agreed else {}
     others = {proxy.lodged_by for proxy in facts.proxies_in_force} | {

@@ -172,7 +172,7 @@ def find_show_of_hands(tx: Transaction, query: HandsQuery) -> ShowOfHands | Refu
     meeting = load_meeting(tx, tabled.meeting, lock=False) if tabled else None
     if meeting is None or decision is None:
         return refuse_unknown("no-such-decision")
-    listed = _build_list(tx, meeting, decision)
+    listed = build_list(tx, meeting, decision)
     return Refusal(finding=listed) if isinstance(listed, Finding) else listed
 
 
@@ -222,7 +222,7 @@ def check_hands(tx: Transaction, command: RecordHands) -> CheckedHands | Refusal
     decision = tx.lock_decision(command.decision, exclusive=True)
     if meeting is None or decision is None:
         return refuse_unknown("no-such-decision")
-    listed = _build_list(tx, meeting, decision)
+    listed = build_list(tx, meeting, decision)
     if isinstance(listed, Finding):
         return refuse(tx, "show-of-hands", listed, decision)
     if command.entered.fingerprint != listed.fingerprint:
@@ -237,13 +237,13 @@ def check_hands(tx: Transaction, command: RecordHands) -> CheckedHands | Refusal
     return CheckedHands(meeting=meeting, decision=decision, votes=votes, not_voting=not_voting)
 
 
-def _build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> ShowOfHands | Finding:
+def build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> ShowOfHands | Finding:
     terms = tx.terms_on(decision)
     finding = unfit_at(tx, "show-of-hands", meeting, tx.act.person) or check_timing("ballot", decision, tx.now())
     if (finding := finding or _check_terms(terms) or check_recorder(tx, meeting, decision)) is not None:
         return finding
     facts = load_facts(tx, decision)
-    hands = _group_voters(terms, facts, _keep_countable(terms, facts, tuple(_list_voters(tx, terms, facts))))
+    hands = _group_voters(terms, facts, list_voters(tx, terms, facts))
     if not hands:
         return Finding(code="hands-none", met=False, reading="state")
     if len(hands) > MAX_HANDS or sum(hand.is_proxy for hand in hands) > MAX_PROXIES:
@@ -281,7 +281,12 @@ def check_recorder(tx: Transaction, meeting: MeetingFacts, decision: Decision) -
     return None
 
 
-def _list_voters(tx: Transaction, terms: Terms, facts: DecisionFacts) -> Iterator[Voter]:
+def list_voters(tx: Transaction, terms: Terms, facts: DecisionFacts) -> list[Voter]:
+    """Return everyone whose raised hand would count."""
+    return _keep_countable(terms, facts, tuple(_list_present_voters(tx, terms, facts)))
+
+
+def _list_present_voters(tx: Transaction, terms: Terms, facts: DecisionFacts) -> Iterator[Voter]:
     """Yield everyone present who has a vote to cast, unless they dispute a vote recorded for them."""
     decision, present = facts.decision, facts.room.there if facts.room else {}
     proxies = {proxy.grantor: proxy for proxy in list_uncast_proxies(facts)}

@@ -1,5 +1,28 @@
 ### A vote at a meeting that is recorded as three numbers, without names.
 
+## The step on Run meeting
+
+count-voters = Yn bresennol ac yn gallu pleidleisio: { $people }{ $proxies ->
+    [0] { "" }
+   *[other] , a { $proxies } drwy brocsi rhydd
+ }.
+count-instructed = Peidiwch â chynnwys procsis â chyfarwyddyd ({ $count }). Cânt eu hychwanegu i chi.
+count-record-names = Cofnodi enwau
+count-record-numbers = Cofnodi niferoedd
+
+## Receipts
+
+counted-unnamed = Yn ôl y cofnod, roeddech yn bresennol ar gyfer codi dwylo. Ni chofnodwyd enwau.
+
+## Refusals and errors
+
+finding-count-has-names = Mae pleidlais rhywun eisoes wedi’i chofnodi wrth ei enw, felly gallai niferoedd yn unig ei chyfrif ddwywaith
+    .next = Cofnodwch y pleidleisiau eraill gydag enwau.
+finding-count-changed = Mae rhywun wedi cyrraedd, gadael, pleidleisio neu ddatgan buddiant ers y cyfrif
+    .next = Cofnodwch y cyfrif eto.
+finding-count-not-a-number = Rhowch rif cyfan, fel 5
+finding-count-empty = Nodwch faint a bleidleisiodd
+
 ## Results
 
 finding-unnamed-count = Cyfrifwyd y pleidleisiau heb enwau: { $for } o blaid, { $against } yn erbyn a { $abstain } yn ymatal

@@ -1,5 +1,32 @@
 ### A vote at a meeting that is recorded as three numbers, without names.
 
+## The step on Run meeting
+
+count-voters = { $people } present can vote{ $proxies ->
+    [0] { "" }
+    [one] , and 1 by free proxy
+   *[other] , and { $proxies } by free proxy
+ }.
+count-instructed = { $count ->
+    [one] Leave out 1 instructed proxy, which is added for you.
+   *[other] Leave out { $count } instructed proxies, which are added for you.
+ }
+count-record-names = Record names
+count-record-numbers = Record numbers
+
+## Receipts
+
+counted-unnamed = You’re recorded as present for a show of hands. No names were taken.
+
+## Refusals and errors
+
+finding-count-has-names = Someone’s vote is already recorded by name, so numbers alone could count it twice
+    .next = Record the other votes by name.
+finding-count-changed = Someone has arrived, left, voted or declared an interest since the count was taken
+    .next = Enter the count again.
+finding-count-not-a-number = Enter a whole number, such as 5
+finding-count-empty = Enter how many voted
+
 ## Results
 
 finding-unnamed-count = The votes were counted without names: { $for } for, { $against } against and { $abstain } abstaining

@@ -24,6 +24,7 @@ from bot.views.decisions.same_matter import render_question
 from bot.views.decisions.status import get_headline
 from bot.views.decisions.tallies import describe_figures
 from bot.views.meetings.before_vote import before_putting, dispute_line
+from bot.views.meetings.count_form import has_count_fields, render_count_form
 from bot.views.meetings.forms import AMOUNT, TEXT, TITLE, ask_replaces, list_classes, propose_text
 from bot.views.meetings.motions import ask_supporters, needs_supporters
 from bot.views.meetings.show_of_hands import render_show_of_hands
@@ -35,10 +36,13 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.console.reading import Console
     from bot.services.read_models.items import ItemBrief
+    from bot.services.votes.counts import CountForm
     from bot.text import Words
 
 PUT, NOTE = "put", "note"
 AGREED, HANDS, SLACK = "agreed", "hands", "vote"
+HANDS_FORM, NAMES, NUMBERS = "hands-form", "names", "numbers"
+"""The entered value that asks for one form of a show of hands, and its two choices."""
 NO_CASTING_VOTE = "none"
 WAITING_FOR = "waiting-for"
 """The ID of the block that names those who have not voted. Closing the vote confirms that they were asked."""
@@ -137,17 +141,33 @@ def render_hands(console: Console, entered: Entered, words: Words) -> Middle:
     if console.hands is None:
         blocks.append(section(strong(words.say("console-waiting-hands"))))
         return Middle(blocks=blocks, submit="console-save-notes", menu=switch)
-    blocks += render_show_of_hands(console.hands, entered.hands, words)
-    return Middle(blocks=blocks, submit="console-record-votes", menu=switch, details=_describe_reach(console, words))
+    if console.count_form is not None and _shows_numbers(console.count_form, entered):
+        blocks += render_count_form(console.count_form, entered.values, words)
+        buttons = [button("console.names", words.say("count-record-names"), console.step.key)]
+    else:
+        blocks += render_show_of_hands(console.hands, entered.hands, words)
+        buttons = (
+            [button("console.numbers", words.say("count-record-numbers"), console.step.key)]
+            if console.count_form
+            else []
+        )
+    details = _describe_reach(console, words)
+    return Middle(blocks=blocks, submit="console-record-votes", buttons=buttons, menu=switch, details=details)
+
+
+def _shows_numbers(listed: CountForm, entered: Entered) -> bool:
+    """Keep to the form that was asked for or is on the screen. At first, that is the one likely to be enough."""
+    if HANDS_FORM in entered.values:
+        return entered.values[HANDS_FORM] == NUMBERS
+    return has_count_fields(entered.values) or not (entered.hands.fingerprint or listed.has_shared_votes)
 
 
 def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     motion, terms, key = get_motion(console), console.meeting.terms, console.step.key
-    turnout = words.say("card-voted", unit="seat", voted=motion.voted, all=motion.voted + len(console.outstanding))
     awaited = [seat for seat in console.outstanding if seat not in console.not_awaited]
     unrecorded = [seat for seat in console.outstanding if seat in console.not_awaited]
     lead = section(
-        strong(turnout),
+        strong(_describe_turnout(console, words)),
         _describe_count(console.counted, words) if console.counted else "",
         _name_voters(console, "console-waiting-for", awaited, words),
         _name_voters(console, "console-no-vote", unrecorded, words),
@@ -180,6 +200,14 @@ def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     if console.counted is not None:
         buttons.append(button("console.recount", words.say("console-recount"), motion.decision.id))
     return Middle(blocks=blocks, submit=submit, buttons=buttons, menu=menu, details=details)
+
+
+def _describe_turnout(console: Console, words: Words) -> str:
+    voted = get_motion(console).voted
+    total = voted + len(console.outstanding)
+    if console.counted and console.decision is not None and console.decision.counted_by:
+        voted, total = console.counted.total(), sum(seat.in_count for seat in console.decision.seats)
+    return words.say("card-voted", unit="seat", voted=voted, all=max(voted, total))
 
 
 def _describe_count(count: Mapping[Choice, int], words: Words) -> str:

@@ -124,7 +124,7 @@ def on_word(brief: DecisionBrief, words: Words) -> str:
     noted = sum(seat in room.vouched for seat in seats)
     if not room.agreed:
         voting = (seat for seat in brief.seats if seat.seat in brief.terms.voters)
-        count = sum(seat.seat in room.vouched and not seat.answered for seat in voting)
+        count = sum(seat.seat in room.vouched and not seat.has_voted for seat in voting)
         return words.say("there-on-word", count=count, there=len(seats), ref=brief.ref) if count else ""
     return words.say(
         "agreed-on-word", who=by_names(brief, [brief.opened_by], words), noted=noted, there=len(seats), ref=brief.ref

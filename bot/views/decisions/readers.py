@@ -98,7 +98,7 @@ def can_vote(brief: DecisionBrief) -> bool:
     seats = {*reader.seats, *reader.acting_for} & brief.terms.voters
     if brief.room is not None:
         seats &= set(() if brief.is_being_recorded else brief.room.there)
-    return any(seat.seat in seats and not seat.answered for seat in brief.seats)
+    return any(seat.seat in seats and not (seat.answered or seat.in_count) for seat in brief.seats)
 
 
 def is_vote_changeable(brief: DecisionBrief) -> bool:

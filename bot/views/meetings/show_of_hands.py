@@ -40,7 +40,7 @@ def render_show_of_hands(listed: ShowOfHands, entered: HandsEntered, words: Word
     blocks = [section(strong(words.say("hands-heading")), words.say("hands-list-changed") if has_changed else "")]
     if people := [(hand.key, labels[hand.key]) for hand in listed.hands if not hand.is_proxy]:
         blocks += _render_people(listed, people, entered, words)
-    choices = [(answer, _name_answer(answer, words)) for answer in ANSWERS]
+    choices = [(answer, name_answer(answer, words)) for answer in ANSWERS]
     for hand in listed.hands:
         if hand.is_proxy:
             field = _build_field(listed, f"proxy.{hand.key}", labels[hand.key])
@@ -103,12 +103,12 @@ def _render_people(
     listed: ShowOfHands, people: list[tuple[str, str]], entered: HandsEntered, words: Words
 ) -> Iterator[Block]:
     most = _build_field(listed, "most", words.say("hands-most"))
-    sides = [(side, _name_answer(side, words), "") for side in SIDES]
+    sides = [(side, name_answer(side, words), "") for side in SIDES]
     yield {**form.picked(most, sides, entered=entered.most), "dispatch_action": True}
     for answer in ANSWERS:
         picked = entered.exceptions.get(answer, ())
         if answer != entered.most and (entered.most or picked):
-            field = replace(_build_field(listed, answer, _name_answer(answer, words)), optional=True)
+            field = replace(_build_field(listed, answer, name_answer(answer, words)), optional=True)
             block = form.several(field, people, entered=picked)
             block["element"]["placeholder"] = plain(words.say("hands-no-one"), LABEL)
             yield {**block, "dispatch_action": True}
@@ -124,7 +124,7 @@ def _render_sides(
         count = words.say("hands-count", ayes=len(groups["for"]), noes=len(groups["against"]))
         others = words.say("hands-votes-in", count=listed.votes_in) if listed.votes_in else ""
         yield {**section(strong(count), others), "block_id": name_field(f"sides.{entered.most}", listed.fingerprint)}
-    lines = {_name_answer(answer, words): names for answer, names in groups.items()}
+    lines = {name_answer(answer, words): names for answer, names in groups.items()}
     lines[words.say("hands-twice")] = [labels[key] for key, picked in answers.items() if len(picked) > 1]
     lines[words.say("hands-unanswered")] = [labels[key] for key, picked in answers.items() if not picked]
     for label, names in lines.items():
@@ -132,7 +132,7 @@ def _render_sides(
             yield rich(label_and(f"{label}:", ", ".join(names[start : start + NAMES_IN_BLOCK]), last=True))
 
 
-def _name_answer(answer: str, words: Words) -> str:
+def name_answer(answer: str, words: Words) -> str:
     return words.say(
         f"choice-{answer}" if answer in SIDES else "hands-no-vote" if answer == NO_VOTE else "hands-abstained"
     )

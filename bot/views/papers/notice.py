@@ -162,7 +162,7 @@ def _build_totals(brief: DecisionBrief, outcome: Outcome, words: Words) -> Table
         outcome.votes_for,
         outcome.votes_against,
         outcome.abstentions,
-        len(silent(brief)),
+        len(silent(brief)) + _count_unraised_hands(brief, outcome),
         sum(seat.recused for seat in brief.seats),
     )
     return Table(
@@ -171,6 +171,12 @@ def _build_totals(brief: DecisionBrief, outcome: Outcome, words: Words) -> Table
         widths=(20, 20, 20, 20, 20),
         rows=(tuple((Run(words=str(count)),) for count in counts),),
     )
+
+
+def _count_unraised_hands(brief: DecisionBrief, outcome: Outcome) -> int:
+    """Return how many of those whom a count without names covers are missing from its figures."""
+    figures = next((finding.facts.values() for finding in outcome.findings if finding.code == "unnamed-count"), ())
+    return max(sum(seat.in_count for seat in brief.seats) - sum(int(str(figure)) for figure in figures), 0)
 
 
 def _build_roll_call(brief: DecisionBrief, words: Words) -> list[Part]:

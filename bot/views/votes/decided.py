@@ -174,7 +174,7 @@ def _quote_clause(brief: DecisionBrief, clause: str, test: str) -> str:
 
 def _render_votes(brief: DecisionBrief, outcome: Outcome, words: Words) -> Iterator[Block]:
     """Yield the names on each side. Without names, as in a secret ballot, yield the figures."""
-    if not any(seat.voted for seat in brief.seats):
+    if brief.counted_by or not any(seat.voted for seat in brief.seats):
         secret = words.say("decided-secret") if brief.terms.ballots.shown == "never" else ""
         if outcome.present is not None and not brief.consenting and not (brief.room and brief.room.agreed):
             yield from _render_labelled(

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 Data = Mapping[str, object]
 
 MAX_REASON_LENGTH, TEXT = 500, 1900
-SAID = {"gone": ("agreeing", "nothing")}
+SAID = {"gone": ("agreeing", "nothing"), "unnamed": ("absent", "nothing")}
 """The objections available for each way of being counted. Any way not listed allows all three."""
 VOTE = "vote:"
 """The prefix of an answer that objects to the recorded vote whose reference follows."""

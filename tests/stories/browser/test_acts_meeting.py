@@ -167,7 +167,7 @@ def at_it(after: str) -> tuple[Step, ...]:
         Step(who=LEAD, at=OPEN, taps="console.discuss", shows=("Next step",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="meeting.put", keeps=True, shows=("Title",)),
         Step(who=LEAD, at=OPEN, fills=put, shows=("Voting is open",), keeps=True),
-        Step(who=LEAD, at=OPEN, taps="console.hands", shows=("Most voted",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="console.hands", shows=("present can vote",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="console.slack", shows=("have voted",)),
         *votes,
         Step(who=LEAD, on=("In the chair: ",), taps="meeting.run", shows=("6 of",), keeps=True),
@@ -292,6 +292,8 @@ async def test_the_secretary_enters_a_late_count_again(demo, visit):
     await demo.slack.close("U0SECRETARY")
     steps = (
         Step(who="Mair Hopkin", types="/quorate run", shows=("Recorded: 0 for, 12 against",), keeps=True),
-        Step(who="Mair Hopkin", at=OPEN, taps="console.recount", shows=("Most voted",), keeps=True),
+        Step(who="Mair Hopkin", at=OPEN, taps="console.recount", shows=("12 present can vote",), keeps=True),
+        Step(who="Mair Hopkin", at=OPEN, taps="console.names", shows=("Most voted",), keeps=True),
+        Step(who="Mair Hopkin", at=OPEN, taps="console.numbers", shows=("12 present can vote",), keeps=True),
     )
     await play(await visit(), steps)

@@ -47,6 +47,7 @@ async def test_a_meeting_is_called_and_run_in_a_window(demo, visit):
     await window.fill(how="Show of hands")
     await window.picture("meeting-motion")
     await window.send()
+    await window.tap(window.dialog, "console.names")
     await window.fill(most="For")
     await window.fill(against=("Huw Bevan",))
     await expect(window.dialog).to_contain_text("5 for, 1 against")

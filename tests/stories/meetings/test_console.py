@@ -51,21 +51,28 @@ async def secretary(workspace, chair):
     return screen
 
 
-async def test_a_motion_with_one_against_takes_eight_taps_from_putting_it_to_moving_on(workspace, chair):
+@pytest.mark.repeats(in_ci=1)
+@pytest.mark.parametrize(("has_names", "taps"), [(False, 7), (True, 9)], ids=["numbers", "names"])
+async def test_a_motion_with_one_against_takes_few_taps_from_putting_it_to_moving_on(workspace, chair, has_names, taps):
     await chair.choose("text", MOTION)
     chair.taps, labels = 0, [chair.submit_label]
     await chair.submit()
     labels.append(chair.submit_label)
     await chair.submit(how="Show of hands")
     labels.append(chair.submit_label)
-    await chair.choose("most", "For")
-    assert "9 for, 1 against" in await chair.choose("against", ["Huw Bevan"])
+    if has_names:
+        await chair.choose("most", "For")
+        assert "9 for, 1 against" in await chair.choose("against", ["Huw Bevan"])
+    else:
+        await chair.choose("count.for", "9")
+        await chair.choose("count.against", "1")
+        chair.taps += 2  # One to put the cursor in each field.
     assert "Carried and final\n9 for, 1 against" in (await chair.submit()).replace("*", "")
     labels.append(chair.submit_label)
     await chair.submit()
     assert labels == ["Put motion", "Continue", "Record votes", "Next item"]
     assert chair.title.endswith("Flu clinics")
-    assert chair.taps == 8
+    assert chair.taps == taps
     (motion,) = await list_motions(workspace)
     assert (motion.text, motion.outcome.votes_for, motion.outcome.votes_against) == (MOTION, 9, 1)
 

@@ -1,0 +1,39 @@
+"""The middle of "Run meeting" while a show of hands is entered as three numbers."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Choice
+from bot.services.votes.counts import COUNT_FIELD, MAX_DIGITS
+from bot.text import strong
+from bot.views.components import form
+from bot.views.components.blocks import Block, section
+from bot.views.components.form import Field
+from bot.views.meetings.show_of_hands import name_answer
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.services.votes.counts import CountForm
+    from bot.text import Words
+
+
+def has_count_fields(values: Mapping[str, str]) -> bool:
+    return any(name.startswith(COUNT_FIELD) for name in values)
+
+
+def render_count_form(listed: CountForm, values: Mapping[str, str], words: Words) -> list[Block]:
+    """Render the three fields. Their IDs change with the voters, which clears what was typed for other voters."""
+    proxies = sum(bool(voter.proxy) for voter in listed.voters)
+    lines = [
+        words.say("count-voters", people=len(listed.voters) - proxies, proxies=proxies),
+        words.say("count-instructed", count=listed.votes_in) if listed.votes_in else "",
+    ]
+    fields = (
+        Field(name=listed.name_field(choice), label=name_answer(choice, words), optional=True) for choice in Choice
+    )
+    return [
+        section(strong(words.say("hands-heading")), *lines),
+        *(form.typed(field, entered=values.get(field.name, ""), most=MAX_DIGITS) for field in fields),
+    ]

@@ -1,0 +1,44 @@
+"""The secretary enters a show of hands as three numbers."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from tests.stories.meetings.running import GP, workspace
+from tests.stories.meetings.test_late_show_of_hands import MOTION, start_late
+from tests.stories.workspace import shown
+
+__all__ = ["workspace"]
+
+
+async def test_a_late_count_is_corrected_closed_and_objected_to(workspace):
+    secretary = await start_late(workspace, timedelta(days=2))
+    await secretary.go_to("Winter pressures")
+    assert "12 present can vote." in await secretary.put(MOTION, "hands")
+    assert await secretary.count(11, 2) == "Check the numbers. They add up to 13, but only 12 can vote."
+    assert not await secretary.count(2, 9)
+    assert "11 of 12 have voted\nRecorded: 2 for, 9 against" in secretary.text
+    await secretary.press("console.recount")
+    assert not await secretary.count(9, 2, 1)
+    assert secretary.submit_label == "Close vote"
+    assert "Carried and final\n9 for, 2 against, 1 abstention" in await secretary.submit()
+
+    await workspace.move(seconds=2 * 3600)  # An unfinished write-up's receipts come after two hours.
+    receipt = shown(await workspace.told(GP, "Check how"))
+    assert "You’re recorded as present for a show of hands. No names were taken." in receipt
+    await workspace.answer(GP, "Check how", "vote.object")
+    assert (await workspace.fill_in(GP, said="absent")).errors == {}
+    await secretary.press("meeting.close")
+    minutes = await secretary.submit(confirmed="yes")
+    assert f"The attendance is disputed: @{GP} may have been absent." in minutes
+
+
+async def test_the_form_that_was_chosen_stays_until_the_other_is_asked_for(workspace):
+    secretary = await start_late(workspace, timedelta(days=2))
+    await secretary.go_to("Winter pressures")
+    await secretary.put(MOTION, "hands")
+    await secretary.press("console.names")
+    assert "12 for, 0 against" in await secretary.choose("most", "For")
+    await secretary.press("console.numbers")
+    assert secretary.field("most") is None
+    assert await secretary.count() == "Enter how many voted."
