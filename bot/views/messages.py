@@ -166,6 +166,7 @@ RENDER: Mapping[str, Render] = {
     "conflict-ruled": _require_decision(rulings.conflict_ruled),
     "ruling-given": _require_decision(rulings.ruling_given),
     "ruled-after-close": _require_decision(rulings.ruled_after_close),
+    "interest-after-decision": _require_decision(recorded_votes.render_late_interest),
     "ballot-void": _require_decision(ended.ballot_void),
     "alternate-offer": _require_decision(cover_requests.alternate_offer),
     "alternate-answered": _require_decision(answers.alternate_answered),

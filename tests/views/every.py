@@ -86,6 +86,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "conflict-ruling": {"conflict": "C000000001"},
         "conflict-ruled": {"conflict": "C2", "ruling": "speak"},
         "ruling-given": {"conflict": "C2", "ruling": "speak", "of_seat": "dental", "by": "U0LEAD"},
+        "interest-after-decision": {"member": "U0DENTAL", "offer": "vote"},
         "ruled-after-close": {"conflict": "C2", "ruling": "take-part", "of_seat": "dental", "by": "U0LEAD"},
         "ballot-void": {"ballot": "7Q3F-2K", "seat": "dental", "why": "recused"},
         "alternate-offer": {"nomination": "N000000001"},

@@ -18,6 +18,7 @@ from bot.services.common.messages import get_body, notify, notify_about_body
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse
 from bot.services.conflicts.abstention_told import called, called_item, tell_abstention
+from bot.services.conflicts.after_decision import warn_of_decisive_votes
 from bot.services.decisions.matter_interests import store_declaration
 from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
 from bot.services.decisions.successors import can_bar_seat
@@ -132,6 +133,7 @@ class VoteSubject:
     def store(self, entry: Conflict, ruler: Presiding) -> None:
         if entry.raised_by is None:
             store_declaration(self.tx, self.record, entry, ruler)
+            warn_of_decisive_votes(self.tx, self.record.matter, entry.declared_by)
         else:
             self.tx.add_conflict(replace(entry, asked=ruler.person))
 
@@ -202,7 +204,9 @@ class ItemSubject:
         self.tx.add_item_conflict(replace(entry, asked=ruler.person))
         if entry.raised_by is None:
             data = {"conflict": entry.id, "of_seat": entry.seat, "kind": entry.kind, "asked": ruler.person}
-            self.log("declared", {**data, "nature": self.tx.text(entry.nature)})
+            aloud = {"aloud": True} if entry.declared_by != self.tx.act.person else {}
+            self.log("declared", {**data, **aloud, "nature": self.tx.text(entry.nature)})
+            warn_of_decisive_votes(self.tx, self.record.matter, entry.declared_by)
             redraw_invited(self.tx, self.meeting, entry.declared_by)
 
     def apply_ruling(self, entry: ItemConflict, ruling: Ruling, by: str = "") -> Voided:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
@@ -17,6 +18,7 @@ from bot.services.interests.form import day_in, stands
 from bot.services.matters.interests import get_interest_id
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.people.in_body import acting_in, bodies_for, members, roles_in, those_presiding
+from bot.services.people.meeting_dates import date_at_meeting
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, Conflict, InError
 
@@ -26,7 +28,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.rules.facts.record import Ruling
     from bot.rules.terms.parts import Terms
-    from storage.facts import AgendaItem, Body, Decision, Interest, ItemConflict, Round
+    from storage.facts import AgendaItem, Body, Decision, Interest, ItemConflict, Meeting, Round
     from storage.transaction import Transaction
 
 
@@ -213,6 +215,12 @@ class DeclaredOn:
     """The time of the meeting whose agenda has the item."""
     reason: str = ""
     """Why an earlier ruling was changed to this one."""
+    said_at: datetime | None = None
+    """The time of the meeting at which it was declared aloud, if someone recorded it on a later day."""
+
+    @property
+    def declared_at(self) -> datetime:
+        return self.said_at or self.made.declared_at
 
 
 def declared_on(tx: Transaction, body: Body) -> tuple[DeclaredOn, ...]:
@@ -226,7 +234,7 @@ def declared_on(tx: Transaction, body: Body) -> tuple[DeclaredOn, ...]:
     described = (
         _describe(tx, entry) for (interest, ruling), entry in entries.items() if ruling or interest not in ruled
     )
-    return tuple(sorted(filter(None, described), key=lambda declared: declared.made.declared_at, reverse=True))
+    return tuple(sorted(filter(None, described), key=lambda declared: declared.declared_at, reverse=True))
 
 
 def _describe(tx: Transaction, entry: Conflict | ItemConflict) -> DeclaredOn | None:
@@ -253,4 +261,17 @@ def _describe_on_item(tx: Transaction, conflict: ItemConflict) -> DeclaredOn:
     item = item_told(tx, stored, tx.act.person) if stored else None
     if item is not stored:
         conflict = replace(redact(conflict), nature=WITHHELD)
-    return DeclaredOn(made=conflict, title=item.title if item else "", held_at=meeting.held_at if meeting else None)
+    return DeclaredOn(
+        made=conflict,
+        title=item.title if item else "",
+        held_at=meeting.held_at if meeting else None,
+        said_at=meeting.held_at if meeting and _was_recorded_later(tx, conflict, meeting) else None,
+    )
+
+
+def _was_recorded_later(tx: Transaction, conflict: ItemConflict, meeting: Meeting) -> bool:
+    """Return whether an interest was entered for the member after the meeting's day. Only the log says by whom."""
+    if date_at_meeting(meeting, conflict.declared_at) >= conflict.declared_at:
+        return False
+    events = (json.loads(event.bytes)["data"] for event in tx.entries_of(conflict.body, "slack:item-conflict:declared"))
+    return any(data["conflict"] == get_interest_id(conflict) and data.get("aloud") for data in events)

@@ -104,7 +104,7 @@ def _build_lines(declarant: DeclaredBy, asked: Asked, *, has_details: bool) -> I
 
 def _list_ruled(declarant: DeclaredBy, asked: Asked) -> tuple[DeclaredOn, ...]:
     """Return a person's declarations on matters in the requested period that have been ruled on."""
-    return tuple(on for on in declarant.on_matters if on.made.ruling is not None and asked.holds(on.made.declared_at))
+    return tuple(on for on in declarant.on_matters if on.made.ruling is not None and asked.holds(on.declared_at))
 
 
 def _list_public(tx: Transaction, asked: Asked) -> Iterable[InterestLine]:

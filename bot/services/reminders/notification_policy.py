@@ -215,6 +215,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("absent-asked", "chair-absent", "chair-handed", "view-given", "proxy-holder-away", "deputy-away"),
     ),
     Told(
+        what="An interest is declared after a decision that rests on that member",
+        who="the Chair, who is offered a new vote, and any signatories",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("interest-after-decision",),
+    ),
+    Told(
         what="The secretary records a show of hands",
         who="the person in the chair, if they must close the vote",
         when=AT_ONCE,

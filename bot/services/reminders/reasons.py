@@ -49,7 +49,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "proposal-made": (OWED, "opening"),
     "proposal-sent": (ACTED, "opening"),
     "proposal-answered": (ACTED, "opening"),
-    **dict.fromkeys(("ruling-given", "ruled-after-close"), (ACTED, "conflicts")),
+    **dict.fromkeys(("ruling-given", "ruled-after-close", "interest-after-decision"), (ACTED, "conflicts")),
     **dict.fromkeys(("conflict-ruled", "ballot-void", "item-ruled", "interest-suggestion"), (ACTED, "conflicts")),
     **dict.fromkeys(("alternate-offer", "mandate-offer", "return-asked", "alternate-noted"), (OWED, "alternates")),
     **dict.fromkeys(("alternate-answered", "alternate-ended", "mandate-answered"), (ACTED, "alternates")),

@@ -110,7 +110,7 @@ def _describe_declaration(declaration: DeclaredOn, terms: Terms, words: Words) -
     line = words.say(
         "interests-on-matter",
         entry=words.say("interest-entry", kind=kind, nature=own(declaration.made.nature, NATURE).removesuffix(".")),
-        date=words.past(declaration.made.declared_at, HOME_ZONE),
+        date=words.past(declaration.declared_at, HOME_ZONE),
         about=about,
         ruling=words.say(_get_ruling_key(declaration.made, declaration.closed_at), **body_words(terms)),
     )

@@ -282,7 +282,7 @@ def _make_conflict_row(line: InterestLine, matter: DeclaredOn, data: Registers, 
         _describe_kind(line, words),
         own(words.called(entry.nature), REASON),
         *(None,) * 3,
-        data.asked.day(entry.declared_at),
+        data.asked.day(matter.declared_at),
         None,
         words.say("dash", first=title, second=_describe_ruling(matter, data, words))
         if title

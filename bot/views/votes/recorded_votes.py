@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
-from bot.text import Words, own
+from bot.text import Words, own, person
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, quote, rich
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
@@ -146,6 +146,18 @@ def _offer_new_vote(brief: DecisionBrief, prompt: str, words: Words) -> list[Blo
     """Give an officer the way to end a dispute: at the open meeting, by a new vote, or at the next meeting."""
     if not prompt or brief.dispute is None or brief.dispute.stands or brief.dispute.again:
         return []
+    return _render_new_vote(brief, prompt, words)
+
+
+def render_late_interest(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Say that the result rests on a member who has since declared an interest. The Chair is offered a new vote."""
+    offer = text_of(data, "offer")
+    lines = [words.say("interest-after-decision", who=person(text_of(data, "member")))]
+    lines.append(words.say("interest-after-decision.chair" if offer else "interest-after-decision.signatory"))
+    return render_notice(brief, words, lines, *(_render_new_vote(brief, offer, words) if offer else ()))
+
+
+def _render_new_vote(brief: DecisionBrief, prompt: str, words: Words) -> list[Block]:
     if prompt == "meeting" and brief.room is not None:
         return [actions("again", button("meeting.run", words.say("button-run"), brief.room.meeting))]
     if not brief.terms.channels[Channel.REMOTE].allowed:

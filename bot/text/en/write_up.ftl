@@ -1,0 +1,25 @@
+## Deferring beyond the next meeting
+
+minute-deferred-until = DEFERRED to the first meeting on or after { $day }.
+finding-return-day-early = Choose a day after this meeting
+
+## Actions for the whole committee
+
+action-everyone = Or the whole committee
+    .yes = All members
+    .both = Choose either a person or All members.
+    .done = Action added for all members.
+action-all-members = all members
+
+## An interest that is declared after the decision
+
+minute-interest-after-earlier-vote = { CAP($who) } had voted between meetings, before declaring an interest. That vote was counted.
+interest-after-decision = { $who } declared an interest after taking part in this decision. The result may depend on their vote.
+    .chair = The count stands. You can put it to a new vote.
+    .signatory = The count stands, but the committee may vote again.
+
+## Appointing someone at a meeting
+
+appoint-present = They take part from the next item
+    .done = They’re marked as present.
+    .not-yet = They can’t be marked as a member at this meeting.
