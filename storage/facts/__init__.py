@@ -30,6 +30,7 @@ from storage.facts.interests import (
     Round,
 )
 from storage.facts.meetings import (
+    EVERYONE,
     ActionPoint,
     AgendaItem,
     Agreement,
@@ -51,6 +52,7 @@ from storage.facts.outcomes import Meeting, Ratification, Signature
 from storage.facts.stating import MoneyWord, ReceivedBy, RecordedVote, Said, Statement, Step, StepKind
 
 __all__ = [
+    "EVERYONE",
     "Act",
     "ActionPoint",
     "AgendaItem",

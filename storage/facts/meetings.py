@@ -186,6 +186,8 @@ class AgendaItem:
     """The time of each withdrawal of a paper after the agenda was sent, in ISO format and separated by spaces."""
     first_settled_at: datetime | None = None
     """The earliest `settled_at`, if the meeting has since gone back to the item."""
+    deferred_until: str | None = None
+    """The first day (ISO) on which a meeting may take it again, if it was deferred beyond the next."""
 
     @property
     def titles(self) -> tuple[str, ...]:
@@ -253,6 +255,12 @@ class Tabled:
     looked_at: str | None = None
     supported_by: str | None = None
     """The proposer and the seconder, separated by commas."""
+    counted: bool | None = None
+    """True if it was put to a show of hands. "Agreed" is stored as the same votes, although no one counted them."""
+
+
+EVERYONE = "everyone"
+"""The owner of an action for the whole committee."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

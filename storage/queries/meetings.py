@@ -76,6 +76,9 @@ _SELECT_OLD_UNAPPROVED = Prepared(
     )
 )
 _LOCK_MEETING = Prepared(MEETINGS.select().where(MEETINGS.table.c.id == bindparam("by")).with_for_update())
+_SELECT_DEFERRED_ITEMS = Prepared(
+    ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.deferred_until >= bindparam("day"))
+)
 _SELECT_CONFIDENTIAL_ITEMS = Prepared(
     ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.confidential.is_not(None))
 )
@@ -146,6 +149,9 @@ class MeetingQueries(OutcomeQueries):
 
     def add_item(self, item: AgendaItem) -> None:
         self._add(ITEMS, replace(item, matter=item.matter or item.id))
+
+    def items_deferred_beyond(self, body: str, day: str) -> tuple[AgendaItem, ...]:
+        return self._all(ITEMS, _SELECT_DEFERRED_ITEMS, body=body, day=day)
 
     def confidential_items(self, body: str) -> tuple[AgendaItem, ...]:
         return self._all(ITEMS, _SELECT_CONFIDENTIAL_ITEMS, body=body)

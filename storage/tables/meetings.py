@@ -90,11 +90,13 @@ class AgendaItems(Row, table=True):
     link_dates: str | None = None
     papers_withdrawn: str | None = None
     first_settled_at: datetime | None = column(Instant(), nullable=True)
+    deferred_until: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),
         Index(None, "team", "meeting", "place"),
         Index(None, "team", "matter"),
+        Index(None, "team", "body", "deferred_until"),
         holds("kind", "kind IN ('declarations', 'minutes', 'ratification', 'noting', 'matter', 'standing')"),
         holds("state", "state IN ('proposed', 'accepted', 'not-taken', 'done', 'deferred', 'referred')"),
     )
@@ -163,6 +165,7 @@ class TabledDecisions(Row, table=True):
     presiding: str
     looked_at: str | None = column(Text(), nullable=True)
     supported_by: str | None = column(Text(), nullable=True)
+    counted: bool | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("decisions", "decision"),

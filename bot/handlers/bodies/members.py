@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import date
 from functools import partial
 
 from bot.handlers.core.answers import render_refusal_page
-from bot.handlers.core.context import RUN_MEETING, Answer, HandlerContext
+from bot.handlers.core.context import RUN_MEETING, Answer, HandlerContext, get_meeting_below
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import read_meeting_brief
 from bot.handlers.core.naming import build_ephemeral
@@ -16,14 +17,16 @@ from bot.rules.facts.findings import Refusal
 from bot.services.bodies.appointments import Appoint, Appointed, AppointmentEnded, EndAppointment
 from bot.services.bodies.contacts import KeepContact, keep_contact
 from bot.services.bodies.handovers import AnswerHandover, HandoverAsked, answer_handover, change_places
-from bot.services.bodies.holders import today
 from bot.services.bodies.members import MembersBrief, MembersQuery, members
 from bot.services.common.fields import FieldErrors
+from bot.services.console.commands import TakeSeat, take_seat
+from bot.services.meetings.attendance import Noted
 from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.text import Words, person
 from bot.views.bodies import handovers, setup
 from bot.views.components import pages
 from bot.views.components.blocks import Block, note
+from bot.views.console.forms import describe_appointment
 from bot.views.people import contacts
 from bot.views.people import members as views
 
@@ -36,11 +39,11 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Open the appointment form. From "Run meeting", it is dated at that meeting."""
+    """Open the appointment form. From "Run meeting", it is filled in from that meeting."""
     is_at_meeting = tap.view.get("callback_id") == RUN_MEETING
     brief = await read_meeting_brief(desk, tap, tap.view["private_metadata"]) if is_at_meeting else None
-    since = today(brief.meeting.held_at, brief.terms) if brief else ""
-    await ask_in_a_body(desk, tap, "members.appoint", partial(views.appointing, since=since))
+    entered = describe_appointment(brief, await desk.words(tap)) if brief else {}
+    await ask_in_a_body(desk, tap, "members.appoint", partial(views.appointing, **entered))
     return None
 
 
@@ -81,6 +84,10 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
         return await not_recorded(desk, tap, result)
     words = await desk.words(tap)
     text = handovers.receipt(result, words) if isinstance(result, HandoverAsked) else _describe_change(result, words)
+    if isinstance(result, Appointed) and tap.entered("is_present"):
+        act = replace(tap.act, request=f"{tap.act.request}:present")
+        seated = await desk.run(take_seat, TakeSeat(act=act, meeting=get_meeting_below(tap), person=result.person))
+        text = f"{text} {words.say('appoint-present.done' if isinstance(seated, Noted) else 'appoint-present.not-yet')}"
     return await desk.confirm(tap, note([text]))
 
 

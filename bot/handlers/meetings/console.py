@@ -40,7 +40,7 @@ from bot.services.read_models.meetings import MeetingsQuery
 from bot.views.components import form
 from bot.views.components.boxes import TYPING, add_spare_boxes, restore_boxes
 from bot.views.console import forms
-from bot.views.console.business import PRESENT, WELCOME
+from bot.views.console.business import PRESENT, WELCOME, list_apologies
 from bot.views.console.motions import HANDS_FORM, NAMES, NUMBERS
 from bot.views.console.parts import CHANGED
 from bot.views.console.screen import CALLBACK, NOTES, has_long_menu, read_step
@@ -263,7 +263,8 @@ async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
 async def tick_everyone(desk: HandlerContext, tap: Interaction) -> Answer:
     """Tick everyone who is not known to be away. Nothing is recorded until the meeting is started."""
     console = await desk.read(read_console, MeetingQuery(act=tap.act, meeting=tap.value))
-    keys = [entry.key for entry in console.expected if not (entry.is_away or entry.is_only_named)] if console else []
+    expected = [entry for entry in console.expected if not (entry.is_away or entry.is_only_named)] if console else []
+    keys = [entry.key for entry in expected if entry.key not in list_apologies(read_entered(tap))]
     others = {name: value for name, value in tap.all_entered.items() if not name.startswith(f"{PRESENT}.")}
     await _redraw_with(desk, tap, {**others, f"{PRESENT}.0": ",".join(keys)})
     return None

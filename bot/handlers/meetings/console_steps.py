@@ -10,18 +10,25 @@ from bot.handlers.core.console_answers import read_entered, render_current
 from bot.handlers.core.context import mark_origin
 from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
 from bot.handlers.core.typed_people import read_typed_person, run_for_person
-from bot.handlers.decisions.ratifying import read_seats
 from bot.rules.facts.findings import Refusal, Result
 from bot.rules.facts.record import Choice, Ruling
 from bot.rules.terms.by_class import as_for
 from bot.services.bodies.new_people import check_new_person
-from bot.services.common.fields import FieldErrors
+from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.on_decisions import ConflictRuled, RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import ItemConflictRuled, RuleOnItem, rule_on_item
 from bot.services.conflicts.withdrawing import AnswerWithdrawal, InterestWithdrawal, answer_withdrawal
 from bot.services.console import commands
-from bot.services.console.commands import FinishItem, SetProgress, TakeStep, finish_item, set_progress, take_step
+from bot.services.console.commands import (
+    FinishItem,
+    ProgressSet,
+    SetProgress,
+    TakeStep,
+    finish_item,
+    set_progress,
+    take_step,
+)
 from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.console.steps import Stage
@@ -55,11 +62,12 @@ from bot.services.votes.show_of_hands import (
 )
 from bot.text import body_words, own, plainly
 from bot.views.components import form
+from bot.views.components.boxes import read_boxes
 from bot.views.console import motions
-from bot.views.console.business import PRESENT, WELCOME, list_ticked
+from bot.views.console.business import APOLOGIES, PRESENT, WELCOME, list_apologies, list_ticked
 from bot.views.console.interest_form import render_declarer
-from bot.views.console.parts import get_item, get_motion
-from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_step
+from bot.views.console.parts import Entered, get_item, get_motion
+from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_step, render_console
 from bot.views.decisions.money import MONEY
 from bot.views.meetings.consensus_question import read_reply, render_questions
 from bot.views.meetings.count_form import has_count_fields
@@ -77,6 +85,7 @@ if TYPE_CHECKING:
     from bot.services.console.reading import Console
     from bot.text import Words
     from bot.views.components.blocks import Block
+    from storage.facts import Act
     from storage.store import Command
     from storage.transaction import Transaction
 
@@ -135,8 +144,36 @@ async def submit_step(desk: HandlerContext, tap: Interaction, *, has_saved_notes
     result = await desk.run(take_step, step)
     if isinstance(result, FieldErrors):
         return _show_field_errors(tap, console, result, words, has_saved_notes=has_saved_notes)
-    if "deputy" in tap.all_entered and not isinstance(result, Refusal):
+    if "guest" in tap.all_entered and not isinstance(result, Refusal):
         result = await _add_others(desk, tap)
+    if isinstance(result, ProgressSet) and tap.entered("next") in (motions.AGREED, motions.HANDS):
+        return await _put_at_once(desk, tap, result.item)
+    return _update(await _render_next(desk, tap, result))
+
+
+async def _put_at_once(desk: HandlerContext, tap: Interaction, item: str) -> Answer:
+    """Put the motion that was just entered, or show its step if the rules need more answers."""
+    console, words = await desk.read(read_console, MeetingQuery(act=tap.act, meeting=tap.value)), await desk.words(tap)
+    if console is None or (console.step.stage, console.step.item) != (Stage.MOTION, item):
+        return _update(await render_current(desk, tap))
+    saved, result = get_item(console).item, None
+    typed = (clean_text(tap.entered("text"), lines=True), clean_text(tap.entered("amount")))
+    if typed != (saved.motion_text, saved.motion_cost or ""):  # Someone else has changed it since.
+        return _update(await render_current(desk, tap))
+    if (answers := motions.find_default_answers(console, tap.entered("next"), words)) is not None:
+        act = replace(tap.act, request=f"{tap.act.request}:put")
+        plan = _plan_put(console, act, answers, words)
+        if isinstance(plan, Call):
+            step = TakeStep(
+                act=act, meeting=tap.value, shown=console.step.key, service=plan.service, command=plan.command
+            )
+            result = await desk.run(take_step, step)
+    if result is None or isinstance(result, FieldErrors):
+        request = tap.act.request[:8]
+        entered = Entered(
+            values={"how": tap.entered("next")}, nonce=request, request=request, boxes=read_boxes(tap.view)
+        )
+        return _update(render_console(console, words, entered))
     return _update(await _render_next(desk, tap, result))
 
 
@@ -205,7 +242,12 @@ def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:
     if (both := next((entry for entry in came if not entry.is_deputy and entry.seat in covered), None)) is not None:
         field = next(name for name, value in tap.all_entered.items() if both.key in value.split(","))
         return Mistake(field, plainly(words.say("console-member-and-deputy", name=own(both.name), **own_words)))
-    command = StartMeeting(act=tap.act, meeting=tap.value, present=tuple(ticked), notes=tap.entered(WELCOME))
+    apologies = tuple(list_apologies(read_entered(tap)))
+    if names := [own(entry.name) for entry in came if entry.key in apologies]:
+        return Mistake(APOLOGIES, plainly(words.say("attendance-both", names=words.listing(names))))
+    command = StartMeeting(
+        act=tap.act, meeting=tap.value, present=tuple(ticked), apologies=apologies, notes=tap.entered(WELCOME)
+    )
     return Call(start_meeting, command)
 
 
@@ -310,6 +352,11 @@ def _plan_ratification(console: Console, tap: Interaction, words: Words) -> Plan
 def _plan_discussion(console: Console, tap: Interaction, _words: Words) -> Plan:
     if tap.entered("next") == motions.NOTE:
         return _finish(console, tap)
+    if tap.entered("next") == motions.DEFER:
+        deferral = FinishItem(
+            act=tap.act, item=console.step.item, outcome=ItemState.DEFERRED, until=tap.entered("until")
+        )
+        return Call(finish_item, deferral)
     if "text" not in tap.all_entered:
         return None  # It was submitted before the motion's fields could be rendered.
     text, cost = tap.entered("text"), tap.entered("amount")
@@ -319,7 +366,13 @@ def _plan_discussion(console: Console, tap: Interaction, _words: Words) -> Plan:
 
 
 def _plan_motion(console: Console, tap: Interaction, words: Words) -> Plan:
-    entry, terms, values, how = get_item(console), console.meeting.terms, tap.all_entered, tap.entered("how")
+    return _plan_put(console, tap.act, tap.all_entered, words, read_matter_answers(tap))
+
+
+def _plan_put(
+    console: Console, act: Act, values: Mapping[str, str], words: Words, same_matter: Mapping[str, str] | None = None
+) -> Plan:
+    entry, terms, how = get_item(console), console.meeting.terms, values.get("how", "")
     decision_class = values.get("class", next(iter(terms.classes)))
     if how not in (motions.AGREED, motions.HANDS, motions.SLACK) or decision_class not in terms.classes:
         return None
@@ -328,7 +381,7 @@ def _plan_motion(console: Console, tap: Interaction, words: Words) -> Plan:
     if how != motions.SLACK and not is_consensus and not allows_show_of_hands(rules):
         return Mistake("how", words.say("console-how-not-allowed"))
     command = PutDecision(
-        act=tap.act,
+        act=act,
         item=entry.item.id,
         title=values.get("title", entry.item.title),
         text=values.get("text", entry.item.motion_text or ""),
@@ -336,14 +389,15 @@ def _plan_motion(console: Console, tap: Interaction, words: Words) -> Plan:
         decision_class=decision_class,
         consensus=AGREED if is_consensus else VOTE,
         papers=entry.item.papers,
-        supported_by=(tap.entered("proposed_by"), *read_seats(tap, "seconded_by")),
-        plan_line=tap.entered("plan_line"),
-        budget=tap.entered("budget"),
-        consulted=tap.entered("consulted"),
-        money=tap.entered(MONEY),
-        replaces=tap.entered("replaces"),
-        same_matter=read_matter_answers(tap),
+        supported_by=(values.get("proposed_by", ""), *filter(None, values.get("seconded_by", "").split(","))),
+        plan_line=values.get("plan_line", ""),
+        budget=values.get("budget", ""),
+        consulted=values.get("consulted", ""),
+        money=values.get(MONEY, ""),
+        replaces=values.get("replaces", ""),
+        same_matter=same_matter or {},
         can_ask=True,
+        is_counted=how == motions.HANDS,
     )
     if is_consensus or how == motions.SLACK:
         return Call(put_decision, command)

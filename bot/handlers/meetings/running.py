@@ -44,7 +44,7 @@ from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.times import read_times
 from bot.views.minutes import actions as points
 from bot.views.minutes import drafted
-from storage.facts import ItemState
+from storage.facts import EVERYONE, ItemState
 
 
 async def item(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -204,17 +204,20 @@ async def end_asked(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def action(desk: HandlerContext, tap: Interaction) -> Answer:
     """Add an action agreed at a meeting, from the submitted form."""
+    if tap.entered("everyone") and tap.entered("owner"):
+        return {"response_action": "errors", "errors": {"owner": (await desk.words(tap)).say("action-everyone.both")}}
     field = next(iter(tap.view["state"]["values"].get("words", ())), "")
     command = AddAction(
         act=tap.act,
         meeting=tap.value,
         item=field.partition("~")[2],
         words=tap.entered("words"),
-        owner=tap.entered("owner"),
+        owner=EVERYONE if tap.entered("everyone") else tap.entered("owner"),
         due=tap.entered("due"),
         keeps=tap.entered("keeps") == "yes",
     )
-    return await respond_to_meeting_form(desk, tap, await desk.run(add_action, command), "action-added-done")
+    done = "action-everyone.done" if command.owner == EVERYONE else "action-added-done"
+    return await respond_to_meeting_form(desk, tap, await desk.run(add_action, command), done)
 
 
 async def finish(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -43,7 +43,7 @@ class Schedule:
         terms, sittings = tx.terms(body.terms), {sitting.meeting: sitting for sitting in tx.sittings(body.id)}
         cancelled = (tx.meeting(key) for key, sitting in sittings.items() if sitting.state is SittingState.STOOD_DOWN)
         meetings = sorted((*tx.meetings(body.id), *filter(None, cancelled)), key=lambda meeting: meeting.held_at)
-        self.body = body
+        self.body, self._tx = body, tx
         self.by_id = {
             meeting.id: ScheduledMeeting(
                 meeting=meeting,
@@ -69,7 +69,18 @@ class Schedule:
         if len(closed) < _RECENT_MEETINGS:
             return list(entries)
         since = closed[-_RECENT_MEETINGS].meeting.held_at
-        return [entry for entry in entries if entry.ended_at is None or entry.meeting.held_at >= since]
+        # An item that is deferred to a later day is not copied to the agendas in between.
+        deferred = (
+            self._tx.items_deferred_beyond(self.body.id, since.date().isoformat())
+            if len(closed) > _RECENT_MEETINGS
+            else ()
+        )
+        waiting = {item.meeting for item in deferred}
+        return [
+            entry
+            for entry in entries
+            if entry.ended_at is None or entry.meeting.held_at >= since or entry.meeting.id in waiting
+        ]
 
 
 def _find_end(tx: Transaction, meeting: Meeting, sitting: Sitting | None, *, is_revived: bool) -> datetime | None:

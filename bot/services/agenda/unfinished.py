@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
 from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.facts.findings import Result, Waiting
@@ -52,16 +53,17 @@ def plan_matter(tx: Transaction, schedule: Schedule, matter: str) -> Move:
         obsolete = (item for item in pending if (is_finished and is_automatic(item)) or _is_overtaken(tx, item))
         return Move(remove=tuple(obsolete))
 
-    source, target = _combine_items(tx, sources), _find_next_meeting(schedule, schedule.by_id[sources[-1].meeting])
+    source, target = _combine_items(tx, sources), _find_next_meeting(schedule, sources[-1])
     copies = [item for item in pending if is_automatic(item) or _is_copy_of(item, source)]
     in_time = [item for item in pending if item.state is ItemState.ACCEPTED and _is_no_later(schedule, item, target)]
-    if in_time:
+    too_soon = [item for item in copies if is_automatic(item) and _is_too_soon(schedule.by_id[item.meeting], source)]
+    if in_time := [item for item in in_time if item not in too_soon]:
         survivor = min(in_time, key=lambda item: (schedule.by_id[item.meeting].meeting.held_at, item in copies))
         return Move(
             remove=tuple(item for item in copies if item != survivor and is_automatic(item)), replaced_by=survivor
         )
     if target is None or any(item.meeting == target.meeting.id and item.left_off_by for item in items):
-        return Move()
+        return Move(remove=tuple(too_soon))
     # Papers and guests may have been added to a copy since the matter was last discussed.
     newest = max(
         (item for item in items if _is_copy_of(item, source)), key=lambda item: item.proposed_at, default=source
@@ -202,10 +204,21 @@ def _is_no_later(schedule: Schedule, item: AgendaItem, target: ScheduledMeeting 
     return target is None or schedule.by_id[item.meeting].meeting.held_at <= target.meeting.held_at
 
 
-def _find_next_meeting(schedule: Schedule, origin: ScheduledMeeting) -> ScheduledMeeting | None:
-    """Return the first meeting after `origin`, or one on an earlier day that was called after it was cancelled."""
+def _is_too_soon(entry: ScheduledMeeting, item: AgendaItem) -> bool:
+    day = entry.meeting.held_at.astimezone(ZoneInfo(entry.meeting.zone)).date()
+    return day.isoformat() < (item.deferred_until or "")
+
+
+def _find_next_meeting(schedule: Schedule, item: AgendaItem) -> ScheduledMeeting | None:
+    """Return the first meeting after the item's, or one on an earlier day that was called after it was cancelled.
+
+    It skips any meeting before the day to which the item was deferred.
+    """
+    origin = schedule.by_id[item.meeting]
     cancelled_at = origin.ended_at if origin.state is SittingState.STOOD_DOWN else None
     for entry in schedule.list_receiving():
+        if _is_too_soon(entry, item):
+            continue
         called_at = entry.sitting.called_at if entry.sitting and entry.sitting.called_by else None
         if entry.meeting.held_at > origin.meeting.held_at or (cancelled_at and called_at and called_at >= cancelled_at):
             return entry

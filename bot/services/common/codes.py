@@ -463,6 +463,7 @@ CODES: Mapping[str, str] = {
     "vote-still-open": "A vote at this meeting is still open. Facts: ref.",
     "step-changed": "The meeting has moved on since the screen was rendered.",
     "item-settled": "The agenda item has been dealt with. Facts: title.",
+    "return-day-early": "A deferred item must come back after the meeting that deferred it.",
     "agenda-already-set": "The agenda has already been agreed, and nothing has been added since.",
     "minutes-sent-already": "The draft minutes have been sent to members, so the notes can no longer be edited.",
     "correction-answered": "The correction was answered already.",

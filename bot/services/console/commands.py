@@ -14,15 +14,16 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import is_written_up
 from bot.services.console.steps import Stage, find_step
 from bot.services.decisions.casting_vote import Confirmed, ConfirmResult, confirm_result
+from bot.services.meetings.attendance import Noted, NoteOthers, note_others
 from bot.services.meetings.closing_checks import check_may_close
-from bot.services.meetings.running import ItemSettled, SettleItem, settle_item
+from bot.services.meetings.running import ItemSettled, SettleItem, TakeItem, settle_item, take_item
 from bot.services.meetings.show_of_hands import record_count, record_show_of_hands
 from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
 from bot.services.people.at_meeting import load_meeting, refuse_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.votes.counts import RecordCount
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, HandsRecorded, RecordHands, find_show_of_hands
-from storage.facts import Act, ItemState
+from storage.facts import Act, ItemState, PresenceState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -62,9 +63,12 @@ class ProgressSet:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FinishItem:
+    """`until` is as in `SettleItem`."""
+
     act: Act
     item: str
     outcome: ItemState = ItemState.DONE
+    until: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -85,6 +89,13 @@ class AskToDeclare:
 @service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AskedToDeclare:
+    person: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TakeSeat:
+    act: Act
+    meeting: str
     person: str
 
 
@@ -168,7 +179,16 @@ def finish_item(tx: Transaction, command: FinishItem) -> ItemSettled | Refusal |
     """Settle an item with the notes that have been saved for it."""
     item = tx.item(command.item)
     note = item.note if item else ""
-    return settle_item(tx, SettleItem(act=command.act, item=command.item, outcome=command.outcome, note=note))
+    return settle_item(
+        tx, SettleItem(act=command.act, item=command.item, outcome=command.outcome, note=note, until=command.until)
+    )
+
+
+def take_seat(tx: Transaction, command: TakeSeat) -> Noted | Refusal | None:
+    """Mark someone who has just been appointed as present. Return None if they have no seat at this meeting."""
+    meeting = load_meeting(tx, command.meeting)
+    seats = dict.fromkeys(meeting.seats_of(command.person)[:1] if meeting else (), PresenceState.PRESENT.value)
+    return note_others(tx, NoteOthers(act=command.act, meeting=command.meeting, seats=seats)) if seats else None
 
 
 def confirm_and_finish(tx: Transaction, command: ConfirmAndFinish) -> Confirmed | Refusal | FieldErrors:
@@ -189,6 +209,10 @@ def change_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refu
         confirmed = confirm_result(tx, ConfirmResult(act=command.act, decision=step.decision))
         if not isinstance(confirmed, Confirmed):
             return confirmed
+    if item is not None and item.state is ItemState.REFERRED:  # For a compromise after a split vote.
+        taken = take_item(tx, TakeItem(act=command.act, item=item.id, reopen=True))
+        if isinstance(taken, Refusal):
+            return taken
     return set_progress(tx, command)
 
 

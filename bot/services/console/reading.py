@@ -77,7 +77,7 @@ class Console:
     not_awaited: frozenset[str] = frozenset()
     """The outstanding seats in which no one can vote for themselves, because the meeting has ended."""
     can_hand_over: bool = True
-    can_fill_vacancy: bool = False
+    can_appoint: bool = False
     can_close_vote: bool = False
     counted: Counter[Choice] | None = None
     """The show of hands that was recorded on the open motion, if the reader can enter it again."""
@@ -109,7 +109,7 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         is_hidden=is_item_hidden(tx, step.item, reader),
         has_dispersed=shown.has_dispersed,
         can_hand_over=can_hand_over(tx, meeting, query.act),
-        can_fill_vacancy=None in meeting.holders.values() and _is_in_charge(tx, meeting, reader),
+        can_appoint=_is_in_charge(tx, meeting, reader),
         is_early=before_its_time(meeting, tx.now()) is not None,
     )
     if shown.reader is None or not shown.reader.may_run or console.is_hidden:

@@ -52,6 +52,8 @@ class StartMeeting:
     present: tuple[str, ...]
     notes: str = ""
     """For the minutes of the first item, which is usually the welcome."""
+    apologies: tuple[str, ...] = ()
+    """The keys of the members and attendees whose apologies were given at the meeting."""
 
 
 def list_expected(tx: Transaction, meeting: MeetingFacts, reader: str) -> tuple[Expected, ...]:
@@ -116,6 +118,8 @@ def start_meeting(tx: Transaction, command: StartMeeting) -> Noted | Refusal:
         return result
     wrongly_recorded = (entry for entry in expected if entry.is_recorded and entry not in arrived)
     seats = {entry.seat or entry.key: PresenceState.EXPECTED.value for entry in wrongly_recorded}
+    excused = (entry for entry in expected if entry.key in command.apologies and not entry.is_deputy)
+    seats |= {entry.key: PresenceState.APOLOGIES.value for entry in excused if entry not in arrived}
     present = tx.present_seats(command.meeting)
     arrived = [entry for entry in arrived if present.get(entry.seat) != entry.person]
     seats |= {entry.key: PresenceState.PRESENT.value for entry in arrived if not entry.is_deputy}

@@ -21,7 +21,7 @@ from bot.services.people.missed import missed_by
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import owe_alternates
 from bot.services.people.stays import find_attenders
-from storage.facts import ActionPoint, AppointmentState, MandateKind, PlaceKind
+from storage.facts import EVERYONE, ActionPoint, AppointmentState, MandateKind, PlaceKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -62,9 +62,12 @@ def about_people(here: BodyThatDay) -> Iterator[Duty]:
 
 
 def _list_action_owners(here: BodyThatDay, action: ActionPoint) -> tuple[str, ...]:
-    """Return an action's owner or, if they have left the body since, the first officer who may read it."""
+    """Return an action's owner or, if they have left the body since, the first officer who may read it.
+
+    That officer also follows up an action for the whole committee.
+    """
     ends = [post.ended_at for post in here.tx.appointments(here.body.id) if post.person == action.owner]
-    if None in ends or not any(end and end > action.entered_at for end in ends):
+    if action.owner != EVERYONE and (None in ends or not any(end and end > action.entered_at for end in ends)):
         return (action.owner,)
     officers = (*here.presiding, *here.secretariat)
     return (next((person for person in officers if not is_item_hidden(here.tx, action.item, person)), action.owner),)

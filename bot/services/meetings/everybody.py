@@ -14,7 +14,7 @@ from bot.services.meetings.attendance import Noted, note, noted
 from bot.services.meetings.running import ItemSettled, SettleItem, not_yet, settle_item
 from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at, unfit_at
 from bot.services.people.attendance import load_attendance_list
-from storage.facts import Act, ItemState, MandateKind, PresenceState
+from storage.facts import Act, AgendaItem, ItemKind, ItemState, MandateKind, PresenceState
 from storage.facts.around_meetings import NothingDeclared
 from storage.queries.inbox import service_result
 
@@ -90,7 +90,8 @@ def _list_unrecorded(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[s
 def nobody_declares(tx: Transaction, command: NobodyDeclares) -> NobodyDeclared | Refusal | FieldErrors:
     """Record nothing to declare for each member present who has not answered, and complete the declarations item.
 
-    A member can still declare an interest later, on the item concerned.
+    A member can still declare an interest later, on the item concerned. If the agenda has declarations after the
+    current item, as after an election of officers, they are still taken there.
     """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
@@ -111,7 +112,12 @@ def nobody_declares(tx: Transaction, command: NobodyDeclares) -> NobodyDeclared 
         settled = settle_item(tx, SettleItem(act=command.act, item=item.id, outcome=ItemState.DONE, note=item.note))
         if not isinstance(settled, ItemSettled):
             return settled
-    elif item is not None and item.state is ItemState.ACCEPTED:
+    elif item is not None and item.state is ItemState.ACCEPTED and not _is_still_to_come(tx, meeting, item):
         note_outcome(tx, meeting, item, ItemState.DONE, item.note)
     refresh_panel(tx, meeting)
     return NobodyDeclared(meeting=meeting.meeting.id, seats=len(silent))
+
+
+def _is_still_to_come(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> bool:
+    current = tx.item(meeting.sitting.item) if meeting.sitting.item else None
+    return current is not None and current.kind is ItemKind.MATTER and current.place < item.place

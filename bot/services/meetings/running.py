@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import date
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.meetings import may_close_meeting
-from bot.rules.facts.findings import Finding, Refusal, Waiting
+from bot.rules.facts.findings import Finding, Refusal, Result, Waiting
 from bot.services.agenda.agreement import redraw_questions
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.from_below import answer_below
@@ -54,7 +56,7 @@ from storage.facts import Act, ItemKind, ItemState, PresenceState, SittingState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Sequence
     from datetime import datetime
 
     from bot.rules.facts.findings import Outcome
@@ -77,6 +79,8 @@ class SettleItem:
     note: str = ""
     shown: str | None = None
     """The note that the form opened with. Anything saved since is kept. With None, `note` replaces the saved note."""
+    until: str = ""
+    """For a deferral, the first day (ISO) on which a meeting may take the item again."""
 
 
 @service_result
@@ -147,13 +151,16 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     if (error := check_words(note, name="note", limit=NOTE_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"note": error})
 
+    if (error := _check_return_day(meeting, command.until)) is not None:
+        return FieldErrors(errors={"until": error})
     result = led_to(tx, item)
     outcome = command.outcome if result is None else AFTER_A_VOTE.get(result, command.outcome)
     note_outcome(tx, meeting, item, ItemState.DONE if item.standing else outcome, note)
-    remaining = unsettled(tx.items(meeting.meeting.id))
-    following = next(
-        (candidate.id for candidate in remaining if candidate.place > item.place), remaining[0].id if remaining else ""
-    )
+    until = command.until if outcome is ItemState.DEFERRED and result not in AFTER_A_VOTE else ""
+    if until != (item.deferred_until or ""):
+        tx.update_item(item.id, deferred_until=until or None)
+        tx.log(meeting.body.id, "slack:agenda:item-deferred-until", {"item": item.id, "until": until})
+    following = find_following(tx.items(meeting.meeting.id), item)
     meeting = return_seats(tx, change(tx, meeting, item=following), following)
     update_agendas(tx, meeting.body.id)
 
@@ -166,6 +173,26 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
         following=following,
         has_joined_notes=is_joined(note, command.note, item.note),
     )
+
+
+def find_following(items: Sequence[AgendaItem], item: AgendaItem) -> str:
+    """Return the ID of the item to take after this one, or "". If two matters were swapped, it is the other one."""
+    remaining = [other for other in unsettled(items) if other.id != item.id]
+    is_swappable = item.kind is ItemKind.MATTER and not item.late and item.confidential is None
+    swapped = (other for other in remaining if other.place == item.place - 1 and other.kind is ItemKind.MATTER)
+    later = (other for other in remaining if other.place > item.place)
+    return next((other.id for other in (*(swapped if is_swappable else ()), *later, *remaining)), "")
+
+
+def _check_return_day(meeting: MeetingFacts, until: str) -> Finding | None:
+    if not until:
+        return None
+    try:
+        day = date.fromisoformat(until)
+    except ValueError:
+        return Finding(code="day-unreadable", met=False, reading="entry")
+    is_later = day > meeting.meeting.held_at.astimezone(ZoneInfo(meeting.meeting.zone)).date()
+    return None if is_later else Finding(code="return-day-early", met=False, reading="entry")
 
 
 def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
@@ -199,16 +226,26 @@ def can_reopen(item: AgendaItem, outcomes: Iterable[Outcome | None]) -> bool:
     """Return whether a meeting can go back to an item, given the outcomes of its motions.
 
     It can't if the item has moved on to another meeting or procedure, or if a result is still to be settled.
+    But after a split vote has referred it, the meeting can still try a compromise.
     """
+    outcomes = list(outcomes)
+    if is_split(item, outcomes):
+        return True
     if item.state is not ItemState.DONE or item.kind not in (ItemKind.MATTER, ItemKind.STANDING):
         return False
     results, questions = filter(None, outcomes), A_WORD - {Waiting.CONFIRMATION}
     return all(result.result not in AFTER_A_VOTE and result.waiting_for.isdisjoint(questions) for result in results)
 
 
+def is_split(item: AgendaItem, outcomes: Sequence[Outcome | None]) -> bool:
+    """Return whether the vote on an item's last motion referred it to the next meeting."""
+    last = next(filter(None, reversed(outcomes)), None)
+    return item.state is ItemState.REFERRED and last is not None and last.result is Result.REFERRED
+
+
 def _can_go_back(tx: Transaction, item: AgendaItem) -> bool:
-    outcomes = (ended(tx, motion) for motion in list_motions(tx, item))
-    return can_reopen(item, outcomes) and not is_unfinished(tx, item, is_over=False)
+    outcomes = [ended(tx, motion) for motion in list_motions(tx, item)]
+    return is_split(item, outcomes) or (can_reopen(item, outcomes) and not is_unfinished(tx, item, is_over=False))
 
 
 def not_yet(tx: Transaction, house: MeetingFacts) -> Finding | None:

@@ -101,6 +101,8 @@ class PutDecision:
     same_matter: Mapping[str, str] = field(default_factory=dict)
     can_ask: bool = False
     """This and `same_matter` are as in `OpenDecision`."""
+    is_counted: bool = False
+    """The meeting took a show of hands."""
 
 
 @service_result
@@ -295,6 +297,7 @@ def _put(
         presiding=house.chair_seat,
         looked_at=clean_text(form.looked_at) or None,
         supported_by=",".join(dict.fromkeys(form.supported_by)) or None,
+        counted=form.is_counted or None,
     )
     tx.add_tabled(tabled)
     if decision.again_of:  # Any sooner, the item would have no motion, and could be taken off as finished business.

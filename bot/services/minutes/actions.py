@@ -14,7 +14,7 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown
-from bot.services.people.absent_partners import partner_of
+from bot.services.people.absent_partners import absent_partners, partner_of
 from bot.services.people.at_meeting import (
     load_meeting,
     refresh_panel,
@@ -25,7 +25,7 @@ from bot.services.people.at_meeting import (
     unfit_at,
 )
 from bot.services.people.confidence import is_item_hidden, item_told
-from storage.facts import Act, ActionPoint, SittingState
+from storage.facts import EVERYONE, Act, ActionPoint, SittingState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -45,6 +45,7 @@ _RUNNING_ROLES = frozenset({Role.PRESIDING, Role.CHAIR, Role.VICE_CHAIR, Role.SE
 class AddAction:
     """Command to add an action. `due` is YYYY-MM-DD or empty, and `item` defaults to the current agenda item.
 
+    `owner` is a person, or `EVERYONE`.
     `keeps` confirms that an action for an absent partner organisation is within its written position.
     """
 
@@ -109,7 +110,7 @@ def add_action(tx: Transaction, command: AddAction) -> ActionAdded | Refusal | F
         "owner": None if command.owner else Finding(code="owner-missing", met=False, reading="entry"),
         "due": None if _is_date_or_empty(due) else Finding(code="due-unreadable", met=False, reading="entry"),
     }
-    item, partner = command.item or meeting.sitting.item, partner_of(tx, meeting, command.owner)
+    item, partner = command.item or meeting.sitting.item, _find_absent_partner(tx, meeting, command.owner)
     positions = () if partner is None else partner.on(item)
     errors["owner"] = errors["owner"] or _check_absent_partner(meeting, partner, positions, keeps=command.keeps)
     if (error := wrong_fields(errors)) is not None:
@@ -132,10 +133,15 @@ def add_action(tx: Transaction, command: AddAction) -> ActionAdded | Refusal | F
     data = {"action": action.id, "owner": action.owner, "due": due, "words": tx.text(words)}
     tx.log(meeting.body.id, "slack:action:entered", data)
 
-    tell_at(tx, "action-given", meeting, action.owner, action.id, action=action.id)
+    if action.owner != EVERYONE:
+        tell_at(tx, "action-given", meeting, action.owner, action.id, action=action.id)
     if meeting.sitting.state is SittingState.SITTING:
         refresh_panel(tx, meeting)
     return ActionAdded(action=action.id, meeting=meeting.meeting.id)
+
+
+def _find_absent_partner(tx: Transaction, meeting: MeetingFacts, owner: str) -> AbsentPartner | None:
+    return next(iter(absent_partners(tx, meeting)), None) if owner == EVERYONE else partner_of(tx, meeting, owner)
 
 
 def _check_absent_partner(
@@ -176,7 +182,8 @@ def finish_action(tx: Transaction, command: FinishAction) -> ActionFinished | Re
     tx.finish_action(action.id, tx.now())
     tx.log(meeting.body.id, "slack:action:done", {"action": action.id})
 
-    retell_at(tx, "action-given", meeting, action.owner, action.id, action=action.id)
+    if action.owner != EVERYONE:
+        retell_at(tx, "action-given", meeting, action.owner, action.id, action=action.id)
     return ActionFinished(action=action.id)
 
 

@@ -161,6 +161,8 @@ class ItemBrief:
     """The decision to note was taken under terms that let the secretary take urgent decisions."""
     uploaded_at: tuple[datetime, ...] = ()
     """When each of its uploaded papers was added."""
+    voted_undeclared: frozenset[str] = frozenset()
+    """Who voted on the decision to be ratified without declaring an interest in that vote."""
 
     @property
     def answer(self) -> Ratification | None:
@@ -233,8 +235,10 @@ def _find_counted_proxies(tx: Transaction, decision: Decision, outcome: Outcome 
     return {seat: holders[seat] for seat in map(str, seats) if seat in holders}
 
 
-def _list_hands(tx: Transaction, decision: Decision, outcome: Outcome | None) -> tuple[tuple[str, Choice], ...]:
-    if outcome is None or not (outcome.votes_against or outcome.abstentions):
+def _list_hands(
+    tx: Transaction, decision: Decision, tabled: Tabled, outcome: Outcome | None
+) -> tuple[tuple[str, Choice], ...]:
+    if outcome is None or not (tabled.counted or outcome.votes_against or outcome.abstentions):
         return ()
     seats = seat_briefs(load_facts(tx, decision), tx.terms_on(decision), outcome)
     votes = ((seat.person if seat.via is Via.PROXY else seat.cast_by, seat.voted) for seat in seats)
@@ -257,7 +261,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         outcome=outcome,
         proxies=_find_counted_proxies(tx, decision, outcome),
         by_show_of_hands=by_show_of_hands,
-        hands=_list_hands(tx, decision, outcome) if by_show_of_hands else (),
+        hands=_list_hands(tx, decision, tabled, outcome) if by_show_of_hands else (),
         names_voters=tx.terms_on(decision).ballots.shown != "never",
         took_part=_list_participants(tx, decision, tabled),
         conflicts=tx.conflicts(decision.id),
@@ -348,10 +352,15 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
                 dispute=dispute_of(tx, facts) if facts else None,
                 disputed_at=_find_dispute_time(tx, about) if about else None,
                 funding=funding_of(tx, about, reckon=False) if about else None,
+                voted_undeclared=_list_undeclared_voters(facts) if facts else frozenset(),
             )
         case "minutes":
             return _describe_minutes_item(tx, item, motions)
     return ItemBrief(item=item, put=motions, in_dispute=dispute_before(tx, put_before(tx, item)))
+
+
+def _list_undeclared_voters(facts: DecisionFacts) -> frozenset[str]:
+    return frozenset(ballot.cast_by for ballot in facts.ballots) - {entry.declared_by for entry in facts.conflicts}
 
 
 def _is_unsigned(tx: Transaction, facts: DecisionFacts) -> bool:

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
 
 PRESENT = "present"
 """The checkboxes at the start are named `present.0`, `present.1` and so on."""
-WELCOME = "welcome"
+APOLOGIES, WELCOME = "apologies", "welcome"
 MAX_GUESTS_LENGTH = 1000
 GROUP_SIZE, MAX_MARKS, MAX_OPEN_ACTIONS = 10, 5, 10
 _RULING_LABELS = {
@@ -56,12 +56,16 @@ def list_ticked(entered: Entered) -> list[str]:
     return [key for group in groups for key in group.split(",") if key]
 
 
+def list_apologies(entered: Entered) -> list[str]:
+    return [key for key in entered.values.get(APOLOGIES, "").split(",") if key]
+
+
 def render_start(console: Console, entered: Entered, words: Words) -> Middle:
     brief, expected = console.meeting, console.expected
     ticked = list_ticked(entered) if entered.values else [entry.key for entry in expected if entry.is_recorded]
     blocks, row = [], [button("console.everyone", words.say("button-everybody"), brief.meeting.id)]
     if "deputy" not in entered.values:
-        row.append(button("console.others", words.say("console-add-others"), brief.meeting.id))
+        row.append(button("console.others", words.say("button-acting", **body_words(brief.terms)), brief.meeting.id))
     if brief.missed and not brief.was_reported:
         blocks.append(section(state_of(brief, words), words.say("meeting-missed-how")))
         if brief.reader is not None and brief.reader.stands_down:
@@ -74,7 +78,8 @@ def render_start(console: Console, entered: Entered, words: Words) -> Middle:
             form.ticked(Field(name=f"{PRESENT}.{number}", label=label, optional=True), choices, entered=ticked)
         )
     if "deputy" in entered.values:
-        blocks += _ask_about_others(console, entered, words)
+        blocks += _ask_about_deputy(console, entered, words)
+    blocks += _ask_about_others(console, entered, words)
     first = next((entry.item for _, entry in brief.agenda), None)
     if first is None or (first.standing == StandingItem.WELCOME and not first.title):
         notes = Field(name=WELCOME, label=words.say("settle-note"), optional=True)
@@ -92,7 +97,7 @@ def _describe_expected(entry: Expected, console: Console, words: Words) -> tuple
     return entry.key, name or role, words.say("console-away") if entry.is_away else role if name else ""
 
 
-def _ask_about_others(console: Console, entered: Entered, words: Words) -> Iterator[Block]:
+def _ask_about_deputy(console: Console, entered: Entered, words: Words) -> Iterator[Block]:
     terms, values = console.meeting.terms, entered.values
     members = [
         (entry.seat, carrier(entry.name, title_of(terms, entry.seat), words))
@@ -103,8 +108,16 @@ def _ask_about_others(console: Console, entered: Entered, words: Words) -> Itera
     yield from ask_for_person(deputy, words, values, preset=values.get("deputy", ""))
     absent = Field(name="absent", label=words.say("acting-seat"), optional=True)
     yield form.chosen(absent, members, entered=values.get("absent", ""))
+
+
+def _ask_about_others(console: Console, entered: Entered, words: Words) -> Iterator[Block]:
+    """Ask for the apologies that Quorate doesn't already have, and for guests and the public."""
+    expected = (entry for entry in console.expected if entry.seat and not (entry.is_deputy or entry.is_away))
+    if people := [(entry.key, _describe_expected(entry, console, words)[1]) for entry in expected]:
+        apologies = Field(name=APOLOGIES, label=words.say("column-apologies"), optional=True)
+        yield form.several(apologies, people, entered=list_apologies(entered))
     guest = question("guest", "console-guest", words, optional=True)
-    yield form.typed(guest, entered=values.get("guest", ""), lines=True, most=MAX_GUESTS_LENGTH)
+    yield form.typed(guest, entered=entered.values.get("guest", ""), lines=True, most=MAX_GUESTS_LENGTH)
 
 
 def render_chair(console: Console, _entered: Entered, words: Words) -> Middle:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
+from zoneinfo import ZoneInfo
 
 from bot.services.meetings.running import can_reopen
 from bot.views.components import form
@@ -32,13 +33,16 @@ def render_agenda(brief: MeetingBrief, words: Words, notice: str = "") -> Block:
         for item in brief.items
         if item.item.state == "accepted" and item.item.id != brief.sitting.item and not brief.open_votes
     ]
+    first = choices[0][0] if choices else ""  # An item that was skipped, or else the next.
     choices += [
         (item.item.id, words.say("console-reopen", item=number_item(item, brief, words)))
         for item in brief.items
         if can_reopen(item.item, (motion.outcome for motion in item.put)) and not brief.open_votes
     ]
     blocks = [section(notice)] if notice else []
-    blocks += [form.chosen(Field(name="go_to", label=words.say("column-item")), choices)] if choices else []
+    blocks += (
+        [form.chosen(Field(name="go_to", label=words.say("column-item")), choices, entered=first)] if choices else []
+    )
     blocks.append(actions("agenda", button("agenda.add", words.say("submit-item"), meeting), *mark(brief, words)))
     numbers = number_items(brief)
     lines = [item_line(item, brief, words) for item in brief.items if item.item.id in numbers]
@@ -49,6 +53,20 @@ def render_agenda(brief: MeetingBrief, words: Words, notice: str = "") -> Block:
     submit = words.say("console-go-to-item") if choices else ""
     title, close = words.say("title-agenda"), words.say("close-form" if choices else "close-page")
     return form.modal("console.agenda", title, blocks, close=close, submit=submit, about=meeting)
+
+
+def describe_appointment(brief: MeetingBrief, words: Words) -> dict[str, Any]:
+    """Return what the appointment form starts with after a motion: the meeting's day, the minute and any vacancy.
+
+    No role is chosen if the vacant ones differ.
+    """
+    day = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date()
+    agreed = words.say(
+        "console-appointed-at", day=words.plain_day(day), number=number_items(brief).get(brief.sitting.item, 0)
+    )
+    vacant = [seat for seat in brief.terms.seats if brief.holders.get(seat.id) is None]
+    place = f"seat:{vacant[0].id}" if len({seat.kind or seat.id for seat in vacant}) == 1 else ""
+    return {"since": day.isoformat(), "agreed": agreed, "place": place, "can_sit": bool(vacant)}
 
 
 def render_unsaved_notes(notes: str, words: Words) -> Message:

@@ -27,14 +27,14 @@ def render_declarer(brief: MeetingBrief, words: Words) -> Block:
         return form.modal(CALLBACK, title, [section(words.say("interest-no-items"))], close=words.say("close-page"))
     current = brief.current if brief.current in items else items[0] if len(items) == 1 else None
     choices = [(item.item.id, number_item(item, brief, words)) for item in items]
-    kinds = [(kind, words.say(f"conflict-kind-{kind}")) for kind in KINDS]
+    kinds = [(kind, words.say(f"conflict-kind-{kind}"), "") for kind in KINDS]
     nature = Field(name="nature", label=words.say("console-nature"), hint=words.say("interest-nature.minutes"))
     blocks = [
         form.one_of(question("member", "console-declarer", words), _list_members_present(brief, words)),
         form.chosen(
             Field(name="item", label=words.say("item-which")), choices, entered=current.item.id if current else ""
         ),
-        form.chosen(Field(name="kind", label=words.say("interest-kind")), kinds),
+        form.picked(Field(name="kind", label=words.say("interest-kind")), kinds),
         form.typed(nature, lines=True, most=MAX_NATURE_LENGTH),
         _ask_what_happened(brief, words),
         *_offer_abstention(brief, words),

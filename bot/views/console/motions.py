@@ -9,6 +9,7 @@ from bot.rules.facts.record import Choice
 from bot.rules.terms.by_class import as_for
 from bot.services.common.fields import parse_amount
 from bot.services.console.steps import Stage
+from bot.services.meetings.running import is_split
 from bot.services.record.matter_links import FIELD_PREFIX
 from bot.services.votes.show_of_hands import allows_show_of_hands
 from bot.text import holder_of, strong
@@ -39,7 +40,7 @@ if TYPE_CHECKING:
     from bot.services.votes.counts import CountForm
     from bot.text import Words
 
-PUT, NOTE = "put", "note"
+PUT, NOTE, DEFER = "put", "note", "deferred"
 AGREED, HANDS, SLACK = "agreed", "hands", "vote"
 HANDS_FORM, NAMES, NUMBERS = "hands-form", "names", "numbers"
 """The entered value that asks for one form of a show of hands, and its two choices."""
@@ -52,9 +53,14 @@ MAX_WAITING = 6
 def render_discussion(console: Console, entered: Entered, words: Words) -> Middle:
     item, values = get_item(console), entered.values
     choice = values.get("next") or PUT
-    blocks = [ask("next", words.say("console-next"), list_choices("console-next", (PUT, NOTE), words), choice)]
+    outcomes = (PUT, *_list_shortcuts(console), NOTE, *([] if item.decided else [DEFER]))
+    blocks = [ask("next", words.say("console-next"), list_choices("console-next", outcomes, words), choice)]
     details = [dispute_line(item, console.meeting.terms, words)]
-    if choice == NOTE:
+    if choice == DEFER:
+        blocks.append(
+            form.day(question("until", "console-until", words, optional=True), entered=values.get("until", ""))
+        )
+    if choice in (NOTE, DEFER):
         return Middle(blocks=blocks, submit="console-next-item", details=details)
     text = item.item.motion_text or ("" if item.decided else propose_text(item))
     blocks += [
@@ -62,7 +68,21 @@ def render_discussion(console: Console, entered: Entered, words: Words) -> Middl
         _ask_cost(values.get("amount", item.item.motion_cost or ""), words),
     ]
     more_button = button("meeting.put", words.say("open-more"), item.item.id)
-    return Middle(blocks=blocks, submit="submit-put", buttons=[more_button], details=details)
+    submit = "console-record-outcome" if choice == AGREED else "submit-put"
+    return Middle(blocks=blocks, submit=submit, buttons=[more_button], details=details)
+
+
+def _list_shortcuts(console: Console) -> list[str]:
+    """Return the ways of deciding that can be chosen with the wording. A write-up knows in advance of a count."""
+    terms = console.meeting.terms
+    can_count = console.has_dispersed and any(allows_show_of_hands(as_for(terms, name)) for name in terms.classes)
+    return [*([AGREED] if _can_agree(console) else []), *([HANDS] if can_count else [])]
+
+
+def _can_agree(console: Console) -> bool:
+    terms = console.meeting.terms
+    by_class = (as_for(terms, name) for name in terms.classes)
+    return any(rules.consensus is not None or allows_show_of_hands(rules) for rules in by_class)
 
 
 def _ask_text(text: str, words: Words) -> Block:
@@ -79,7 +99,7 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     terms, cost = brief.terms, item.item.motion_cost or ""
     by_class, values = [as_for(terms, name) for name in terms.classes], _entered.values
     ways = {
-        AGREED: any(rules.consensus is not None or allows_show_of_hands(rules) for rules in by_class),
+        AGREED: _can_agree(console),
         HANDS: any(allows_show_of_hands(rules) for rules in by_class),
         # Without a show of hands, this is the only way to open a vote so that each member's can be recorded.
         SLACK: not console.has_dispersed or not all(allows_show_of_hands(rules) for rules in by_class),
@@ -97,7 +117,7 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
         field = Field(name="class", label=words.say("open-class"))
         chosen = values.get("class") or _suggest_class(terms, has_cost=bool(cost))
         blocks.append(form.chosen(field, list_classes(terms, words), entered=chosen))
-    has_supporters = needs_supporters(brief) or "proposed_by" in values
+    has_supporters = needs_supporters(brief) or "proposed_by" in values or _names_proposers(console)
     blocks += [*ask_replaces(item, words), *(ask_supporters(brief, words) if has_supporters else ())]
     blocks += funding.asked(item.budgets, words, {}, optional=True) if cost else []
     blocks += [block for block in consulted.asked(terms, words) if not block["optional"]]
@@ -105,6 +125,23 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     change = button("console.discuss", words.say("console-change-motion"), console.step.key)
     add = [] if has_supporters else [button("console.supporters", words.say("console-add-proposer"), brief.meeting.id)]
     return Middle(blocks=blocks, submit="console-continue", buttons=[change], menu=add)
+
+
+def _names_proposers(console: Console) -> bool:
+    """Return whether an earlier motion at this meeting had a proposer, so that the next probably has one too."""
+    return any(put.supported_by for item in console.meeting.items for put in item.put)
+
+
+def find_default_answers(console: Console, how: str, words: Words) -> dict[str, str] | None:
+    """Return the answers that put the waiting motion in this way, or None if its step has more to ask or to say."""
+    brief, item = console.meeting, get_item(console)
+    terms, has_cost = brief.terms, bool(item.item.motion_cost)
+    decision_class = _suggest_class(terms, has_cost=has_cost) if len(terms.classes) > 1 else next(iter(terms.classes))
+    fields = (block for block in render_motion(console, Entered(), words).blocks if block["type"] == "input")
+    others = {field["block_id"] for field in fields} - {"how", "class", "proposed_by", "seconded_by"}
+    if others or not decision_class or needs_supporters(brief) or before_putting(item, terms, words):
+        return None
+    return {"how": how, "class": decision_class}
 
 
 def _suggest_class(terms: Terms, *, has_cost: bool) -> str:
@@ -265,10 +302,11 @@ def render_result(console: Console, _entered: Entered, words: Words) -> Middle:
     submit, label = "console-next-item", "console-put-again" if item.is_disputed else "console-another-motion"
     if console.step.stage is Stage.CONFIRMATION:
         submit, label, details = "console-confirm-result", "console-confirm-and-stay", [words.say("confirmation-how")]
-    buttons = [button("console.discuss", words.say(label), console.step.key)] if item.item.state == "accepted" else []
+    can_put = item.item.state == "accepted" or is_split(item.item, [put.outcome for put in item.put])
+    buttons = [button("console.discuss", words.say(label), console.step.key)] if can_put else []
     may_carry = outcome.result is Result.CARRIED or Waiting.CONFIRMATION in outcome.waiting_for
-    appoint = button("members.appoint", words.say("console-fill-vacancy"), console.meeting.body.id)
-    menu = [appoint] if may_carry and console.can_fill_vacancy else []
+    appoint = button("members.appoint", words.say("console-appoint"), console.meeting.body.id)
+    menu = [appoint] if may_carry and console.can_appoint else []
     return Middle(blocks=blocks, submit=submit, buttons=buttons, menu=menu, details=details)
 
 

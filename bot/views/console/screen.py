@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from bot.services.console.steps import Stage
+from bot.services.meetings.running import find_following
 from bot.services.people.meeting_hours import was_observed
 from bot.text import holder_of, own, strong
 from bot.views.components import form
@@ -263,9 +264,9 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
 
 def _describe_next(console: Console, words: Words) -> str:
     brief, item = console.meeting, console.item
-    left = [entry for entry in brief.items if entry.item.state == "accepted" and entry.item.id != console.step.item]
-    following = next((entry for entry in left if item and entry.item.place > item.item.place), next(iter(left), None))
-    facts = [words.say("console-following", item=item_title(following, words))] if following and item else []
+    next_id = find_following([entry.item for entry in brief.items], item.item) if item else ""
+    following = next((entry for entry in brief.items if entry.item.id == next_id), None)
+    facts = [words.say("console-following", item=item_title(following, words))] if following else []
     if item is not None and (late := sum(entry.item.state == "proposed" for entry in brief.items)):
         facts.append(words.say("console-late-items", count=late))
     return " · ".join([*facts, words.say("run-as-of", time=words.clock(brief.now, brief.meeting.zone))])

@@ -227,7 +227,11 @@ def action(brief: MeetingBrief, words: Words) -> Block:
     fields = [
         *partners_away(brief, item, words),
         form.typed(question("words", "action-words", words, action=f"words~{item}"), most=500),
-        form.somebody(Field(name="owner", label=words.say("action-owner"))),
+        form.somebody(Field(name="owner", label=words.say("action-owner"), optional=True)),
+        form.ticked(
+            Field(name="everyone", label=words.say("action-everyone"), optional=True),
+            [("yes", words.say("action-everyone.yes"), "")],
+        ),
         form.day(Field(name="due", label=words.say("action-due"), optional=True)),
     ]
     if any(partner.on(item) for partner in brief.around.partners_away):

@@ -25,6 +25,7 @@ from bot.views.components.blocks import (
 from bot.views.components.earlier import marked
 from bot.views.components.message_data import text_of
 from bot.views.meetings.meeting import render_message
+from storage.facts import EVERYONE
 
 if TYPE_CHECKING:
     from bot.services.minutes.actions import ActionLine
@@ -37,7 +38,10 @@ ACTION, MAX_ACTIONS = 500, 20
 
 def point(action: ActionPoint, words: Words) -> str:
     """Describe an action in one line, with its owner, its due date and whether it is done."""
-    facts = {"words": own(action.words, ACTION), "who": person(action.owner)}
+    facts = {
+        "words": own(action.words, ACTION),
+        "who": words.say("action-all-members") if action.owner == EVERYONE else person(action.owner),
+    }
     line = words.say("action-line", **facts)
     if action.due:
         line = words.say("action-line-due", day=words.due(date.fromisoformat(action.due)), **facts)

@@ -21,6 +21,8 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
+MAX_IN_A_LINE = 7
+
 
 def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return a line for each group that has anyone in it, and then whether the meeting was quorate."""
@@ -52,7 +54,13 @@ def describe_disputed_attendance(brief: MeetingBrief, words: Words) -> list[str]
 
 
 def _join(names: Sequence[str]) -> str:
-    line = ", ".join(names)
+    """Separate the names with commas, or with semicolons if one has a comma of its own outside brackets.
+
+    A long list of people with roles or organisations has a line for each.
+    """
+    if sum("(" in name or "," in name for name in names) > MAX_IN_A_LINE:
+        return "".join(f"\n{name[:1].upper()}{name[1:]}" for name in names)
+    line = ("; " if any("," in name.partition("(")[0] for name in names) else ", ").join(names)
     return line[:1].upper() + line[1:]
 
 
@@ -75,19 +83,36 @@ def _group_present(brief: MeetingBrief) -> list[list[Stay]]:
 
 def _describe_member(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> str:
     seat, who, own_words = stays[0].seat, stays[0].person, body_words(brief.terms)
-    details = []
+    details = [] if stays[0].is_deputy else _describe_role(seat, who, brief, words)
     if seat == brief.sitting.presiding and who == find_occupant(seat, brief):
-        details.append(words.say("minute-as-chair" if is_own_chair(who, brief) else "minute-in-chair", **own_words))
+        office = words.say("minute-as-chair" if is_own_chair(who, brief) else "minute-in-chair", **own_words)
+        details += [] if any(role.endswith(office) for role in details) else [office]
     if stays[0].is_deputy and is_named(who, brief):
         details.append(words.say("minute-as-deputy", member=name_member(seat, brief, words), **own_words))
     return _add_details(name_person(who, brief, words), [*details, *_describe_times(stays, brief, words)], words)
+
+
+def _describe_role(place: str, who: str, brief: MeetingBrief, words: Words) -> list[str]:
+    """Give a named person's role, unless it is one of several numbered seats such as "Member 3"."""
+    seat = brief.terms.seat_by_id.get(place)
+    if not place or not is_named(who, brief) or (seat is not None and seat.kind):
+        return []
+    return [words.called(title_of(brief.terms, place))]
+
+
+def _name_with_role(place: str, who: str, brief: MeetingBrief, words: Words) -> str:
+    is_own = who in (brief.holders.get(place), brief.attendees.get(place))
+    return _add_details(person(who), _describe_role(place, who, brief, words) if is_own else [], words)
 
 
 def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
     """List the people who attended without being members. Guests who cannot be named are counted."""
     stays = (stay for stay in brief.attendance.stays if stay.seat not in brief.terms.seat_ids)
     lines, guests = [], 0
-    for group in _group_stays(stays, [place.id for place in brief.terms.attendees]):
+    groups = _group_stays(stays, [place.id for place in brief.terms.attendees])
+    for group in sorted(
+        groups, key=lambda group: (not group[0].seat, group[0].person not in brief.minuted.secretaries)
+    ):
         place, who = group[0].seat, group[0].person
         is_secretary = who in brief.minuted.secretaries
         if not (place or is_secretary or is_named(who, brief)):
@@ -150,7 +175,9 @@ def _list_apologies(brief: MeetingBrief, words: Words) -> list[str]:
     apologies = brief.attendance.apologies.items()
     ranked = sorted(apologies, key=lambda entry: order.index(entry[1]) if entry[1] in order else len(order))
     return [
-        person(who) if is_named(who, brief) else words.called(title_of(brief.terms, place))
+        _name_with_role(place, who, brief, words)
+        if is_named(who, brief)
+        else words.called(title_of(brief.terms, place))
         for who, place in ranked
         if place or is_named(who, brief)
     ]

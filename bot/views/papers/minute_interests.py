@@ -57,6 +57,11 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
         for entries in interests
         if declared_at is not None and entries[-1].in_error is not InError.AGREED and entries not in late
     ]
+    sentences += [
+        words.say("minute-interest-after-earlier-vote", who=name_person(entries[-1].declared_by, brief, words))
+        for entries in interests
+        if entries[-1].declared_by in item.voted_undeclared and entries[-1].in_error is not InError.AGREED
+    ]
     # A ruling on an earlier occasion of the same matter can bar someone who has no entry here.
     barred = (*item.recused, *(item.answer.vote.recused if item.answer and item.answer.vote else ()))
     listed = {entry.seat for entries in interests for entry in entries if entry.ruling and entry.ruling.recuses}

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.visibility import Readers
 from bot.text import body_words, person, title_of
+from storage.facts import EVERYONE
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -21,6 +22,8 @@ def is_named(who: str, brief: MeetingBrief) -> bool:
 
 def name_person(who: str, brief: MeetingBrief, words: Words) -> str:
     """Return a person's name, or else a description such as "an unnamed deputy for Siân Maddocks"."""
+    if who == EVERYONE:
+        return words.say("action-all-members")
     if is_named(who, brief):
         return person(who)
     stays = [stay for stay in brief.attendance.stays if stay.person == who]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from datetime import date
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
@@ -369,6 +370,9 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
     is_covered = state is ItemState.ACCEPTED and _is_held_up(item, brief)
     if is_formality or is_covered or last in (Result.REFERRED, Result.DEFERRED):
         return []
+    if state is ItemState.DEFERRED and (until := item.item.deferred_until):
+        line = words.say("minute-deferred-until", day=words.plain_day(date.fromisoformat(until)))
+        return [Para(runs=runs(line, words, bold=True), look="decision")]
     if item.minutes_of is not None:
         key = "minutes-item-not-approved" if is_closed else ""
     elif state in (ItemState.DEFERRED, ItemState.REFERRED):

@@ -142,7 +142,7 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
     parts, items = _list_views("", brief, words), sort_as_taken(brief.agenda, brief)
     if [number for number, _ in items] != [number for number, _ in brief.agenda]:
         parts.insert(0, _make_sentence("minute-order-changed", words))
-    for number, item in items:
+    for number, item in _put_other_business_first(items):
         if item.confidential is None:
             parts += _minute_item(number, item, brief, words)
             continue
@@ -153,6 +153,15 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
         facts = {"title": item_title(item, words), "who": name_person(item.item.left_off_by or "", brief, words)}
         parts += _make_paragraphs([words.say("minute-left-off", **facts)], words)
     return parts or [_make_sentence("paper-no-items", words)]
+
+
+def _put_other_business_first(items: list[tuple[int, ItemBrief]]) -> list[tuple[int, ItemBrief]]:
+    """Move "Any other business" above any item that was raised under it and has a later number."""
+    at = next((at for at, (_, item) in enumerate(items) if item.item.standing == StandingItem.OTHER_BUSINESS), 0)
+    first = at
+    while first and is_other_business(items[first - 1][1].item) and items[first - 1][0] > items[at][0]:
+        first -= 1
+    return [*items[:first], *items[at : at + 1], *items[first:at], *items[at + 1 :]]
 
 
 def _format_reason(reason: str) -> str:

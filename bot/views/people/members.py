@@ -178,8 +178,13 @@ def _format_title(place: Held, words: Words) -> str:
     return own(place.title, 100)
 
 
-def appointing(brief: MembersBrief, words: Words, since: str = "") -> Block:
-    """Render the form that records who takes or leaves a role, from when, and who agreed it."""
+def appointing(
+    brief: MembersBrief, words: Words, since: str = "", *, place: str = "", agreed: str = "", can_sit: bool = False
+) -> Block:
+    """Render the form that records who takes or leaves a role, from when, and who agreed it.
+
+    With `can_sit`, it also asks whether they joined the meeting that appointed them.
+    """
     signatories_only = brief.names_signatory and not brief.may_appoint
     offered = (
         [place for place in brief.places if _is_signatory_office(place, brief)] if signatories_only else brief.places
@@ -191,12 +196,19 @@ def appointing(brief: MembersBrief, words: Words, since: str = "") -> Block:
     ]
     fields = [
         form.picked(Field(name="what", label=words.say("appoint-what")), changes, entered="takes"),
-        form.chosen(Field(name="place", label=words.say("appoint-place")), places),
+        form.chosen(Field(name="place", label=words.say("appoint-place")), places, entered=place),
         *ask_for_person(_make_field("person", words, optional=True), words),
         form.day(_make_field("since", words, optional=True), entered=since),
         form.day(_make_field("until", words, optional=True)),
-        form.typed(_make_field("agreed", words), lines=True, most=AGREED),
+        form.typed(_make_field("agreed", words), entered=agreed, lines=True, most=AGREED),
     ]
+    if can_sit:
+        fields.append(
+            form.ticked(
+                Field(name="is_present", label=words.say("title-attendance"), optional=True),
+                [("yes", words.say("appoint-present"), "")],
+            )
+        )
     intro = context(words.called(own(brief.body.name, 100)))
     return form.sheet("members.appoint", "appoint", [intro, *fields], words, about=brief.body.id)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -216,11 +217,11 @@ async def test_a_member_who_sent_nobody_stays_in_the_minutes_as_they_were(either
     steps.insert(0 if after_the_close else 2, lambda: end(either, meeting, taken=True))
     for step in steps:
         assert not isinstance(await step(), Refusal)
-    said = await minuted(either, meeting)
+    said = [re.sub(r" \([^)]*\)", "", line) for line in await minuted(either, meeting)]  # Without their roles.
     assert f"Apologies: @{PEOPLE['medicines']}" in said
     assert any(line.startswith("Absent: ") and PEOPLE["third-sector"] in line for line in said)
     assert [line for line in said if line.startswith("Present: ")] == [
-        "Present: @U01 (Lead), @U02, @U03, @U04, @U05, @U06, @U07"
+        "Present: @U01, @U02, @U03, @U04, @U05, @U06, @U07"
     ]
     assert len([line for line in said if line.startswith("Not counted: ") and "did not send this person" in line]) == 2
     assert (await look(either, meeting)).quorum.present == 7

@@ -133,7 +133,6 @@ async def test_the_secretary_lists_guests_and_the_public_at_the_start(workspace)
     screen = console(workspace, SECRETARY)
     await screen.open()
     await screen.press("console.everyone")
-    await screen.press("console.others")
     assert "Keep each line to 90" in await screen.try_submit(guest="x" * 91)
     await screen.submit(guest=f"Cllr Ann Rees, County Council\n\n11 residents\n{'x' * 90}")
     meeting = screen.view["private_metadata"]

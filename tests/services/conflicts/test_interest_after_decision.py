@@ -1,0 +1,60 @@
+"""An interest that is declared after a decision leaves the count, but a result that rests on it is reported."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.papers.kept import said_in
+from bot.rules.facts.record import Choice
+from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.interests.register import declared_on
+from bot.text import words
+from bot.views.papers.minutes import minutes
+from tests.services.conflicts.test_recorded_interests import DENTIST, GP, OTHERS, record, start
+from tests.services.meeting_world import HELD, LEAD, close, look, put
+from tests.services.meetings.test_ratification_roll import carry, convene
+from tests.services.secrecy.months import accepted
+from tests.services.world import SECRETARY, SIGNATORY
+
+
+@pytest.mark.parametrize(
+    ("others_for", "own_vote", "told"),
+    [
+        (8, Choice.FOR, {LEAD: "meeting", SIGNATORY: ""}),  # Without him it is 8 of 11, and 9 are needed.
+        (9, Choice.FOR, {}),
+        (9, Choice.AGAINST, {}),
+        (7, Choice.FOR, {}),
+    ],
+)
+async def test_the_chair_and_signatory_are_told_only_if_the_vote_was_decisive(world, others_for, own_vote, told):
+    meeting, item = await start(world)
+    decision = (await put(world, meeting, decision_class="financial", amount="2000")).decision
+    await world.votes(decision, OTHERS[:others_for])
+    await world.vote(decision, "dental", own_vote)
+    await close(world, decision)
+    before = (await world.brief(decision)).outcome
+    accepted(await record(world, item))
+    assert (await world.brief(decision)).outcome == before
+    assert {sent["to"]: sent["data"]["offer"] for sent in await world.parcels("interest-after-decision")} == told
+
+
+@pytest.mark.parametrize("is_recorded", [True, False])
+async def test_a_recorded_interest_is_dated_at_the_meeting_but_a_members_own_is_not(world, is_recorded):
+    _, item = await start(world)
+    world.now = HELD + timedelta(days=2)
+    own = {"item": item, "kind": "financial", "nature": "Shares"}
+    accepted(await (record(world, item) if is_recorded else world.do(declare_on_item, DeclareOnItem, DENTIST, **own)))
+    (declared,) = await world.look(lambda tx: declared_on(tx, tx.body(world.body)))
+    assert declared.declared_at.date() == (HELD if is_recorded else world.now).date()
+
+
+@pytest.mark.parametrize(("member", "has_voted"), [(GP, True), (DENTIST, False)])
+async def test_the_minutes_of_a_ratification_say_who_had_already_voted(world, member, has_voted):
+    _, meeting = await carry(world)
+    await convene(world, meeting, 12)
+    item = next(entry.item for entry in (await look(world, meeting)).items if entry.item.kind == "ratification")
+    accepted(await record(world, item.id, person=member))
+    text = said_in(minutes(await look(world, meeting, SECRETARY), words()))
+    assert ("had voted between meetings, before declaring an interest" in text) is has_voted
