@@ -15,7 +15,7 @@ from typing import Any, Protocol
 
 from aiohttp import StreamReader, web
 from aiohttp.http_exceptions import HttpProcessingError
-from pydantic_core import from_json, to_json
+from pydantic_core import from_json
 from slack_bolt.request.async_request import AsyncBoltRequest
 from slack_bolt.response import BoltResponse
 from slack_sdk.signature import SignatureVerifier
@@ -85,9 +85,10 @@ class SlackRoutes:
         return _to_aiohttp(response)
 
     async def _pass_to_bolt(self, body: dict[str, Any], digest: str) -> BoltResponse:
-        # Bolt gets JSON and not the original form: its form parser drops a command that contains the word "payload".
+        # Bolt's form parser drops a command that contains the word "payload", so it gets the parsed body. It accepts
+        # that only under the name of Socket Mode, which otherwise just turns off its own check of the signature.
         try:
-            request = AsyncBoltRequest(body=to_json(body).decode(), context={"payload_sha": digest})
+            request = AsyncBoltRequest(body=body, mode="socket_mode", context={"payload_sha": digest})
         except PARSE_ERRORS as error:
             return reject_malformed(error)
         return await self._dispatch(request)
