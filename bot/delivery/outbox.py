@@ -125,7 +125,7 @@ class Delivery:
         elif not claimed and (sending := self._tasks - self._emails):
             await asyncio.wait(sending, timeout=0.25, return_when=asyncio.FIRST_COMPLETED)
         elif not claimed:
-            await self.store.wait_for_messages(self._limiter.idle_seconds())
+            await self._limiter.wait_for_messages()
 
     def _start(self, claimed: list[OutboxMessage], until: float) -> None:
         for parcel in claimed:

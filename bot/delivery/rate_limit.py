@@ -30,6 +30,8 @@ BUSY_COMMANDS_PER_SECOND, BUSY_IN_FLIGHT = 150, 8
 LULL_SECONDS = 0.5
 """While the app is busy, delivery waits this long for a lull and then sends one message at a time."""
 MIN_IDLE_SECONDS = 0.01
+HELD_BACK_SECONDS = 0.05
+"""While a channel is held back, the least time between a claim that found nothing and the next one."""
 
 
 @dataclass(slots=True)
@@ -96,6 +98,16 @@ class RateLimiter:
         now = asyncio.get_running_loop().time()
         self._channel_ready_at = [until for until in self._channel_ready_at if until > now]
         return max(MIN_IDLE_SECONDS, min([1.0, *(until - now for until in self._channel_ready_at)]))
+
+    async def wait_for_messages(self) -> None:
+        """Wait until there may be something to claim.
+
+        Every vote wakes delivery, even if its messages are held back. Without a pause, each would cost an empty claim.
+        """
+        seconds = self.idle_seconds()
+        pause = min(seconds, HELD_BACK_SECONDS) if self._channel_ready_at else 0.0
+        await asyncio.sleep(pause)
+        await self.store.wait_for_messages(seconds - pause)
 
     async def _wait_for_lull(self) -> bool:
         """Wait up to `LULL_SECONDS` while the app is busy. Returns True if it is still busy, or is shutting down."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from itertools import pairwise
 from types import SimpleNamespace
+from unittest.mock import AsyncMock, patch
 
 import pytest
 
@@ -46,6 +47,21 @@ def test_many_messages_drawn_anew_wait_for_their_turn_once_and_cards_for_none(mo
     assert drawn[-1] <= clock.now + 300
     clock.now += max(waits.values())
     assert {one.reserve_update(name, "T1", first=False) for name, wait in waits.items() if wait} == {0.0}
+
+
+@pytest.mark.parametrize(
+    ("held_for", "paused", "listened"), [(None, 0, 1), (0.04, 0.04, 0), (0.05, 0.05, 0), (0.5, 0.05, 0.45)]
+)
+async def test_delivery_pauses_after_an_empty_claim_only_while_a_channel_is_held_back(held_for, paused, listened):
+    store, sleep = SimpleNamespace(wait_for_messages=AsyncMock()), AsyncMock()
+    stopped = SimpleNamespace(get_running_loop=lambda: SimpleNamespace(time=lambda: 0.0), sleep=sleep)
+    limiter = rate_limit.RateLimiter(store, lambda: False)
+    with patch.object(rate_limit, "asyncio", stopped):
+        if held_for:
+            limiter.wake_after(held_for)
+        await limiter.wait_for_messages()
+    sleep.assert_awaited_once_with(paused)
+    store.wait_for_messages.assert_awaited_once_with(pytest.approx(listened))
 
 
 async def test_who_has_just_tapped_sees_their_message_change_at_once(database_url, monkeypatch):
