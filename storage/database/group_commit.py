@@ -29,11 +29,13 @@ class QueryCache:
         self.by_table: dict[str | None, dict[_CacheKey, Any]] = {}
         self.version: int | None = None
 
-    def check_version(self, version: int) -> None:
-        """Clear the cache if `data_version` has changed."""
-        if version != self.version:
-            self.by_table.clear()
-            self.version = version
+    def check_version(self, version: int) -> bool:
+        """Clear the cache if `data_version` has changed, and return whether it has."""
+        if version == self.version:
+            return False
+        self.by_table.clear()
+        self.version = version
+        return True
 
     def for_table(self, table: str) -> dict[_CacheKey, Any]:
         """Return the cache for a table, emptying it first if it is full."""

@@ -32,6 +32,7 @@ MAX_BATCH = 64
 _READERS = 2
 _MAX_ATTEMPTS = 3
 """Attempts at a service call that violates a unique constraint, as when a random ID is already in use."""
+_IDLE_CLOCK_INTERVAL = timedelta(seconds=1)
 _instance = t.table_of(t.Instance)
 _STORED_CLOCK = Prepared(select(_instance.c.clock))
 _STORE_CLOCK = Prepared(update(_instance).values(clock=bindparam("at")))
@@ -63,7 +64,7 @@ class SqliteEngine:
         self._on_messages_queued: Callable[[], None] = lambda: None
         self._known: dict[str, Any] = {}
         self._cache = QueryCache()
-        self._latest = datetime.min.replace(tzinfo=UTC)
+        self._latest = self._clock_stored_at = datetime.min.replace(tzinfo=UTC)
         self._last_pace = self._latest, time.monotonic()
         self._clock_lock = threading.Lock()
 
@@ -148,7 +149,7 @@ class SqliteEngine:
             self._write_connection = self._write_connection or self._connect()
             connection: Any = self._write_connection.driver_connection
             await self._begin(connection)
-            link = self._wrap_connection(connection)
+            link, changes_before = self._wrap_connection(connection), connection.total_changes
             try:
                 outcomes = [_Outcome(job, job.work(link), None) for job in batch]
             except Exception:  # noqa: BLE001 - the second pass finds the job that failed
@@ -159,7 +160,7 @@ class SqliteEngine:
                 link = self._wrap_connection(connection)
                 outcomes = [self._run_in_savepoint(link, connection, job) for job in batch]
             link.finish()
-            link.change(_STORE_CLOCK, at=self.clock(link))
+            self._store_clock(link, has_written=connection.total_changes != changes_before)
             await self._on_disk(connection.execute, "COMMIT")
             posted = link.posted
             if link.noted.get(PURGE):
@@ -171,6 +172,13 @@ class SqliteEngine:
             resolve(job.future, value, failure)
         if posted:
             self._on_messages_queued()
+
+    def _store_clock(self, link: DbConnection, *, has_written: bool) -> None:
+        """Store the time with every change. Without one it is stored less often, because it alone costs a disk sync."""
+        now = self.clock(link)
+        if has_written or now - self._clock_stored_at >= _IDLE_CLOCK_INTERVAL:
+            link.change(_STORE_CLOCK, at=now)
+            self._clock_stored_at = now
 
     def _connect(self) -> PoolProxiedConnection:
         """Open the write connection, with no busy timeout so that it never blocks the event loop (see `_begin`)."""
@@ -198,9 +206,9 @@ class SqliteEngine:
                 connection.execute("PRAGMA busy_timeout = 0")
 
     def _wrap_connection(self, connection: Any) -> GroupCommitConnection:
-        self._cache.check_version(connection.execute("PRAGMA data_version").fetchone()[0])
+        has_changed = self._cache.check_version(connection.execute("PRAGMA data_version").fetchone()[0])
         link = GroupCommitConnection(connection, self.database.dialect, self._known, self._cache)
-        stored = link.row(_STORED_CLOCK)
+        stored = link.row(_STORED_CLOCK) if has_changed else None  # Otherwise this process stored it.
         if stored is not None and stored[0] is not None:
             self._advance_clock(stored[0])
         link.hopeful = True

@@ -1,6 +1,6 @@
 """A ballot and Home are the commonest requests, so a change must not add SQL statements to them unnoticed.
 
-The limits are what 0.2.0 ran. Lower one when a change saves a statement.
+No limit is above what 0.2.0 ran. Lower one when a change saves a statement.
 """
 
 import pytest
@@ -47,7 +47,7 @@ async def decision(world):
 
 @pytest.mark.parametrize(
     ("seat", "choice", "limit"),
-    [("gp", Choice.FOR, 14), ("gp", Choice.AGAINST, 14), ("dental", Choice.ABSTAIN, 13)],
+    [("gp", Choice.FOR, 13), ("gp", Choice.AGAINST, 13), ("dental", Choice.ABSTAIN, 12)],
     ids=["for", "against", "changed"],
 )
 async def test_a_ballot_runs_no_more_statements(*, world, decision, statements, seat, choice, limit):
@@ -78,7 +78,7 @@ async def test_home_runs_no_more_statements_to_show_who_covers(*, world, stateme
         assert 0 < len(statements) <= limit, "\n".join(statements)
 
 
-@pytest.mark.parametrize(("scope", "first_limit"), [("period", 17), ("vote", 15)])
+@pytest.mark.parametrize(("scope", "first_limit"), [("period", 16), ("vote", 14)])
 async def test_a_deputys_ballot_runs_no_more_statements(world, statements, scope, first_limit):
     if scope == "period":
         await answer(world, await name(world, scope="period", last="2026-12-05"))
@@ -87,7 +87,7 @@ async def test_a_deputys_ballot_runs_no_more_statements(world, statements, scope
     if scope == "vote":
         asked = await world.do(nominate_alternate, NominateAlternate, DENTIST, decision=opened, person=COLLEAGUE)
         await world.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=asked.nomination, accept=True)
-    for choice, limit in ((Choice.FOR, first_limit), (Choice.ABSTAIN, 13)):
+    for choice, limit in ((Choice.FOR, first_limit), (Choice.ABSTAIN, 12)):
         statements.clear()
         assert (await world.vote(opened, COLLEAGUE, choice)).stands
         assert 0 < len(statements) <= limit, "\n".join(statements)
@@ -99,7 +99,7 @@ async def test_a_free_proxys_ballot_runs_no_more_statements(world, statements):
     await world.votes(opened, ("gp", "pharmacy"))
     given = await world.do(give_proxy, GiveProxy, DENTIST, decision=opened, holder_person=holder, instruction=None)
     await world.do(answer_proxy, AnswerProxy, holder, proxy=given.proxy, accept=True)
-    for choice, limit in ((Choice.FOR, 17), (Choice.ABSTAIN, 18)):
+    for choice, limit in ((Choice.FOR, 16), (Choice.ABSTAIN, 17)):
         statements.clear()
         assert (await world.do(cast_for_proxy, CastForProxy, holder, proxy=given.proxy, choice=choice)).stands
         assert 0 < len(statements) <= limit, "\n".join(statements)
