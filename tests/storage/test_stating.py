@@ -6,6 +6,7 @@ import pytest
 
 from bot.rules.facts.record import Capacity, Choice
 from storage.facts import CastBallotFact, ReceivedBy, RecordedVote, Said, Statement, Step, StepKind
+from storage.facts.stating import StoredCount
 from storage.store import open_store
 from tests.databases import postgres_url, sqlite_url
 from tests.examples import each
@@ -25,11 +26,23 @@ RECORDED = RecordedVote(
     team=TEAM, decision=DECISION, ballot="7Q3F-2K", seat="m2", person="U2", recorded_by="U9",
     received=ReceivedBy.EMAIL, evidence="In the mailbox", at=AT,
 )  # fmt: skip
+COUNT = StoredCount(
+    team=TEAM,
+    id="N1",
+    decision=DECISION,
+    recorded_by="U1",
+    at=AT,
+    votes_for=5,
+    votes_against=0,
+    abstentions=2,
+    seats="gp",
+)
 
 
 def write(tx, _):
     tx.add_statement(STATEMENT)
     tx.add_step(STEP)
+    tx.add_unnamed_count(COUNT)
     tx.add_ballot(BALLOT)
     tx.add_recorded_vote(RECORDED)
 
@@ -79,6 +92,8 @@ async def test_an_objection_is_kept_beside_the_vote(kept):
         "DELETE FROM statements",
         "UPDATE steps SET choice = 'against'",
         "DELETE FROM steps",
+        "UPDATE unnamed_counts SET votes_for = 9",
+        "DELETE FROM unnamed_counts",
         "UPDATE recorded_votes SET evidence = 'none'",
         "DELETE FROM recorded_votes",
         "UPDATE recorded_votes SET objection = 'because'",

@@ -49,7 +49,8 @@ def able_to_vote(terms: Terms, record: Any) -> list[str]:
     trial, able = with_votes(record, dict.fromkeys(seats, "for")), set[str]()
     for name in {record["decision_class"], record["opened_as"]} - {""}:
         count = Count(terms.on(terms.classes[name]), trial)
-        able |= count.lodged | {ballot["seat"] for ballot in trial["ballots"] if count.counts(ballot)}
+        able |= count.lodged & free_proxies(record)
+        able |= {ballot["seat"] for ballot in trial["ballots"] if count.counts(ballot)}
     return sorted(able & seats)
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.lodged import can_cast_free_proxy
-from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT
+from bot.rules.decision.rights import build_facts, count_ballots
 from bot.rules.facts.record import Ballot, Capacity, Channel, Choice
 from bot.rules.terms.by_class import as_for
 
@@ -25,9 +25,10 @@ def list_entitled(terms: Terms, record: Record) -> tuple[str, ...]:
     """
     candidates = _find_candidates(record)
     terms = as_for(terms, record.decision_class, record.opened_as)
-    refused = build_roll(terms, assign_votes(record, dict.fromkeys(candidates, Choice.FOR))).refused
-    counts = (None, NOT_THE_LEAD, ORGANISATION_SPLIT)
-    return tuple(seat.id for seat in terms.seats if seat.id in candidates and refused.get(seat.id) in counts)
+    trial = assign_votes(record, dict.fromkeys(candidates, Choice.FOR))
+    by_proxy = find_proxy_voters(record).intersection(build_roll(terms, trial).proxied)
+    counted = by_proxy.union(count_ballots(build_facts(terms, trial, None)))
+    return tuple(seat.id for seat in terms.seats if seat.id in candidates & counted)
 
 
 def find_proxy_voters(record: Record) -> frozenset[str]:

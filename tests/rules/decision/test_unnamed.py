@@ -12,6 +12,7 @@ from bot.rules.engine.count_check import check_count
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Alternate, Channel, Choice, Entry, UnnamedCount
 from bot.rules.terms.reading import read_terms
+from tests.rules import small_body
 from tests.rules.bodies import AGAINST, cluster, finding, proxy, record, votes
 from tests.rules.proof.small import body
 from tests.rules.small_body import NONE, RULES, SEATS, small
@@ -75,6 +76,13 @@ def test_those_entitled_are_present_voters_deputies_and_free_proxies():
     proxies = (proxy("optometry", "lead", None), proxy("ahp", "gp"), proxy("medicines", "dental", None))
     facts = meeting(["lead", "gp", "pharmacy"], alternates=alternates, proxies=proxies, recused=frozenset({"pharmacy"}))
     assert set(list_entitled(cluster(), facts)) == {"lead", "gp", "dental", "optometry"}
+
+
+def test_a_deputy_who_cannot_act_is_not_entitled_even_if_their_members_proxy_counts():
+    """These terms allow no deputies, and give each flat one vote."""
+    alternates, proxies = (Alternate(seat="flat-1b"),), (proxy("flat-1b", "flat-1a", AGAINST),)
+    facts = meeting(["flat-1a", "flat-2a"], alternates=alternates, proxies=proxies)
+    assert list_entitled(small_body.body("housing-coop"), facts) == ("flat-1a", "flat-2a")
 
 
 def test_an_instructed_proxy_and_a_named_vote_are_added_to_the_count():

@@ -72,8 +72,9 @@ def list_voters(terms, facts):
     free = {proxy.grantor for proxy in facts.proxies if proxy.instruction is None and proxy.holder in holders}
     seats = sorted((facts.present | sent | free) - {ballot.seat for ballot in facts.ballots})
     rules = as_for(terms, facts.decision_class, facts.opened_as)
-    refused = build_roll(rules, name_votes(facts, dict.fromkeys(seats, Choice.FOR))).refused
-    return [seat for seat in seats if refused.get(seat, "not-the-lead") == "not-the-lead"]
+    by_seat = replace(rules, ballots=rules.ballots.model_copy(update={"unit": "seat"}))
+    refused = build_roll(by_seat, name_votes(facts, dict.fromkeys(seats, Choice.FOR))).refused
+    return [seat for seat in seats if seat not in refused]
 
 
 def arrange(hands):

@@ -5,6 +5,16 @@ cases:
     decision: {class: ordinary}
     ballots: {chair: for, cllr-1: for, cllr-2: for}
     expect: {result: inquorate, quorum: 4}
+  - name: Five for and two abstaining need no names
+    decision: {class: ordinary}
+    present: [chair, cllr-1, cllr-2, cllr-3, cllr-4, cllr-5, cllr-6]
+    count: {for: 5, abstain: 2}
+    expect: {result: carried, for: 5, against: 0, abstain: 2}
+  - name: Seven hands among six councillors decide nothing
+    decision: {class: ordinary}
+    present: [chair, cllr-1, cllr-2, cllr-3, cllr-4, cllr-5]
+    count: {for: 5, against: 2}
+    expect: {result: undetermined, waiting_for: []}
   - name: Two are fewer than there can ever be
     clause: "12"
     decision: {class: ordinary}

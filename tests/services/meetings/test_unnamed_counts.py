@@ -15,7 +15,9 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.record.rules_input import load_facts
 from bot.services.record.unnamed_counts import store_count
 from bot.services.votes.counts import RecordCount, find_count_form
+from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.show_of_hands import ConsensusReply, HandsQuery, find_show_of_hands
+from bot.views.meetings.count_form import render_count_form
 from bot.views.papers.minute_results import list_results
 from bot.views.votes.decided import render_sections
 from storage.facts.around_meetings import Denies
@@ -212,6 +214,22 @@ async def test_an_absence_disputes_the_result_only_if_that_hand_could_change_it(
     assert accepted(await count(world, decision, *figures)).result == "carried"
     denied = accepted(await world.do(deny, Deny, PEOPLE["dental"], decision=decision, said=Denies.ABSENT))
     assert denied.disputed is is_disputed
+
+
+async def test_a_free_proxy_is_in_the_count_and_an_instructed_one_is_added(world, tmp_path):
+    meeting = await start_write_up(world, LIVE, MEMBERS[:-2])
+    decision = await put_motion(world, meeting)
+    for giver, holder, instruction in ((MEMBERS[-1], "lead", None), (MEMBERS[-2], "gp", Choice.AGAINST)):
+        facts = {"decision": decision, "holder_person": PEOPLE[holder], "instruction": instruction}
+        proxy = accepted(await world.do(give_proxy, GiveProxy, PEOPLE[giver], **facts)).proxy
+        accepted(await world.do(answer_proxy, AnswerProxy, PEOPLE[holder], proxy=proxy, accept=True))
+    shown = "\n".join(read(render_count_form(await find_form(world, decision), {}, ENGLISH)))
+    assert "10 present can vote, and 1 by free proxy.\nLeave out 1 instructed proxy" in shown
+    assert get_errors(await count(world, decision, 9, 3)) == {"for": "count-too-large"}
+    assert accepted(await count(world, decision, 9, 2)).result == "carried"
+    assert (await get_minute(world, meeting)).startswith("RESOLVED (9 for, 3 against)")
+    assert [seat.seat for seat in (await world.brief(decision)).seats if seat.voted] == [MEMBERS[-2]]
+    assert await audit(world, tmp_path) == ""
 
 
 async def test_no_one_in_a_count_can_sign_for_it(world):
