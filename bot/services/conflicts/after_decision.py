@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.entitled import set_aside_lost_votes
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.services.common.messages import notify
@@ -44,14 +45,15 @@ def _find_result_resting_on(tx: Transaction, facts: DecisionFacts, member: str) 
     if not seats or result not in (Result.CARRIED, Result.LOST):
         return None
     trials = [{ballot.seat} for ballot in facts.ballots] if terms.ballots.shown == "never" else [seats]
-    barred = (replace(record, recused=record.recused | trial) for trial in trials)
+    barred = (set_aside_lost_votes(record, replace(record, recused=record.recused | trial)) for trial in trials)
     return result if any(decide(terms, other, at=closed_at).result is not result for other in barred) else None
 
 
 def _list_seats_used(facts: DecisionFacts, member: str) -> set[str]:
-    """Return the seats in which someone voted, held a proxy or was part of a consensus."""
+    """Return the seats in which someone voted, held a proxy, or was part of a consensus or a count without names."""
     seats = {ballot.seat for ballot in facts.ballots if ballot.cast_by == member}
     seats |= {proxy.grantor for proxy in facts.proxies_in_force if member in (proxy.lodged_by, proxy.holder_person)}
+    seats |= {seat for seat, person in facts.count_voters.items() if person == member}
     if facts.room is not None and facts.room.agreed:
         seats |= {seat for seat, person in facts.room.there.items() if person == member}
     return seats

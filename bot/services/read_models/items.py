@@ -360,7 +360,8 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
 
 
 def _list_undeclared_voters(facts: DecisionFacts) -> frozenset[str]:
-    return frozenset(ballot.cast_by for ballot in facts.ballots) - {entry.declared_by for entry in facts.conflicts}
+    voters = frozenset(ballot.cast_by for ballot in facts.ballots).union(facts.count_voters.values())
+    return voters - {entry.declared_by for entry in facts.conflicts}
 
 
 def _is_unsigned(tx: Transaction, facts: DecisionFacts) -> bool:

@@ -232,6 +232,14 @@ async def test_a_free_proxy_is_in_the_count_and_an_instructed_one_is_added(world
     assert await audit(world, tmp_path) == ""
 
 
+@pytest.mark.parametrize(("figures", "warned"), [((9, 3), [LEAD]), ((10, 2), [])])
+async def test_the_chair_is_warned_of_a_late_interest_if_that_hand_could_have_been_decisive(world, figures, warned):
+    meeting = await start_write_up(world, LIVE)
+    accepted(await count(world, await put_motion(world, meeting, **SPENDING), *figures))
+    await declare(world, meeting, PEOPLE["dental"])
+    assert await list_told(world, "interest-after-decision") == warned
+
+
 async def test_no_one_in_a_count_can_sign_for_it(world):
     decision = await put_motion(world, await start_write_up(world, LIVE, MEMBERS[1:]), **SPENDING)
     accepted(await count(world, decision, 9))
