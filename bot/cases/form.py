@@ -223,7 +223,7 @@ class DecisionCase(Case):
     ruling, and `unruled` those with a declared interest and no ruling. `without_reason` lists the seats that gave no
     reason for a vote against or a block. `had_quorum` means that the meeting was quorate earlier. `stands_in` means
     that the chair named the presiding member to stand in. `entry` says that a second person has not confirmed the
-    record, or has refused to.
+    record or has refused to, or that the meeting was held without due notice.
     """
 
     decision: DecisionFacts

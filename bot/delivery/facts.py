@@ -14,6 +14,8 @@ from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.read_models.ruling_request import REQUEST_KINDS, ItemRequest, RequestQuery, read_ruling_request
 from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
+from bot.services.read_models.write_up_request import read_write_up_request
+from bot.services.record.entries import WRITE_UP_REQUEST
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
 from bot.views.messages import AT_MEETINGS, KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
 from storage.facts import Act
@@ -58,7 +60,9 @@ async def load_message_data(
     elif parcel.kind in AT_MEETINGS:
         meeting = str(parcel.data["meeting"])
         meeting_query = MeetingQuery(act=act, meeting=meeting, reader=person or None, owed=owed)
-        about = await store.read(meeting_brief, meeting_query)
+        about = await store.read(
+            read_write_up_request if parcel.kind == WRITE_UP_REQUEST else meeting_brief, meeting_query
+        )
     elif parcel.kind in KINDS_NEEDING_NAMES:
         about = await store.read(seated, SeatedQuery(act=act, body=parcel.body))
     if person:

@@ -15,6 +15,7 @@ PARTS = (
     "ties",
     "people",
     "absences",
+    "write_ups",
     "counting",
     "unnamed",
     "doubts",

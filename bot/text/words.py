@@ -230,6 +230,8 @@ def _choose_result_key(outcome: Outcome) -> str:
         return "result-not-confirmed"
     if outcome.count_problem is not None:
         return "result-count-unusable"
+    if outcome.lacks_notice:
+        return "result-without-notice"
     if any(finding.code == "class-not-here" for finding in outcome.findings):
         return "not-to-be-taken-so"
     if any(finding.code == "urgent-authority" and finding.met is False for finding in outcome.findings):

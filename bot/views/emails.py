@@ -51,7 +51,7 @@ IN_FULL = frozenset({
     "alternate-offer", "alternate-answered", "alternate-ended",
     "proxy-offer", "proxy-answered", "proxy-void", "proxy-ballot", "proxy-reminder", "cover-requested",
     "proxy-holder-away", "deputy-away", "proxy-at-risk", "proxy-period-at-risk",
-    "quorum-warning", "venue-changed", "no-longer-invited", "papers-changed", "invitation-recorded",
+    "write-up-request", "quorum-warning", "venue-changed", "no-longer-invited", "papers-changed", "invitation-recorded",
     "deputy-voted", "absence-recorded", "absence-ended", "cover-ended-by-officer", "standing-question",
     "mandate-offer", "mandate-answered", "mandate-ended", "return-asked", "return-noted", "return-answered",
     "alternate-noted", "alternate-confirmed", "meeting-notice", "meeting-moved", "meeting-stood-down",

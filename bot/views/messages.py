@@ -35,7 +35,7 @@ from bot.views.meetings import (
 from bot.views.meetings.confidences import redact_for_notification
 from bot.views.meetings.papers import render_papers_changed
 from bot.views.minutes import actions as points
-from bot.views.minutes import copy_forms, corrections, drafted, letters, write_ups
+from bot.views.minutes import copy_forms, corrections, drafted, letters, write_up_requests, write_ups
 from bot.views.papers import files
 from bot.views.people import absent_holders, access, cover_requests, mandates, missed, officer_cover, yearly
 from bot.views.votes import (
@@ -122,6 +122,8 @@ AT_MEETINGS: Mapping[str, Render] = {
     "meeting-over": _require_meeting(drafted.over),
     "write-up-summary": _require_meeting(write_ups.render_summary_so_far),
     "write-up-receipt": _require_meeting(write_ups.render_receipt),
+    "write-up-request": _require_meeting(write_up_requests.render_request),
+    "write-up-refused": _require_meeting(write_up_requests.render_refused),
     "minutes-ready": _require_meeting(drafted.ready),
     "minutes-draft": _require_meeting(drafted.draft),
     "minutes-correction": _require_meeting(corrections.correction),
@@ -289,6 +291,7 @@ RENDER_EXPIRED = dict.fromkeys(
 ) | {
     "meeting-tomorrow": _require_meeting(tomorrow.render_expired),
     "write-up-summary": _require_meeting(drafted.over),
+    "write-up-request": _require_meeting(write_up_requests.render_answered),
     "ratification-notice": _require_decision(ratification.render_expired_notice),
     "quorum-warning": _require_decision(quorum_warnings.render_expired),
 }

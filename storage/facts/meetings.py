@@ -22,6 +22,13 @@ class MinutesState(StrEnum):
     APPROVED = "approved"
 
 
+class OutsideNotice(StrEnum):
+    """The notice of a meeting that was not called in Quorate, as judged by the terms of its day."""
+
+    SUFFICIENT = "sufficient"
+    SHORT = "short"
+
+
 class ItemState(StrEnum):
     """The state of an agenda item. A `proposed` item came late, and awaits those whom the terms name to accept it."""
 
@@ -124,6 +131,27 @@ class Sitting:
     """The local time (HH:MM) given for the minutes. Empty if it was left blank, or None if no one has been asked."""
     end_time: str | None = None
     """Like `start_time`. If it is the earlier of the two, the meeting passed midnight."""
+    outside_notice: OutsideNotice | None = None
+    """Set if the meeting was entered afterwards. `called_by` then entered it, and notice was given at `called_at`."""
+    approved_outside_at: datetime | None = None
+    """When a meeting approved minutes that were kept outside Quorate. Quorate's own draft is then never approved."""
+    approving_meeting_at: datetime | None = None
+    """When the meeting that approved the minutes was held, if that was entered afterwards."""
+
+    @property
+    def lacks_notice(self) -> bool:
+        """Whether it was held without due notice, so that it could decide nothing."""
+        return self.outside_notice is OutsideNotice.SHORT
+
+    @property
+    def approval_dated_at(self) -> datetime | None:
+        """When the minutes were approved, as documents give it. `minutes_approved_at` is when they were fixed."""
+        return self.minutes_approved_at and (self.approving_meeting_at or self.minutes_approved_at)
+
+    @property
+    def has_approved_minutes(self) -> bool:
+        """Whether its minutes need no more approval, whether they are Quorate's or were kept outside it."""
+        return self.minutes is MinutesState.APPROVED or self.approved_outside_at is not None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

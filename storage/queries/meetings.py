@@ -12,6 +12,7 @@ from bot.rules.terms.titles import Title
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import ActionPoint, AgendaItem, Agreement, Correction, Invitation, Meeting, Presence, Sitting, Tabled
+from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.meetings import PresenceState, SittingState
 from storage.queries.outcomes import MEETINGS, OutcomeQueries
 from storage.queries.row_mapper import RowMapper
@@ -22,6 +23,7 @@ AGREEMENTS, PRESENCES = RowMapper(Agreement, t.Agreements), RowMapper(Presence, 
 INVITATIONS = RowMapper(Invitation, t.Invitations)
 TABLED = RowMapper(Tabled, t.TabledDecisions, by="decision")
 ACTIONS, CORRECTIONS = RowMapper(ActionPoint, t.ActionPoints), RowMapper(Correction, t.Corrections)
+ENTRIES = RowMapper(MeetingEntry, t.MeetingEntries)
 
 
 def of_meeting(shelf: RowMapper[Any], *order: str) -> Prepared:
@@ -39,7 +41,7 @@ _SELECT_ATTENDANCE = Prepared(
     .where(_p.team == bindparam("team"), _p.meeting == bindparam("meeting"))
     .order_by(_p.number)
 )
-_SELECT_INVITATIONS = of_meeting(INVITATIONS, "number")
+_SELECT_INVITATIONS, _SELECT_ENTRIES = of_meeting(INVITATIONS, "number"), of_meeting(ENTRIES, "number")
 _SELECT_TABLED, _SELECT_CORRECTIONS = of_meeting(TABLED, "decision"), of_meeting(CORRECTIONS, "number")
 _a = ACTIONS.table.c
 _SELECT_ACTIONS = Prepared(ACTIONS.select().where(_a.body == bindparam("body")).order_by(_a.due, _a.entered_at, _a.id))
@@ -263,6 +265,20 @@ class MeetingQueries(OutcomeQueries):
 
     def tabled_at(self, meeting: str) -> tuple[Tabled, ...]:
         return self._all(TABLED, _SELECT_TABLED, meeting=meeting)
+
+    def add_meeting_entry(self, entry: MeetingEntry) -> None:
+        self._add(ENTRIES, entry)
+
+    def meeting_entry(self, entry: str) -> MeetingEntry | None:
+        return self._find(ENTRIES, entry)
+
+    def meeting_entries(self, meeting: str) -> tuple[MeetingEntry, ...]:
+        """Return what a write-up recorded for a second person to confirm, other than motions, oldest first."""
+        return self._all(ENTRIES, _SELECT_ENTRIES, meeting=meeting)
+
+    def answer_meeting_entry(self, entry: str, person: str, *, is_correct: bool) -> None:
+        answer = {"is_correct": is_correct, "answered_by": person, "answered_at": self.now()}
+        ENTRIES.update(self._link, self.team, entry, answer)
 
     def add_action(self, action: ActionPoint) -> None:
         self._add(ACTIONS, action)

@@ -54,6 +54,7 @@ from storage.tables.ledger import (
 )
 from storage.tables.matter_questions import MatterQuestions
 from storage.tables.matters import Marks, SubGroups
+from storage.tables.meeting_entries import MeetingEntries
 from storage.tables.meetings import (
     ActionPoints,
     AgendaItems,
@@ -130,6 +131,7 @@ __all__ = [
     "Marks",
     "MatterQuestions",
     "MatterRulings",
+    "MeetingEntries",
     "Meetings",
     "MinutesCopies",
     "MoneyWords",

@@ -9,7 +9,15 @@ from sqlalchemy import Column, ForeignKeyConstraint, Index, String, Text, Unique
 from sqlmodel import Field
 
 from storage.columns import Document, Instant, Words
-from storage.facts.meetings import Consent, ItemKind, ItemState, MinutesState, PresenceState, SittingState
+from storage.facts.meetings import (
+    Consent,
+    ItemKind,
+    ItemState,
+    MinutesState,
+    OutsideNotice,
+    PresenceState,
+    SittingState,
+)
 from storage.tables.base import Row, column, holds, number, owned
 
 
@@ -44,6 +52,9 @@ class Sittings(Row, table=True):
     consent: str | None = None
     start_time: str | None = None
     end_time: str | None = None
+    outside_notice: OutsideNotice | None = column(Words(OutsideNotice), nullable=True)
+    approving_meeting_at: datetime | None = column(Instant(), nullable=True)
+    approved_outside_at: datetime | None = column(Instant(), nullable=True)
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),

@@ -15,6 +15,7 @@ from bot.evidence.verifier.log import sha256
 from bot.evidence.verifier.people import Count
 from bot.evidence.verifier.terms import Terms
 from bot.evidence.verifier.unnamed import FIGURES
+from bot.evidence.verifier.write_ups import WriteUps
 
 CAST = ("slack:ballot:cast", "slack:ballot:recorded")
 CASTING_ENDS = {
@@ -43,7 +44,7 @@ class Decisions:
         self.open: dict[str, Any] = {}
         self.closed: dict[str, Any] = {}
         self.authors: dict[str, set[str]] = {}
-        self.absences = Absences()
+        self.absences, self.write_ups = Absences(), WriteUps()
         self.problems: list[str] = []
         self.uncounted: Counter[str] = Counter()
         self.counted = self.ratified = self.from_outside = self.void = self.lapsed = 0
@@ -55,6 +56,7 @@ class Decisions:
         self.absences.add(kind, data)
         self.follow_entry(kind, ident, said)
         self.follow_count(kind, ident, data)
+        self.problems += self.write_ups.add(kind, said)
         if kind == "slack:decision:opened":
             self.open[ident] = {"opened": data, "ballots": {}}
             self.electorate(ident, data)
@@ -125,7 +127,9 @@ class Decisions:
             self.problems.append(f"{ref}: a vote was counted that its member had changed.")
         if [(record.get("unnamed") or {}).get(field, 0) for field in FIGURES.values()] != known.get("unnamed", [0] * 3):
             self.problems.append(f"{ref}: the count without names is not the one in the log.")
-        if bool(record.get("entry")) != (ident in self.authors):
+        if not self.write_ups.agrees(ident, record, data["result"]):
+            self.problems.append(f"{ref}: the record and the log disagree on how its meeting was called.")
+        if (record.get("entry") not in (None, "without-notice")) != (ident in self.authors):
             self.problems.append(f"{ref}: the record and the log disagree on whether it had to be confirmed.")
         if record.get("vote_called", False) != known.get("called", False):
             self.problems.append(f"{ref}: the record and the log disagree on whether a vote was called.")

@@ -30,6 +30,8 @@ def decided(terms: Terms, record: Any) -> Ended:
     ended = whoever_voted(terms, record) if record.get("unnamed") else whatever(terms, record, QUESTIONS)
     if ended is None or record.get("entry") == "refused":
         return Ended("undetermined")
+    if record.get("entry") == "without-notice":
+        return ended._replace(result="undetermined", waiting=frozenset())
     if record.get("entry") and not ended.waiting & {"ruling", "member", "casting-vote"}:
         return ended._replace(result="undetermined", waiting=frozenset({"confirmation"}))
     return ended

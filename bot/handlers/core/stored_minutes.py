@@ -9,6 +9,7 @@ import structlog
 
 from bot.services.minutes.corrections import amend_notes, answer_correction
 from bot.services.minutes.minutes import approve_minutes, send_minutes
+from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.read_models.storing_minutes import (
     StoreEarlierMinutes,
     UnstoredQuery,
@@ -33,6 +34,7 @@ _store_copies = partial(store_minutes, renderer=_RENDERER)
 send_and_store = partial(send_minutes, store_copies=_store_copies)
 amend_and_store = partial(amend_notes, store_copies=_store_copies)
 answer_and_store = partial(answer_correction, store_copies=_store_copies)
+confirm_and_store = partial(answer_write_up, store_copies=_store_copies)
 approve_and_store = partial(approve_minutes, store_copies=_store_copies)
 
 

@@ -6,6 +6,7 @@ from bot.handlers.core.answers import make_modal_handler, read_refusal_context, 
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_decision_command, make_message_handler
+from bot.handlers.core.stored_minutes import confirm_and_store
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Choice
 from bot.services.decisions.casting_vote import (
@@ -18,7 +19,7 @@ from bot.services.decisions.casting_vote import (
     give_casting_vote,
     not_asked,
 )
-from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
+from bot.services.decisions.entry_answers import AnswerEntries
 from bot.views.votes import statement_forms
 from bot.views.votes.refused import knowing
 from storage.facts import StepKind
@@ -47,7 +48,7 @@ async def confirm(desk: HandlerContext, tap: Interaction) -> Answer:
 async def answer_entry(desk: HandlerContext, tap: Interaction) -> Answer:
     """Confirm the results that a request showed, or refuse or withdraw one."""
     command = AnswerEntries(act=tap.act, decisions=tuple(tap.value.split()), is_correct=tap.name == "entry.confirm")
-    await desk.run(answer_entries, command)
+    await desk.run(confirm_and_store, command)
     return None
 
 

@@ -7,18 +7,20 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
     append_meeting_name,
     make_meeting_handler,
+    read_meeting_brief,
     refresh_run_modal,
     resolve_meeting,
     respond_to_meeting_form,
 )
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.typed_words import with_words
+from bot.handlers.meetings.edit_agenda import render_editor
 from bot.rules.facts.findings import Refusal
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.calling import CallingQuery, CallMeeting, call_meeting, calling
+from bot.services.meetings.calling import CallingQuery, CallMeeting, MeetingCalled, call_meeting, calling
 from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
-from bot.services.meetings.dates import DatesQuery, where_to_call
+from bot.services.meetings.dates import DatesQuery, find_where_to_enter, where_to_call
 from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.meetings.standing_down import StandDown, stand_down
@@ -42,6 +44,7 @@ async def meetings(desk: HandlerContext, tap: Interaction) -> Answer:
         return await with_words("meeting", ask_call)(desk, tap)
     briefs = await desk.read(meetings_listed, MeetingsQuery(act=tap.act, channel=tap.channel))
     calls = await desk.read(where_to_call, DatesQuery(act=tap.act, channel=tap.channel))
+    calls = calls or await desk.read(find_where_to_enter, DatesQuery(act=tap.act, channel=tap.channel))
     asks = None if calls else await desk.read(where_to_ask, AskingQuery(act=tap.act, channel=tap.channel))
     message = meeting_pages.meetings(briefs, await desk.words(tap), calls, asks=asks.body.id if asks else "")
     return build_ephemeral(message.text, message.blocks)
@@ -71,6 +74,8 @@ async def redraw_call(desk: HandlerContext, tap: Interaction) -> Answer:
         date=typed.get("date", ""),
         time=typed.get("time", ""),
         settled="body" not in typed,
+        notice_date=typed.get("notice_date", ""),
+        notice_time=typed.get("notice_time", ""),
     )
     brief = await desk.read(calling, query)
     if brief is not None:
@@ -93,8 +98,14 @@ async def call(desk: HandlerContext, tap: Interaction) -> Answer:
         matters=tap.entered("matters"),
         lasts=tap.entered("lasts"),
         consent=_get_consent(tap),
+        notice_date=tap.entered("notice_date"),
+        notice_time=tap.entered("notice_time"),
     )
-    return await respond_to_meeting_form(desk, tap, await desk.run(call_meeting, command), "meeting-called-done")
+    result = await desk.run(call_meeting, command)
+    if isinstance(result, MeetingCalled) and result.is_past:
+        view = await render_editor(desk, tap, await read_meeting_brief(desk, tap, result.meeting))
+        return {"response_action": "update", "view": view}
+    return await respond_to_meeting_form(desk, tap, result, "meeting-called-done")
 
 
 def _get_consent(tap: Interaction) -> tuple[str, ...]:

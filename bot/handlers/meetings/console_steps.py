@@ -194,6 +194,8 @@ async def _render_next(desk: HandlerContext, tap: Interaction, result: object) -
     words = await desk.words(tap)
     if isinstance(result, MeetingClosed) and (closed := await desk.read(meeting_brief, _build_query(tap))) is not None:
         return drafted.minutes(closed, words, words.say("meeting-closed-done"))
+    if isinstance(result, Ratified | MinutesApproved) and result.is_unconfirmed:
+        return await render_current(desk, tap, done=words.say("write-up-unconfirmed-done"))
     if isinstance(result, Ratified):
         key = "ratification-waits-done" if result.waits else "ratification-recorded-done"
         return await render_current(desk, tap, done=words.say(key, ratified="yes" if result.ratified else "no"))
@@ -325,6 +327,7 @@ def _plan_minutes(console: Console, tap: Interaction, _words: Words) -> Plan:
     earlier = get_item(console).item.decision
     return {
         "approved": Call(approve_and_store, ApproveMinutes(act=tap.act, meeting=earlier)),
+        "outside": Call(approve_and_store, ApproveMinutes(act=tap.act, meeting=earlier, is_outside=True)),
         "send": Call(send_and_store, SendMinutes(act=tap.act, meeting=earlier)),
         "deferred": _finish(console, tap, is_deferred=True),
     }.get(tap.entered("minutes"))

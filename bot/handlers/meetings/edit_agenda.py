@@ -24,6 +24,7 @@ from bot.services.meetings.agenda_sending import SendAgenda, is_with_others, sen
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.views.components import pages
+from bot.views.console.screen import CALLBACK
 from bot.views.meetings import edit_agenda as views
 from bot.views.meetings import pages as meeting_pages
 from bot.views.votes.refused import knowing
@@ -41,7 +42,7 @@ if TYPE_CHECKING:
 _STEPS = {"agenda.move-up": -1, "agenda.move-down": 1}
 
 
-async def _render(desk: HandlerContext, tap: Interaction, brief: MeetingBrief | None, outcome: str = "") -> Block:
+async def render_editor(desk: HandlerContext, tap: Interaction, brief: MeetingBrief | None, outcome: str = "") -> Block:
     """Render Edit agenda, or the Agenda page if the reader can't edit it or the meeting has begun."""
     words = await desk.words(tap)
     if brief is None:
@@ -53,13 +54,18 @@ async def _render(desk: HandlerContext, tap: Interaction, brief: MeetingBrief | 
 
 
 async def open_editor(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Open the screen. It replaces the Agenda page, so that there is room for a form on top."""
+    """Open the screen. It replaces the Agenda page or Run meeting, so that there is room for a form on top."""
     brief = await read_meeting_brief(desk, tap)
-    if brief is not None and brief.reader is not None and brief.reader.edits_agenda and not brief.items:
+    if (
+        brief is not None
+        and brief.reader is not None
+        and brief.reader.edits_agenda
+        and (brief.is_agenda_past or not brief.items)
+    ):
         await desk.run(editing.prepare_agenda, editing.PrepareAgenda(act=tap.act, meeting=tap.value))
         brief = await read_meeting_brief(desk, tap)
-    show = desk.update_modal if tap.view.get("callback_id") == "page.agenda" else desk.open_modal
-    await show(tap, await _render(desk, tap, brief))
+    show = desk.update_modal if tap.view.get("callback_id") in ("page.agenda", CALLBACK) else desk.open_modal
+    await show(tap, await render_editor(desk, tap, brief))
     return None
 
 
@@ -72,7 +78,7 @@ async def _refresh(desk: HandlerContext, tap: Interaction, result: object, key: 
     outcome = words.say(key) if key else ""
     if isinstance(result, Refusal):
         outcome = knowing(words, brief).reason(result.finding, brief.terms)
-    view = await _render(desk, tap, brief, outcome)
+    view = await render_editor(desk, tap, brief, outcome)
     await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, view))
 
 
@@ -108,7 +114,7 @@ async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: 
     parent = tap.view.get("previous_view_id")
     if parent and not isinstance(result, Refusal | FieldErrors):
         words = await desk.words(tap)
-        view = await _render(desk, tap, await read_meeting_brief(desk, tap, meeting), words.say(key))
+        view = await render_editor(desk, tap, await read_meeting_brief(desk, tap, meeting), words.say(key))
         with suppress(SlackApiError, TimeoutError):
             await desk.call_with_deadline(desk.client.views_update(view_id=str(parent), view=view))
             return None
@@ -116,7 +122,9 @@ async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: 
 
 
 async def add_items(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = editing.AddItems(act=tap.act, meeting=tap.value, titles=tap.entered("titles"))
+    command = editing.AddItems(
+        act=tap.act, meeting=tap.value, titles=tap.entered("titles"), minutes_date=tap.entered("minutes_date")
+    )
     result = await desk.run(editing.add_items, command)
     key = "agenda-items-late" if getattr(result, "needs_agreement", False) else "agenda-items-added"
     return await _respond(desk, tap, result, key, tap.value)

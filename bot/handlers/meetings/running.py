@@ -267,7 +267,8 @@ async def send(desk: HandlerContext, tap: Interaction) -> Answer:
 async def approve(desk: HandlerContext, tap: Interaction) -> Answer:
     """Approve a meeting's minutes, and store the approved version."""
     result = await desk.run(approve_and_store, ApproveMinutes(act=tap.act_on_page, meeting=tap.value))
-    await refresh_current_modal(desk, tap, result, "minutes-approved-done")
+    done = "write-up-unconfirmed-done" if getattr(result, "is_unconfirmed", False) else "minutes-approved-done"
+    await refresh_current_modal(desk, tap, result, done)
     return None
 
 

@@ -7,8 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.duties.single_task import RemindOwners, TaskQuery, find_request, find_task, remind_owners
+from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.read_models.ruling_request import RequestQuery, read_ruling_request
+from bot.services.read_models.write_up_request import read_write_up_request
 from bot.views.components import home_pages
 from bot.views.components.blocks import note
 from bot.views.components.form import modal
@@ -59,6 +61,9 @@ async def _render_task(desk: HandlerContext, tap: Interaction, *, has_acted: boo
         asked = RequestQuery(act=tap.act, conflict=key.rpartition(":")[2], owed=current is not None)
         if (subject := await desk.read(read_ruling_request, asked)) is not None:
             request = render(_RULING_TASKS[name], subject, {"conflict": asked.conflict}, (words,))
+    elif name == "write-up-confirmation" and (current is not None or has_acted):
+        meeting = MeetingQuery(act=tap.act, meeting=decision, reader=tap.act.person)
+        request = render("write-up-request", await desk.read(read_write_up_request, meeting), {}, (words,), again=True)
     elif name in _REQUESTS and (current is not None or has_acted):
         kind, field = _REQUESTS[name]
         query = BriefQuery(act=tap.act, decision=decision, reader=tap.act.person, owed=current is not None)

@@ -73,6 +73,9 @@ def _withhold_result(outcome: Outcome, entry: Entry) -> Outcome:
     """Return the outcome of a record that is not confirmed. Other questions come first, as it is confirmed once."""
     if entry is Entry.REFUSED:
         return Outcome(result=Result.UNDETERMINED, findings=(Finding(code="entry-refused", met=False),))
+    if entry is Entry.WITHOUT_NOTICE and not outcome.is_void:
+        fault = Finding(code="without-notice", met=False)
+        return replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=(fault,))
     if outcome.is_void or not outcome.waiting_for.isdisjoint(OPEN_QUESTIONS):
         return outcome
     findings = (Finding(code="entry-unconfirmed"), *outcome.findings)

@@ -101,6 +101,11 @@ class Outcome:
         return any(finding.code == "entry-refused" for finding in self.findings)
 
     @property
+    def lacks_notice(self) -> bool:
+        """Whether nothing was decided, because the meeting was held without due notice."""
+        return any(finding.code == "without-notice" for finding in self.findings)
+
+    @property
     def count_problem(self) -> Finding | None:
         """Why nothing was decided, if a count without names does not fit or its result depends on who voted."""
         return next((finding for finding in self.findings if finding.code in ("count-too-large", "names-needed")), None)
@@ -108,7 +113,7 @@ class Outcome:
     @property
     def is_void(self) -> bool:
         """Whether the record decides nothing and waits for no one, so that the motion has to be put again."""
-        return self.is_refused_entry or self.count_problem is not None
+        return self.is_refused_entry or self.lacks_notice or self.count_problem is not None
 
     @property
     def cites(self) -> tuple[str, ...]:
@@ -125,6 +130,7 @@ CODES: Mapping[str, str] = {
     "unnamed-count": "The votes were counted without names. facts: for, against, abstain",
     "count-too-large": "A count without names has more votes than could be cast. met; facts: votes, entitled",
     "names-needed": "The result of a count without names could depend on who voted. met; facts: why",
+    "without-notice": "The meeting was held without due notice, so nothing was decided. met; facts: none",
     "blank-open": "A number that the terms leave blank has not been filled. facts: blank",
     "channel-not-allowed": "The terms give no power to decide in this channel. facts: channel",
     "decided-remotely": "The decision was taken outside a meeting. facts: channel",

@@ -39,11 +39,14 @@ class CastingEnd(StrEnum):
 
 
 class Entry(StrEnum):
-    """The state of a result that one person recorded, and that a second person has to confirm."""
+    """Why the votes that were recorded at a meeting do not give a result."""
 
     UNCONFIRMED = "unconfirmed"
+    """One person recorded them, and a second has to confirm that."""
     REFUSED = "refused"
     """The second person said that it is wrong, or its author withdrew it."""
+    WITHOUT_NOTICE = "without-notice"
+    """The meeting was held without the notice that the terms require, so it could decide nothing."""
 
 
 class Channel(StrEnum):

@@ -249,6 +249,7 @@ def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> N
     for item in tx.items(meeting.meeting.id):
         if item.proposed_title and item.state is ItemState.ACCEPTED:
             set_title(tx, item, item.proposed_title)
+    change(tx, meeting, agenda_agreed_at=now)  # Results that are still to be confirmed now join the agenda.
     update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
     for item in tx.items(meeting.meeting.id):
         if item.notified_at is None and item.state is ItemState.ACCEPTED and item.id not in raised:

@@ -21,6 +21,7 @@ from bot.services.agenda.schedule import Schedule
 from bot.services.agenda.unfinished import plan_matter
 from bot.services.people.at_meeting import change, load_meeting, redraw_agenda, refresh_panel, unsettled
 from bot.services.people.meeting_hours import TOGETHER
+from bot.services.people.seats import judged_as_of
 from bot.services.record.outcomes import A_WORD
 from storage.facts import Act, DecisionState, ItemKind, ItemState, MinutesState, SittingState, StandingItem
 
@@ -47,10 +48,15 @@ class CheckAgendas:
 def prepared(tx: Transaction, house: MeetingFacts, now: datetime) -> MeetingFacts:
     """Complete a meeting's agenda and return the meeting. One that is limited to its notice gets only declarations."""
     house = _enter_standing_items(tx, house, now)
-    if not names_matters(house):
+    if takes_other_business(house):
         update_agendas(tx, house.body.id, revived=house.meeting.id)
         take_from_below(tx, house, now)
     return house
+
+
+def takes_other_business(meeting: MeetingFacts) -> bool:
+    """Return whether a meeting can take minutes, ratifications and business that its notice did not name."""
+    return not (names_matters(meeting) or meeting.sitting.lacks_notice)
 
 
 def check_agendas(tx: Transaction, command: CheckAgendas) -> bool:
@@ -177,6 +183,16 @@ def _remove_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> No
     _refresh_screens(tx, meeting)
 
 
+def drop_minutes_items(tx: Transaction, body: Body, earlier: str) -> None:
+    """Take a meeting's minutes off every agenda that has yet to reach them, as they no longer await approval."""
+    for entry in Schedule(tx, body).by_id.values():
+        items = tx.items(entry.meeting.id) if entry.state in (SittingState.CALLED, SittingState.SITTING) else ()
+        for item in unsettled(items):
+            is_listed = (item.kind, item.decision) == (ItemKind.MINUTES, earlier)
+            if is_listed and (meeting := load_meeting(tx, item.meeting)) is not None:
+                _remove_item(tx, meeting, item)
+
+
 def _refresh_screens(tx: Transaction, meeting: MeetingFacts) -> None:
     redraw_agenda(tx, meeting)
     if meeting.sitting.state is SittingState.SITTING:
@@ -190,7 +206,7 @@ def _enter_standing_items(tx: Transaction, meeting: MeetingFacts, now: datetime)
     existing = {(item.kind, item.decision) for item in tx.items(meeting.meeting.id)}
     if (ItemKind.DECLARATIONS, "") not in existing:
         _start_agenda(tx, meeting, now)
-    for earlier in () if names_matters(meeting) else _list_unapproved(tx, meeting):
+    for earlier in _list_unapproved(tx, meeting) if takes_other_business(meeting) else ():
         if (ItemKind.MINUTES, earlier.id) not in existing:
             _enter_minutes(tx, meeting, earlier, now)
     return meeting
@@ -226,7 +242,7 @@ def _list_unapproved(tx: Transaction, meeting: MeetingFacts) -> list[Meeting]:
         *(
             tx.meeting(sitting.meeting)
             for sitting in tx.sittings(meeting.body.id)
-            if sitting.state is SittingState.CLOSED and sitting.minutes is not MinutesState.APPROVED
+            if sitting.state is SittingState.CLOSED and not sitting.has_approved_minutes
         ),
     )
     unapproved = [earlier for earlier in waiting if earlier is not None and earlier.held_at < meeting.meeting.held_at]
@@ -279,7 +295,7 @@ def _find_last_notings(
         items = [item for item in tx.items(meeting.id) if item.kind is ItemKind.NOTING and not is_withdrawn(item)]
         if sitting is not None and sitting.state is SittingState.CLOSED:
             left = frozenset(item.decision for item in items if item.state is not ItemState.DONE)
-            return sitting.closed_at, left, frozenset(waiting)
+            return judged_as_of(meeting, sitting.closed_at or now), left, frozenset(waiting)
         is_sitting = sitting is not None and sitting.state is SittingState.SITTING
         if is_sitting or now <= meeting.held_at + TOGETHER:
             waiting |= {item.decision for item in items}

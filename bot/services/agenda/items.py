@@ -16,6 +16,7 @@ from bot.services.common.roles import Phase
 from bot.services.common.visibility import WITHHELD
 from bot.services.people.at_meeting import days_off, out_of_phase
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_hours import is_agenda_past
 from bot.services.people.ruling_requests import forward_requests, redraw_item_requests
 from storage.facts import AgendaItem, ItemKind, ItemState
 
@@ -39,7 +40,10 @@ def is_late(house: MeetingFacts, now: datetime) -> bool:
     """Return whether an item added now would be late.
 
     It is late after the deadline in the terms, once the agenda is agreed, or if the meeting is limited to its notice.
+    Nothing is late on an agenda that is entered after its meeting.
     """
+    if is_agenda_past(house.meeting, house.sitting, now):
+        return False
     if house.sitting.agenda_agreed_at is not None or names_matters(house):
         return True
     due = find_item_deadline(house)

@@ -33,10 +33,10 @@ def next_agenda(tx: Transaction, house: MeetingFacts) -> MeetingFacts | None:
 
 
 def next_after(tx: Transaction, body: str, at: datetime) -> MeetingFacts | None:
-    """Return the body's first meeting after `at` that is not limited to its notice, or None."""
+    """Return the body's first meeting after `at` that is neither closed nor limited to its notice, or None."""
     for meeting in tx.meetings(body, after=at):
         later = load_meeting(tx, meeting.id)
-        if later is not None and not names_matters(later):
+        if later is not None and later.sitting.closed_at is None and not names_matters(later):
             return later
     return None
 

@@ -24,7 +24,7 @@ class ScheduledMeeting:
     meeting: Meeting
     sitting: Sitting | None
     is_limited: bool
-    """It takes only the business that its notice named."""
+    """It takes only the business that its notice named, or had too little notice to take any."""
     ended_at: datetime | None
     """When it was closed or cancelled, or its time passed without anyone starting it. None if it is not over."""
 
@@ -48,7 +48,8 @@ class Schedule:
             meeting.id: ScheduledMeeting(
                 meeting=meeting,
                 sitting=(sitting := sittings.get(meeting.id)),
-                is_limited=sitting is not None and is_limited_to_notice(terms, meeting, sitting),
+                is_limited=sitting is not None
+                and (sitting.lacks_notice or is_limited_to_notice(terms, meeting, sitting)),
                 ended_at=_find_end(tx, meeting, sitting, is_revived=meeting.id == revived),
             )
             for meeting in meetings
@@ -85,7 +86,8 @@ class Schedule:
 
 def _find_end(tx: Transaction, meeting: Meeting, sitting: Sitting | None, *, is_revived: bool) -> datetime | None:
     if sitting is None or sitting.state is SittingState.CALLED:
-        missed_at = meeting.held_at + TOGETHER
+        edited_at = sitting.agenda_edited_at if sitting else None  # Business stays put while it is written up.
+        missed_at = max(meeting.held_at, edited_at or meeting.held_at) + TOGETHER
         return missed_at if tx.now() > missed_at and not is_revived else None
     if sitting.state is SittingState.STOOD_DOWN:
         agreed = (agreement.at for agreement in tx.agreements(meeting.id) if agreement.about is Consent.STAND_DOWN)

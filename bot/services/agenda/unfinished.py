@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
@@ -12,13 +13,14 @@ from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
 from bot.services.agenda.leftovers import CARRIED, last_tried
 from bot.services.agenda.paper_dates import date_links
 from bot.services.record.dispute_stage import ended_dispute, goes_to_dispute
+from bot.services.record.disputes import is_disputed
+from bot.services.record.entries import list_confirmers
 from bot.services.record.outcomes import A_WORD, SETTLED, UNDECIDED, ended, list_later_votes, list_motions, opened_again
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ItemState, SittingState, StepKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
-    from datetime import datetime
 
     from bot.services.agenda.schedule import Schedule, ScheduledMeeting
     from storage.facts import AgendaItem, Decision
@@ -64,6 +66,8 @@ def plan_matter(tx: Transaction, schedule: Schedule, matter: str) -> Move:
         )
     if target is None or any(item.meeting == target.meeting.id and item.left_off_by for item in items):
         return Move(remove=tuple(too_soon))
+    if all(_can_await_confirmer(tx, item, target) for item in sources):
+        return Move()
     # Papers and guests may have been added to a copy since the matter was last discussed.
     newest = max(
         (item for item in items if _is_copy_of(item, source)), key=lambda item: item.proposed_at, default=source
@@ -82,7 +86,7 @@ def is_unfinished(tx: Transaction, item: AgendaItem, *, is_over: bool) -> bool:
         return False
     if outcome is not None and outcome.result in (Result.REFERRED, Result.DEFERRED):
         return True
-    if any(_lacks_confirmation(tx, motion) for motion in motions):
+    if any(_lacks_confirmation(tx, motion) or is_disputed(tx, motion) for motion in motions):
         return is_over
     if lies_ahead(item) and not is_over:
         return False
@@ -96,6 +100,30 @@ def _lacks_confirmation(tx: Transaction, motion: Decision) -> bool:
     outcome = ended(tx, motion)
     is_lacking = outcome is not None and (Waiting.CONFIRMATION in outcome.waiting_for or outcome.is_void)
     return is_lacking and not list_later_votes(tx, motion)
+
+
+def _can_await_confirmer(tx: Transaction, item: AgendaItem, target: ScheduledMeeting) -> bool:
+    """Return whether an item is unfinished only until someone confirms its results, and they still have time to.
+
+    They have until the task is due, by when they have been reminded, or until the next agenda is sent or taken.
+    """
+    motions = [motion for motion in list_motions(tx, item) if motion.outcome is not None]
+    waiting = [motion for motion in motions if _lacks_confirmation(tx, motion)]
+    if not waiting or item.state in (ItemState.DEFERRED, ItemState.REFERRED) or target.state is SittingState.SITTING:
+        return False
+    if any(is_disputed(tx, motion) for motion in motions):
+        return False
+    sitting = target.sitting
+    sent = (
+        [sitting.agenda_agreed_at, *map(datetime.fromisoformat, (sitting.agenda_posts or "").split())]
+        if sitting
+        else []
+    )
+    since = min(motion.closed_at or motion.opened_at for motion in waiting)
+    is_due = tx.now() >= since + timedelta(days=tx.terms_on(waiting[0]).ladder.within)
+    if is_due or any(at is not None and at >= since for at in sent):
+        return False
+    return all(list_confirmers(tx, load_facts(tx, motion)) for motion in waiting)
 
 
 def _is_result_late(tx: Transaction, motion: Decision, item: AgendaItem) -> bool:

@@ -39,6 +39,7 @@ _PUBLIC_FIELDS = {
         team id decision grantor holder holder_person instruction lodged_by lodged_at state answered_at mandate
     """,
     "Marked": "team id body item calls person marked_by at closed_by closed_at",
+    "MeetingEntry": "team id meeting kind about recorded_by at vote is_correct answered_by answered_at",
     "Nomination": """
         team id body decision seat person nominated_by nominated_at state answered_at mandate authority standing
     """,
@@ -56,7 +57,7 @@ _PUBLIC_FIELDS = {
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
         meeting_at dated_at entry entered_by confirmers counted_by
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
-        referred_to proposed_by
+        referred_to proposed_by waiting_answer
     """,
     "DecisionLine": """
         decision terms outcome dispute withheld meeting agreed again signature ratification dated_at ratified_at
@@ -64,7 +65,7 @@ _PUBLIC_FIELDS = {
     "ItemBrief": """
         item put about minutes_of minutes_approved open_corrections minutes_sent ratification answered dispute
         disputed_at invited declared recused quorum asks out_of_reach in_dispute unnamed chair possible_chairs
-        needs_hand_over minutes_amended is_delegated unconfirmed
+        needs_hand_over minutes_amended is_delegated unconfirmed unconfirmed_entry minutes_outside
     """,
     "PutBrief": "decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few",
     "Answered": "answer meeting vote finding people",
@@ -82,7 +83,7 @@ _PUBLIC_FIELDS = {
         counted reminds corrects voted_at voted_for not_yet is_former_opener has_cover_ended has_left_seat deputy_vote
     """,
     "Replaced": "ref halted disputed in_force",
-    "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed",
+    "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed lacks_notice",
     "SeatBrief": """
         seat title person alternate answered recused via cast_by since doubled not_counted organisations
         awaits_alternate proxied

@@ -28,7 +28,7 @@ from bot.services.record.ratification_votes import too_few
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
 from bot.services.record.ties import find_casting_voter, is_waiting_tie
-from storage.facts import DecisionState, ItemKind, ItemState, MinutesState, SittingState
+from storage.facts import DecisionState, ItemKind, ItemState, SittingState
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
@@ -178,7 +178,7 @@ def _find_business(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> 
         return Stage.NOTING
     if item.kind is ItemKind.MINUTES:
         earlier = tx.sitting(item.decision)
-        return Stage.MINUTES if earlier and earlier.minutes is not MinutesState.APPROVED else Stage.NOTING
+        return Stage.MINUTES if earlier and not earlier.has_approved_minutes else Stage.NOTING
     if item.kind is ItemKind.RATIFICATION:
         decision = tx.decision(item.decision)
         return (

@@ -76,7 +76,6 @@ def answer_entries(tx: Transaction, command: AnswerEntries) -> EntriesAnswered |
         _follow_answer(tx, facts, is_correct=command.is_correct)
     request_confirmations(tx, meeting.meeting.id)
     refresh_panel(tx, meeting)
-    tx.redraw(key=f"meeting-over:{meeting.meeting.id}")
     return EntriesAnswered(refs=tuple(facts.decision.ref for facts in answerable))
 
 

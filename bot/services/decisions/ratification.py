@@ -18,7 +18,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under, signing_under
 from bot.services.record.awaited_rulings import answered, ask_to_rule
 from bot.services.record.disputes import disputed, is_stopped
-from bot.services.record.entries import redraw_confirmations
+from bot.services.record.entries import hold_entry, redraw_confirmations
 from bot.services.record.outcomes import is_unconfirmed
 from bot.services.record.ratification_meetings import (
     find_acting_chair,
@@ -26,13 +26,15 @@ from bot.services.record.ratification_meetings import (
     list_prompted,
     recorders,
 )
-from bot.services.record.ratification_votes import on_record
+from bot.services.record.ratification_votes import hangs, on_record
 from bot.services.record.rules_input import load_facts
-from storage.facts import ItemKind, ItemState
+from storage.facts import ItemKind, ItemState, Ratification
+from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
+    from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import Decision, Meeting, Ratification
+    from storage.facts import Decision, Meeting
     from storage.transaction import Transaction
 
 STARTING = "starting"
@@ -61,7 +63,7 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
         update_signatories(tx, facts, was_stopped=was_stopped if answer.ratified else is_stopped(tx, facts))
         ask_committed(tx, decision)
         if not answer.ratified:
-            _send_stop_notices(tx, decision, meeting)
+            _send_stop_notices(tx, decision, meeting, meeting.id)
     redraw_prompts(tx, decision)
     refresh_card(tx, decision)
     refresh_result(tx, decision)
@@ -70,17 +72,68 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
     update_agendas(tx, decision.body)
 
 
-def _send_stop_notices(tx: Transaction, decision: Decision, meeting: Meeting) -> None:
-    """Tell the channel, members, deputies, secretary and signatories, including one who signed and has since left."""
+def hold_answer(tx: Transaction, decision: Decision, meeting: MeetingFacts, answer: Ratification) -> None:
+    """Keep a meeting's answer until a second person confirms it. A refusal stops spending meanwhile."""
+    kind = EntryKind.RATIFIED if answer.ratified else EntryKind.NOT_RATIFIED
+    entry = hold_entry(tx, meeting, kind, decision.id, note=answer.note, vote=answer.vote)
+    if not answer.ratified:
+        _send_stop_notices(tx, decision, meeting.meeting, entry.id, is_unconfirmed=True)
+    tick(tx, entry.meeting, ItemKind.RATIFICATION, decision.id, answer.at)
+    _refresh_held_answer(tx, decision, entry)
+
+
+def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is_correct: bool) -> None:
+    """Store an answer that has been confirmed, or ask the question again if it was refused."""
+    decision = tx.lock_decision(entry.about, exclusive=True)
+    if decision is None:
+        return
+    if is_correct and entry.vote is not None:
+        ratified = entry.kind is EntryKind.RATIFIED
+        answer = Ratification(
+            team=entry.team,
+            decision=decision.id,
+            meeting=meeting.id,
+            ratified=ratified,
+            recorded_by=entry.recorded_by,
+            note=entry.note,
+            at=tx.now(),
+            vote=entry.vote,
+            waits=hangs(tx, load_facts(tx, decision), entry.vote, ratified=ratified),
+        )
+        record_answer(tx, decision, meeting, answer)
+    _refresh_held_answer(tx, decision, entry)
+
+
+def _refresh_held_answer(tx: Transaction, decision: Decision, entry: MeetingEntry) -> None:
+    if entry.kind is EntryKind.NOT_RATIFIED:
+        for person in ("", *_list_stopped(tx, decision)):
+            tx.redraw(key=":".join(filter(None, ("not-ratified", decision.id, entry.id, person))))
+    redraw_requests(tx, decision)
+    refresh_card(tx, decision)
+    refresh_result(tx, decision)
+    update_agendas(tx, decision.body)
+
+
+def _list_stopped(tx: Transaction, decision: Decision) -> list[str]:
+    """Return the members, deputies, secretaries and signatories, including one who signed and has since left."""
     terms, signature = tx.terms_on(decision), tx.signature(decision.id)
     people = {*list_members(tx, decision.body), *list_deputies(tx, decision), *tx.officers(decision.body, SECRETARIAT)}
     if any(terms.classes[name].needs_signature for name in (decision.judged_as, decision.decision_class)):
         people |= {*signing_under(tx, decision.body, terms), *([signature.person] if signature else [])}
+    return sorted(people)
+
+
+def _send_stop_notices(
+    tx: Transaction, decision: Decision, meeting: Meeting, occasion: str, *, is_unconfirmed: bool = False
+) -> None:
+    """Tell the channel and everyone who could act on a decision to stop. Each is told once for each `occasion`."""
+    terms = tx.terms_on(decision)
     chair = seated_under(tx, decision.body, terms).get(terms.chair or "")
-    data = {"held_at": meeting.held_at.isoformat(), "chair": chair or ""}
-    announce(tx, "not-ratified", decision, data, about=f"{decision.id}:{meeting.id}")
-    for person in sorted(people):
-        notify(tx, "not-ratified", decision, person, f"{decision.id}:{meeting.id}", data=data)
+    data: dict[str, object] = {"held_at": meeting.held_at.isoformat(), "chair": chair or ""}
+    data |= {"unconfirmed": True} if is_unconfirmed else {}
+    announce(tx, "not-ratified", decision, data, about=f"{decision.id}:{occasion}")
+    for person in _list_stopped(tx, decision):
+        notify(tx, "not-ratified", decision, person, f"{decision.id}:{occasion}", data=data)
 
 
 def settle_answered_items(tx: Transaction, meeting: str) -> None:

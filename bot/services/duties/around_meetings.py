@@ -21,6 +21,7 @@ from bot.services.minutes.copies import copying_of
 from bot.services.people.at_meeting import days_off
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.held_meetings import is_held
+from bot.services.record.entries import map_other_entries
 from storage.facts import MinutesState, SittingState
 
 if TYPE_CHECKING:
@@ -37,6 +38,7 @@ PAPERS = "papers"
 MINUTES = "minutes"
 ACCURACY = "accuracy"
 RELEASE = "minutes-release"
+CONFIRM = "write-up-confirmation"
 HELD = "held"
 """The duty to confirm whether a meeting went ahead, if no one started it in Quorate."""
 MINUTES_ACTS = {
@@ -100,6 +102,15 @@ def during(here: BodyThatDay, meeting: Meeting) -> Duty:
     return here.about(meeting, "run", date.max, people, "meeting-run", **fields)
 
 
+def list_confirmation_duties(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
+    """Yield each confirmer's task for a write-up's ratifications, approvals of minutes and appointments."""
+    if meeting.id not in here.sittings or meeting.held_at > here.now:
+        return
+    for person, (first, *_) in map_other_entries(here.tx, meeting.id).items():
+        fields: DutyFields = {"key": f"{CONFIRM}:{meeting.id}:{person}", "subject": first.id, "since": first.at}
+        yield here.about(meeting, CONFIRM, here.within(first.at), (person,), "confirm-write-up", **fields)
+
+
 def minutes_to_send(here: BodyThatDay, meeting: Meeting) -> Duty:
     """Return an undated duty to send the draft minutes, for terms that set no deadline."""
     fields: DutyFields = {"since": meeting.held_at, "helpers": here.running(here.house(meeting))}
@@ -130,7 +141,7 @@ def after(here: BodyThatDay, meeting: Meeting, following: Meeting | None) -> Ite
     sitting = here.sittings[meeting.id]
     form = here.form(MINUTES)
     clause = "" if form is None else form.clause
-    if sitting.minutes is MinutesState.DRAFT and following is not None:
+    if sitting.minutes is MinutesState.DRAFT and not sitting.has_approved_minutes and following is not None:
         on = here.day(following.held_at)
         yield _build_approval_duty(here, meeting, following)
         to_members = form is None or form.to == MEMBERS

@@ -16,6 +16,7 @@ from bot.services.duties.around_meetings import (
     chair_cover,
     during,
     from_before,
+    list_confirmation_duties,
     minutes_to_send,
     release_for_site,
 )
@@ -53,6 +54,7 @@ def by_meetings(here: BodyThatDay) -> Iterator[Duty]:
         if sitting is not None and sitting.minutes is MinutesState.APPROVED and index < past - LAST:
             yield from release_for_site(here, meeting)
             continue
+        yield from list_confirmation_duties(here, meeting)
         dues = from_meeting(
             here.terms, here.day(meeting.held_at), days_off(here.terms, meeting.held_at), kind=meeting.kind
         )
@@ -71,7 +73,8 @@ def by_meetings(here: BodyThatDay) -> Iterator[Duty]:
 
 
 def _needs_minutes(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None) -> bool:
-    return sitting is not None and sitting.minutes is MinutesState.NONE and is_held(here.tx, meeting, sitting)
+    is_unsent = sitting is not None and sitting.minutes is MinutesState.NONE and not sitting.has_approved_minutes
+    return is_unsent and is_held(here.tx, meeting, sitting)
 
 
 def _list_next_meetings(here: BodyThatDay) -> list[Meeting | None]:
@@ -83,7 +86,11 @@ def _list_next_meetings(here: BodyThatDay) -> list[Meeting | None]:
     for meeting in reversed(here.meetings):
         sitting = here.sittings.get(meeting.id)
         is_open = meeting.held_at > here.now if sitting is None else sitting.state is not SittingState.CLOSED
-        is_limited = is_open and sitting is not None and is_limited_to_notice(here.terms, meeting, sitting)
+        is_limited = (
+            is_open
+            and sitting is not None
+            and (sitting.lacks_notice or is_limited_to_notice(here.terms, meeting, sitting))
+        )
         following.append(meeting if is_open and not is_limited else following[-1])
     return following[::-1]
 

@@ -14,14 +14,21 @@ from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import is_automatic, is_late, lies_ahead, matters_of, names_matters
 from bot.services.agenda.leftovers import CARRIED
 from bot.services.agenda.order import is_listed, list_part, move_within_part
+from bot.services.agenda.outside_minutes import (
+    add_outside_minutes,
+    check_minutes_date,
+    is_typed_minutes,
+    remove_outside_minutes,
+)
 from bot.services.agenda.paper_changes import replace_links
 from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.agenda_renaming import find_title_links, rename
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import change, load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_hours import is_agenda_past
 from storage.facts import Act, Consent, ItemKind
 from storage.queries.inbox import service_result
 
@@ -51,6 +58,8 @@ class AddItems:
     meeting: str
     titles: str
     """One per line."""
+    minutes_date: str = ""
+    """The day (YYYY-MM-DD) of a meeting that Quorate does not have, whose minutes are to be approved."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -96,7 +105,7 @@ def prepare_agenda(tx: Transaction, command: PrepareAgenda) -> AgendaEdited | Re
     meeting = load_editable(tx, command.meeting)
     if isinstance(meeting, Refusal):
         return meeting
-    prepared(tx, meeting, tx.now())
+    prepared(tx, _keep_business(tx, meeting), tx.now())
     return AgendaEdited(meeting=command.meeting)
 
 
@@ -108,13 +117,18 @@ def add_items(tx: Transaction, command: AddItems) -> AgendaEdited | Refusal | Fi
     titles = list(dict.fromkeys(lines_typed(clean_text(command.titles, lines=True))))
     if len(titles) > MAX_NEW_ITEMS:
         return FieldErrors(errors={"titles": _build_error("too-many-items", most=MAX_NEW_ITEMS)})
-    for title in titles or [""]:
+    if command.minutes_date and (error := check_minutes_date(tx, meeting, command.minutes_date)) is not None:
+        return FieldErrors(errors={"minutes_date": error})
+    for title in titles or ([] if command.minutes_date else [""]):
         if (error := check_words(title, name="title", limit=TITLE_LIMIT)) is not None:
             return FieldErrors(errors={"titles": error})
 
     now = tx.now()
-    meeting = prepared(tx, meeting, now)
-    late = is_late(meeting, now)
+    if command.minutes_date:
+        add_outside_minutes(tx, meeting, command.minutes_date)
+        note_edit(tx, meeting)
+    meeting = prepared(tx, _keep_business(tx, meeting), now)
+    late = bool(titles) and is_late(meeting, now)
     for title in titles:
         item = add_linked_item(tx, meeting, now, find_links_unasked(tx, meeting, title), title=title, late=late)
         tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(title)})
@@ -175,6 +189,9 @@ def remove_item(tx: Transaction, command: RemoveItem) -> LeftOut | Refusal:
     meeting, item = loaded
     if (finding := _check_removable(tx, meeting, item)) is not None:
         return refuse_at(tx, EDIT, finding, meeting)
+    if item.kind is ItemKind.MINUTES:
+        remove_outside_minutes(tx, meeting, item)
+        return LeftOut(item=item.id, meeting=item.meeting, title=item.title)
     return leave_off(tx, meeting, item)
 
 
@@ -195,6 +212,12 @@ def load_editable(tx: Transaction, meeting_id: str) -> MeetingFacts | Refusal:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, EDIT, meeting, tx.act.person)
     return meeting if finding is None else refuse_at(tx, EDIT, finding, meeting)
+
+
+def _keep_business(tx: Transaction, meeting: MeetingFacts) -> MeetingFacts:
+    """Note that a past meeting's agenda is being entered, so that its items are not passed to the next meeting yet."""
+    is_past = is_agenda_past(meeting.meeting, meeting.sitting, tx.now())
+    return change(tx, meeting, agenda_edited_at=tx.now()) if is_past else meeting
 
 
 def _load_item(tx: Transaction, item_id: str) -> tuple[MeetingFacts, AgendaItem] | Refusal:
@@ -260,6 +283,8 @@ def _check_not_in_notice(meeting: MeetingFacts, item: AgendaItem) -> Finding | N
 
 
 def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
+    if item.kind is ItemKind.MINUTES and is_typed_minutes(tx.meeting(item.decision)):
+        return None
     if item.kind not in OWN_KINDS:
         return not_met(meeting.terms, "item-required", "meeting")
     if _is_carried_over(tx, item):
@@ -267,6 +292,7 @@ def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
     agreed_at = [agreement.at for agreement in tx.agreements(item.meeting) if agreement.about is Consent.AGENDA]
     is_own_and_unagreed = item.proposed_by == tx.act.person and all(at <= item.proposed_at for at in agreed_at)
     needs_setter = bool(agreed_at) if is_listed(item) else not is_own_and_unagreed
+    needs_setter = needs_setter and not is_agenda_past(meeting.meeting, meeting.sitting, tx.now())
     if needs_setter and check_may_agree(tx, meeting, tx.act.person) is not None:
         return not_met(meeting.terms, "removal-needs-setter", "meeting")
     return _check_not_in_notice(meeting, item)

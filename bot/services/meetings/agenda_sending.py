@@ -9,10 +9,11 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.agenda import AgreeAgenda, agenda_waits_for, agree_agenda, check_may_agree
 from bot.services.agenda.agreement import anything_on, find_last_change, get_change_time, has_unagreed_changes, setters
-from bot.services.agenda.coming import prepared
+from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.common.permissions import not_met
 from bot.services.meetings.agenda_editing import EDIT, load_editable
 from bot.services.people.at_meeting import load_meeting, post_agenda, refuse_at, tell_at
+from bot.services.people.meeting_hours import is_agenda_past
 from storage.facts import Act
 from storage.queries.inbox import service_result
 
@@ -45,6 +46,8 @@ def send_agenda(tx: Transaction, command: SendAgenda) -> AgendaSent | Refusal:
     meeting = load_editable(tx, command.meeting)
     if isinstance(meeting, Refusal):
         return meeting
+    if is_agenda_past(meeting.meeting, meeting.sitting, tx.now()):
+        return refuse_at(tx, EDIT, not_met(meeting.terms, "agenda-past", "meeting"), meeting)
     meeting = prepared(tx, meeting, tx.now())
     if not anything_on(tx, meeting):
         return refuse_at(tx, EDIT, not_met(meeting.terms, "agenda-still-empty", "meeting"), meeting)
@@ -89,6 +92,7 @@ def _send_update(tx: Transaction, meeting: MeetingFacts) -> AgendaSent | Refusal
     if meeting.sitting.agenda_edited_at is None:
         return refuse_at(tx, EDIT, not_met(meeting.terms, "agenda-unchanged", "meeting"), meeting)
     post_agenda(tx, meeting, tx.now(), is_update=True)
+    update_agendas(tx, meeting.body.id)
     tx.log(meeting.body.id, "slack:agenda:update-sent", {"meeting": meeting.meeting.id})
     return AgendaSent(meeting=meeting.meeting.id, sent=Sent.UPDATE)
 

@@ -1,4 +1,4 @@
-"""Call a meeting, with the notice that the terms of reference require."""
+"""Call a meeting, with the notice that the terms of reference require, or enter one that has been held."""
 
 from __future__ import annotations
 
@@ -26,9 +26,18 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.form import actors
 from bot.services.meetings.consent import announce_consent, check_reported_consent, list_who_can_consent
 from bot.services.meetings.missing_reports import MissingReport, missing_reports
+from bot.services.meetings.past_meetings import (
+    JudgedNotice,
+    PastMeeting,
+    PastNotice,
+    check_past_date,
+    judge_notice,
+    preview_notice,
+)
 from bot.services.people.at_meeting import announce_at, change, days_off, first_met, load_meeting, tell_at
 from bot.services.people.in_body import bodies_for
 from bot.services.people.meeting_notices import noticed, send_notices_to_appointee
+from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.short_notice import map_members
 from bot.services.petitions.meeting_requests import answer_with, asked_for
 from bot.services.petitions.single_requests import grant_requests, lock_requests
@@ -72,6 +81,9 @@ class CallMeeting:
     """The members who have agreed to short notice. It is ignored if the notice is long enough."""
     proposal: str = ""
     """The ID of the member's request that this answers, if any."""
+    notice_date: str = ""
+    notice_time: str = ""
+    """When notice was given outside Quorate. They are read only if the meeting is in the past."""
 
 
 @service_result
@@ -81,6 +93,7 @@ class MeetingCalled:
     body: str
     kind: str
     held_at: str
+    is_past: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -98,6 +111,8 @@ class CallingQuery:
     time: str = ""
     matters: str = ""
     settled: bool = False
+    notice_date: str = ""
+    notice_time: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -122,6 +137,10 @@ class CallingBrief:
     """Reports that the terms require before a meeting and that have not been given."""
     can_consent: tuple[tuple[str, str], ...] = ()
     """The members' IDs and names, if the notice is short and their consent could allow that."""
+    past: PastNotice | None = None
+    """Set if the chosen date has passed. `notice` then only says why no meeting can be entered for it."""
+    only_past: Finding | None = None
+    """Why the reader can't call a meeting, if they can still enter one that has been held."""
 
 
 def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
@@ -134,14 +153,23 @@ def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
     body = next(chain(named, (body for body in bodies if _can_call_any(tx, body))), bodies[0])
     terms = tx.terms(body.terms)
     findings = {kind: may_call(tx, body, terms, kind, "?") for kind in terms.meetings.kinds}
-    kinds = tuple(kind for kind, finding in findings.items() if finding.met)
-    kind = query.kind if query.kind in kinds else next(iter(kinds), "")
     now = tx.now()
     holidays = days_off(terms, now)
     chosen = chosen_moment(terms, query.date, query.time or "12:00")
+    held_at = _find_past_start(terms, query, now)
+    can_call = any(finding.met for finding in findings.values())
+    can_record = (held_at is not None or not can_call) and _is_secretary(tx, body)
+    kinds = tuple(kind for kind, finding in findings.items() if finding.met or can_record)
+    kind = query.kind if query.kind in kinds else next(iter(kinds), "")
     moment = chosen if kind and query.date and isinstance(chosen, Deadline) else None
     notice = check_notice(terms, kind=kind, given=now, held=moment.instant, holidays=holidays) if moment else None
+    past = None
+    if held_at is not None and kind:
+        meeting = _describe_past(body, kind, held_at, query)
+        notice, past = check_past_date(tx, meeting), preview_notice(tx, meeting)
     return CallingBrief(
+        past=past,
+        only_past=None if can_call or not kinds else findings[kind],
         bodies=bodies,
         body=body,
         terms=terms,
@@ -154,6 +182,23 @@ def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
         clock=changed_clock(chosen) if query.time else None,
         can_consent=list_who_can_consent(tx, body.id, terms, kind, notice),
     )
+
+
+def _find_past_start(terms: Terms, query: CallingQuery, now: datetime) -> datetime | None:
+    """Return the chosen start if it has passed. Until a time is chosen, today has not."""
+    chosen = chosen_moment(terms, query.date, query.time or "23:59", "first")
+    return chosen.instant if isinstance(chosen, Deadline) and chosen.instant < now else None
+
+
+def _describe_past(body: Body, kind: str, held_at: datetime, form: CallingQuery | CallMeeting) -> PastMeeting:
+    return PastMeeting(
+        body=body, kind=kind, held_at=held_at, notice_date=form.notice_date, notice_time=form.notice_time
+    )
+
+
+def _is_secretary(tx: Transaction, body: Body) -> bool:
+    """A secretary can record that a meeting was held, whoever had to call it."""
+    return tx.act.person in tx.officers(body.id, SECRETARIAT)
 
 
 def _can_call_any(tx: Transaction, body: Body) -> bool:
@@ -198,6 +243,9 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
         return refuse_unknown("no-such-body")
     now, terms = tx.now(), tx.terms(body.terms)
     matters = clean_text(command.matters, lines=True)
+    chosen = chosen_moment(terms, command.date, command.time, command.which)
+    if isinstance(chosen, Deadline) and chosen.instant < now and not command.proposal:
+        return _enter_past_meeting(tx, _describe_past(body, command.kind, chosen.instant, command), command)
     finding = may_call(tx, body, terms, command.kind, matters)
     if finding.code == "matters-needed":
         return FieldErrors(errors={"matters": finding})
@@ -207,18 +255,9 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
     if isinstance(requests, Finding):
         return refuse_in(tx, "meeting", requests, body=body.id)
     place = clean_text(links_typed(command.place))
-    chosen = chosen_moment(terms, command.date, command.time, command.which)
     errors, members = wrong_date(terms, command.kind, chosen, now), map_members(tx, body.id, terms, now)
     errors, consent = check_reported_consent(terms, command.kind, errors, members, command.consent)
-    errors |= {
-        name: error
-        for name, error in (
-            ("matters", _check_matters(matters)),
-            ("place", check_words(place, name="note", limit=PLACE_LIMIT, required=False)),
-            ("lasts", _check_length(command.lasts)),
-        )
-        if error is not None
-    }
+    errors |= _check_details(matters, place, command.lasts)
     if errors or isinstance(chosen, Finding):
         return FieldErrors(errors=errors)
 
@@ -231,6 +270,74 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
     answer_with(tx, body, terms, meeting)
     grant_requests(tx, body, requests, meeting)
     return MeetingCalled(meeting=meeting.id, body=body.id, kind=meeting.kind, held_at=meeting.held_at.isoformat())
+
+
+def _check_details(matters: str, place: str, lasts: str) -> dict[str, Finding]:
+    errors = {
+        "matters": _check_matters(matters),
+        "place": check_words(place, name="note", limit=PLACE_LIMIT, required=False),
+        "lasts": _check_length(lasts),
+    }
+    return {name: error for name, error in errors.items() if error is not None}
+
+
+def _enter_past_meeting(
+    tx: Transaction, past: PastMeeting, command: CallMeeting
+) -> MeetingCalled | Refusal | FieldErrors:
+    body, terms = past.body, tx.terms(past.body.terms)
+    matters, place = clean_text(command.matters, lines=True), clean_text(links_typed(command.place))
+    finding = may_call(tx, body, terms, past.kind, "?")
+    if not finding.met and not (past.kind in terms.meetings.kinds and _is_secretary(tx, body)):
+        return refuse_in(tx, "meeting", finding, body=body.id)
+    notice, errors = judge_notice(tx, past, command.consent), _check_details(matters, place, "")
+    if (rule := terms.meetings.kinds[past.kind]).names_matters and not matters_of(matters):
+        errors["matters"] = Finding(code="matters-needed", clause=rule.clause, met=False, facts={"kind": past.kind})
+    if errors or isinstance(notice, FieldErrors):
+        return FieldErrors(errors={**(notice.errors if isinstance(notice, FieldErrors) else {}), **errors})
+    meeting = Meeting(
+        team=body.team, id=tx.new_id(), body=body.id, kind=past.kind, held_at=past.held_at, zone=terms.time_zone
+    )
+    tx.add_meeting(meeting)
+    _record_outside_notice(tx, meeting, notice, matters=matters, place=place)
+    held_at = meeting.held_at.isoformat()
+    return MeetingCalled(meeting=meeting.id, body=body.id, kind=meeting.kind, held_at=held_at, is_past=True)
+
+
+def _record_outside_notice(
+    tx: Transaction, meeting: Meeting, notice: JudgedNotice, *, matters: str, place: str
+) -> None:
+    facts = _start_agenda(
+        tx,
+        meeting,
+        matters,
+        called_at=notice.given_at,
+        outside_notice=notice.verdict,
+        consent=notice.consent,
+        place=place,
+        agenda_edited_at=tx.now(),
+    )
+    data = {
+        "meeting": meeting.id,
+        "kind": meeting.kind,
+        "held_at": meeting.held_at.isoformat(),
+        "notice_at": notice.given_at.isoformat(),
+        "notice": notice.verdict.value,
+        "of_seats": (notice.consent or "").split(),
+        "matters": tx.text(matters) if matters else None,
+    }
+    tx.log(facts.body.id, "slack:meeting:entered", data)
+
+
+def _start_agenda(tx: Transaction, meeting: Meeting, matters: str, **details: object) -> MeetingFacts:
+    """Store how a meeting was called, and put the matters in its notice on its agenda."""
+    facts, now = load_meeting(tx, meeting.id), tx.now()
+    if facts is None:
+        raise LookupError(meeting.id)
+    facts = prepared(tx, change(tx, facts, called_by=tx.act.person, matters=matters, **details), now)
+    for line in matters_of(matters):
+        add_linked_item(tx, facts, now, find_links_unasked(tx, facts, line), title=line)
+    update_agendas(tx, facts.body.id)
+    return facts
 
 
 def tell_newcomer(tx: Transaction, body: Body, person: str) -> None:
@@ -262,16 +369,7 @@ def _give_notice(
     consent: str | None,
 ) -> MeetingFacts:
     """Put the meeting's matters on its agenda and send the notice."""
-    facts = load_meeting(tx, meeting.id)
-    if facts is None:
-        raise LookupError(meeting.id)
-    facts = change(
-        tx, facts, called_by=tx.act.person, called_at=now, matters=matters, place=place, lasts=lasts, consent=consent
-    )
-    facts = prepared(tx, facts, now)
-    for line in matters_of(matters):
-        add_linked_item(tx, facts, now, find_links_unasked(tx, facts, line), title=line)
-    update_agendas(tx, facts.body.id)
+    facts = _start_agenda(tx, meeting, matters, called_at=now, place=place, lasts=lasts, consent=consent)
     data = {"meeting": meeting.id, "kind": meeting.kind, "held_at": meeting.held_at.isoformat(), "lasts": lasts}
     tx.log(facts.body.id, "slack:meeting:called", {**data, "matters": tx.text(matters) if matters else None})
     announce_at(tx, "meeting-notice", facts)

@@ -91,7 +91,8 @@ def answer_short_notice(tx: Transaction, command: AnswerShortNotice) -> ShortNot
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "short-notice", meeting, person)
     seat = map_members(tx, meeting.body.id, meeting.terms, meeting.sitting.called_at).get(person)
-    if finding is not None or seat is None or read_short_notice(tx, meeting) is None:
+    is_open = meeting.sitting.outside_notice is None and read_short_notice(tx, meeting) is not None
+    if finding is not None or seat is None or not is_open:
         return refuse_at(tx, "short-notice", finding or not_met(meeting.terms, "no-consent-wanted", "meeting"), meeting)
     seats = set((meeting.sitting.consent or "").split())
     if (seat in seats) is not command.consents:

@@ -11,6 +11,7 @@ from bot.rules.days.local_times import day_of
 from bot.services.meetings.calling import may_call
 from bot.services.people.at_meeting import days_off
 from bot.services.people.in_body import bodies_for, body_asked
+from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -75,6 +76,12 @@ def may_call_in(tx: Transaction, body: Body) -> bool:
 def where_to_call(tx: Transaction, query: DatesQuery) -> str:
     """Return the ID of the first body in which the user may call a meeting, or "" if there is none."""
     return next((body.id for body in _list_candidate_bodies(tx, query) if may_call_in(tx, body)), "")
+
+
+def find_where_to_enter(tx: Transaction, query: DatesQuery) -> str:
+    """Return the ID of the first body whose past meetings the user may enter as its secretary, or ""."""
+    bodies = _list_candidate_bodies(tx, query)
+    return next((body.id for body in bodies if query.act.person in tx.officers(body.id, SECRETARIAT)), "")
 
 
 def _list_candidate_bodies(tx: Transaction, query: DatesQuery) -> tuple[Body, ...]:

@@ -148,6 +148,8 @@ def why_not_move(tx: Transaction, house: MeetingFacts) -> Finding | None:
     finding = may_call(tx, house.body, house.terms, house.meeting.kind, house.sitting.matters or "?")
     if not finding.met:
         return finding
+    if house.sitting.outside_notice is not None:
+        return not_met(house.terms, "meeting-entered-afterwards", "meeting")
     settled = out_of_phase(house, Phase.AHEAD) or has_answered(tx, house.terms, house.meeting)
     return settled or _check_is_caller(house, tx.act.person)
 

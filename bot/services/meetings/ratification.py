@@ -15,7 +15,7 @@ from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.form import actors
-from bot.services.decisions.ratification import ask_to_record, record_answer
+from bot.services.decisions.ratification import ask_to_record, hold_answer, record_answer
 from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.ratification_notices import has_notices_due, send_notices
@@ -25,6 +25,7 @@ from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, offices
 from bot.services.people.presiding import in_the_chair
 from bot.services.record.disputes import disputed, list_successors
+from bot.services.record.entries import is_answer_unchecked
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials, is_undermined, ratified_since
 from bot.services.record.ratification_meetings import days, find_acting_chair, may_be_asked, meeting_since, no_meeting
@@ -102,6 +103,8 @@ class Ratified:
     meeting: str
     ratified: bool
     waits: bool = False
+    is_unconfirmed: bool = False
+    """It has no effect, except to stop spending, until a second person confirms it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -246,7 +249,12 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
     if answer.vote is not None:
         everyone = EVERYBODY in checked.reported
         record_reported_attendance(tx, checked.asked, answer.vote, everyone=everyone, reported=checked.reported)
-    record_answer(tx, decision, meeting, answer)
+    held = load_meeting(tx, meeting.id)
+    is_unconfirmed = held is not None and is_answer_unchecked(tx, held)
+    if held is not None and is_unconfirmed:
+        hold_answer(tx, decision, held, answer)
+    else:
+        record_answer(tx, decision, meeting, answer)
     _end_item(tx, meeting)
     return Ratified(
         decision=decision.id,
@@ -255,6 +263,7 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
         meeting=meeting.id,
         ratified=answer.ratified,
         waits=answer.waits,
+        is_unconfirmed=is_unconfirmed,
     )
 
 

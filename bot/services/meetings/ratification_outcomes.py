@@ -122,7 +122,7 @@ class RecordOutcomes:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OutcomesRecorded:
     outcomes: tuple[tuple[str, str], ...]
-    """Each decision's reference, with `ratified`, `refused`, `waits` (for a ruling) or `not-reached`."""
+    """Each decision's reference, with `ratified`, `refused`, `waits` (for a ruling), `unconfirmed` or `not-reached`."""
 
 
 def name_field(field: str, decision: str) -> str:
@@ -212,7 +212,8 @@ def record_outcomes(tx: Transaction, command: RecordOutcomes) -> OutcomesRecorde
     for entry in checked:
         if isinstance(entry, Checked):
             stored = store_answer(tx, entry)
-            recorded.append((stored.ref, "waits" if stored.waits else "ratified" if stored.ratified else "refused"))
+            state = "waits" if stored.waits else "ratified" if stored.ratified else "refused"
+            recorded.append((stored.ref, "unconfirmed" if stored.is_unconfirmed else state))
         else:
             _defer(tx, entry, command)
             recorded.append((entry.ref, Answer.NOT_REACHED.value))

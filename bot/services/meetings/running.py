@@ -49,6 +49,7 @@ from bot.services.people.meeting_notices import show_as_over
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, check_times, record_times
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.ruling_requests import redraw_item_requests
+from bot.services.record.entries import hold_appointments, request_confirmations
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import A_WORD, decided_under, ended, led_to, list_motions
 from bot.services.record.ratification_meetings import name_next_meeting
@@ -280,6 +281,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     meeting = record_times(tx, meeting, command.times)
     _complete_items(tx, meeting, taken=command.taken)
     _record_absentees(tx, meeting, now)
+    hold_appointments(tx, meeting)
     meeting = change(
         tx, meeting, state=SittingState.CLOSED, closed_at=now, financial_log=log if command.confirmed else None, item=""
     )
@@ -314,6 +316,7 @@ def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> No
     """Post a summary in the channel, announce the draft minutes, and send the secretariat the minutes as files."""
     announce_at(tx, "meeting-over", meeting)
     release_batches(tx, meeting.meeting.id)
+    request_confirmations(tx, meeting.meeting.id)
     retire_past_cover(tx, meeting.body.id, meeting=meeting.meeting.id)
     redraw_item_requests(tx, meeting)
     secretariat = tx.officers(meeting.body.id, SECRETARIAT)

@@ -48,11 +48,12 @@ from bot.services.people.at_meeting import (
     unfit_at,
 )
 from bot.services.people.confidence import item_told
-from bot.services.people.meeting_dates import date_at_meeting
+from bot.services.people.meeting_dates import date_at_meeting, date_decision
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.dispute_stage import still_in_dispute
+from bot.services.record.disputes import is_in_force
 from bot.services.record.matter_links import SAME, Links, NewBusiness, find_links
 from bot.services.record.matter_questions import record_links
 from bot.services.record.outcomes import put_before
@@ -154,6 +155,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
     finding = finding or inquorate(tx, meeting, item, draft.decision_class)
     earlier = find_reopened(tx, item.body, draft.text, after)
+    finding = finding or _check_not_decided_since(tx, meeting, earlier)
     finding = finding or check_no_open_vote(tx, [item.matter], earlier.id if earlier else "", text=draft.text)
     if finding is not None:
         return _refuse_motion(tx, meeting, finding)
@@ -161,6 +163,17 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     motion = _put(tx, meeting.at_item(item.id), item, draft, agreed=agreed, form=command)
     _record_doubts(tx, meeting, item, links, tx.decision(motion.decision))
     return motion
+
+
+def _check_not_decided_since(tx: Transaction, meeting: MeetingFacts, earlier: Decision | None) -> Finding | None:
+    """Return a finding if a motion that is entered afterwards would replace a decision taken after its meeting."""
+    if earlier is None or meeting.sitting.outside_notice is None or not is_in_force(tx, earlier):
+        return None
+    tabled = tx.tabled(earlier.id)
+    is_own = tabled is not None and tabled.meeting == meeting.meeting.id
+    if is_own or date_decision(tx, earlier) <= meeting.meeting.held_at:
+        return None
+    return not_met(meeting.terms, "decided-since", "meeting", ref=earlier.ref)
 
 
 def _read_motion(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, command: PutDecision) -> Draft | FieldErrors:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.agenda.items import names_matters
+from bot.services.agenda.coming import drop_minutes_items, takes_other_business
 from bot.services.common.crowds import told_alone
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -24,10 +24,13 @@ from bot.services.people.at_meeting import (
 from bot.services.people.covered_business import map_meeting_deputies
 from bot.services.people.items_done import tick
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_hours import before_its_time
+from bot.services.people.meeting_hours import before_its_time, is_write_up
 from bot.services.people.meeting_notices import list_members_and_deputies
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.record.entries import hold_entry
+from bot.services.record.meeting_entries import find_entry
 from storage.facts import Act, ItemKind, MinutesState
+from storage.facts.meeting_entries import EntryKind
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -54,12 +57,15 @@ class ApproveMinutes:
 
     act: Act
     meeting: str
+    is_outside: bool = False
+    """What was approved is a document kept outside Quorate, and not Quorate's draft."""
 
 
 @service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MinutesApproved:
     meeting: str
+    is_unconfirmed: bool = False
 
 
 def send_minutes(
@@ -97,7 +103,7 @@ def _refresh_send_prompts(tx: Transaction, meeting: MeetingFacts) -> None:
 
 def approved_already(house: MeetingFacts) -> Finding | None:
     """Return a finding if the minutes are approved and so can no longer change, or None."""
-    if house.sitting.minutes is MinutesState.APPROVED:
+    if house.sitting.has_approved_minutes:
         return not_met(house.terms, "minutes-not-due", "meeting")
     return None
 
@@ -107,36 +113,71 @@ def approve_minutes(
 ) -> MinutesApproved | Refusal:
     """Record that the quorate meeting in progress approved the minutes, and complete its agenda item for them.
 
-    Without `store_copies`, the approved text is stored when Quorate next starts.
+    In a write-up, they stay a draft until a second person confirms it. Without `store_copies`, the approved text is
+    stored when Quorate next starts.
     """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "minutes-approval", meeting, command.act.person) or approved_already(meeting)
+    if finding is None and meeting.sitting.minutes is MinutesState.NONE and not command.is_outside:
+        finding = not_met(meeting.terms, "minutes-not-sent", "meeting")
     approving_id = tx.sitting_now(meeting.body.id)
-    if finding is None and (approving_id is None or meeting.sitting.minutes is not MinutesState.DRAFT):
-        code = "minutes-not-sent" if meeting.sitting.minutes is MinutesState.NONE else "minutes-next-meeting"
-        finding = not_met(meeting.terms, code, "meeting")
     approving = load_meeting(tx, approving_id) if approving_id is not None and finding is None else None
-    if approving is not None and names_matters(approving):
-        finding = not_met(meeting.terms, "minutes-next-meeting", "meeting")
-    elif approving is not None:
-        finding = before_its_time(approving, tx.now()) or inquorate_there(without_unsent(tx, approving))
-    if finding is not None:
+    if approving is None or (finding := _check_can_approve(tx, approving, meeting)) is not None:
+        finding = finding or not_met(meeting.terms, "minutes-next-meeting", "meeting")
         return refuse_at(tx, "minutes-approval", finding, meeting)
+    is_unconfirmed = is_write_up(approving.meeting, approving.sitting, tx.now())
+    tick(tx, approving.meeting.id, ItemKind.MINUTES, meeting.meeting.id, tx.now())
+    if is_unconfirmed:
+        kind = EntryKind.OUTSIDE_MINUTES if command.is_outside else EntryKind.MINUTES
+        hold_entry(tx, approving, kind, meeting.meeting.id)
+    else:
+        record_approval(tx, meeting, approving, store_copies, is_outside=command.is_outside)
+    return MinutesApproved(meeting=meeting.meeting.id, is_unconfirmed=is_unconfirmed)
 
-    now = tx.now()
-    meeting = change(tx, meeting, minutes=MinutesState.APPROVED, minutes_approved_at=now)
-    tx.log(meeting.body.id, "slack:minutes:approved", {"meeting": meeting.meeting.id, "by_meeting": approving_id})
-    if store_copies is not None:
-        store_copies(tx, meeting.meeting.id)
 
-    announce_at(tx, "minutes-approved", meeting)
+def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: MeetingFacts) -> Finding | None:
+    if not takes_other_business(approving) or approving.meeting.held_at <= meeting.meeting.held_at:
+        return not_met(meeting.terms, "minutes-next-meeting", "meeting")
+    entry = find_entry(tx, approving.meeting, meeting.meeting.id)
+    if entry is not None and entry.is_correct is None:
+        return not_met(meeting.terms, "approval-unconfirmed", "meeting")
+    return before_its_time(approving, tx.now()) or inquorate_there(without_unsent(tx, approving))
+
+
+def record_approval(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    approving: MeetingFacts,
+    store_copies: StoreCopies | None,
+    *,
+    is_outside: bool,
+) -> None:
+    """Fix a meeting's minutes as approved or, if those that were approved are outside Quorate, only note that."""
+    now, data = tx.now(), {"meeting": meeting.meeting.id, "by_meeting": approving.meeting.id}
+    is_late = is_write_up(approving.meeting, approving.sitting, now)
+    if is_outside:
+        meeting = change(tx, meeting, approved_outside_at=approving.meeting.held_at)
+        tx.log(meeting.body.id, "slack:minutes:approved-outside", data)
+        _refresh_send_prompts(tx, meeting)
+    else:
+        dated_at = approving.meeting.held_at if is_late else None
+        meeting = change(
+            tx, meeting, minutes=MinutesState.APPROVED, minutes_approved_at=now, approving_meeting_at=dated_at
+        )
+        tx.log(meeting.body.id, "slack:minutes:approved", data)
+        if store_copies is not None:
+            store_copies(tx, meeting.meeting.id)
+        announce_at(tx, "minutes-approved", meeting)
     for person in _list_recipients(tx, meeting):
-        retell_at(tx, "minutes-draft", meeting, person)
+        if is_outside:
+            tx.redraw(key=f"minutes-draft:{meeting.meeting.id}:{person}")
+        else:
+            retell_at(tx, "minutes-draft", meeting, person)
     tx.redraw(key=f"minutes-draft:{meeting.meeting.id}")
-    tick(tx, approving_id or "", ItemKind.MINUTES, meeting.meeting.id, now)
-    return MinutesApproved(meeting=meeting.meeting.id)
+    if is_late or is_outside:
+        drop_minutes_items(tx, meeting.body, meeting.meeting.id)
 
 
 def _list_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:

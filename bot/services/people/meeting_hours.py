@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.services.common.permissions import not_met
 from bot.services.common.write_ups import LATE_AFTER
+from storage.facts import SittingState
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -50,6 +51,17 @@ def was_observed(meeting: Meeting, sitting: Sitting, entered_at: datetime) -> bo
     """Return whether something was entered while the meeting was run live, so that this is also when it happened."""
     is_prompt = sitting.began_at is not None and sitting.began_at <= meeting.held_at + PROMPT
     return is_prompt and entered_at < meeting.held_at + LONGEST
+
+
+def is_write_up(meeting: Meeting, sitting: Sitting, now: datetime) -> bool:
+    """Return whether any of a meeting is entered afterwards: it was not called in Quorate, or it must have ended."""
+    return sitting.outside_notice is not None or (sitting.closed_at or now) > meeting.held_at + TOGETHER
+
+
+def is_agenda_past(meeting: Meeting, sitting: Sitting, now: datetime) -> bool:
+    """Return whether an agenda only records what a past meeting took, so that no one has to agree to it."""
+    is_unstarted = sitting.state is SittingState.CALLED and now > meeting.held_at + PROMPT
+    return is_unstarted or sitting.outside_notice is not None
 
 
 def has_day_passed(terms: Terms, meeting: Meeting, now: datetime) -> bool:

@@ -46,6 +46,8 @@ class Room:
     """The agenda item under which the motion was put."""
     has_dispersed: bool = False
     """The motion is open but the meeting must have ended, so votes are recorded and no one is asked to vote."""
+    lacks_notice: bool = False
+    """The meeting was held without due notice."""
 
     def present(self, holders: Mapping[str, str | None]) -> frozenset[str]:
         """Return the seats whose own member is present: the member when the decision opened, or a successor."""
@@ -84,7 +86,9 @@ def room_of(tx: Transaction, decision: Decision, *, without: frozenset[str] = fr
     terms, holders = tx.terms_on(decision), {row.seat: row.person for row in tx.electorate(decision.id)}
     hand_over = tx.item_chairs(tabled.meeting, decision.closed_at).get(tabled.item)
     meeting = tx.meeting(tabled.meeting) if decision.closed_at is None else None
+    sitting = tx.sitting(tabled.meeting)
     return Room(
+        lacks_notice=sitting is not None and sitting.lacks_notice,
         has_dispersed=meeting is not None and dispersed(terms, meeting, tx.now()) is not None,
         had_quorum=decision.judged_as in begun_for(tx, terms, tabled.meeting, holders, decision.closed_at),
         meeting=tabled.meeting,

@@ -41,6 +41,7 @@ if TYPE_CHECKING:
         Statement,
         Step,
     )
+    from storage.facts.meeting_entries import MeetingEntry
 
 
 class Via(StrEnum):
@@ -259,6 +260,8 @@ class DecisionBrief:
     """Whether its record is still to be confirmed by a second person, or was refused."""
     entered_by: tuple[str, ...] = ()
     """Who recorded it, while that can be confirmed or withdrawn."""
+    waiting_answer: MeetingEntry | None = None
+    """A meeting's answer on ratification that is still to be confirmed."""
     can_withdraw_entry: bool = False
     confirmers: tuple[str, ...] = ()
     to_confirm: tuple[WaitingEntry, ...] = ()

@@ -29,6 +29,7 @@ from bot.services.record.disputes import dispute_of, is_in_force, list_successor
 from bot.services.record.entries import is_answerable, list_authors, list_confirmers, list_requests, list_withdrawers
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.first_asked import find_first_asked
+from bot.services.record.meeting_entries import find_waiting_answer
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.periods import periods_of
@@ -191,7 +192,7 @@ def _describe_casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | 
 def _describe_entry(tx: Transaction, facts: DecisionFacts, reader: str | None) -> dict[str, Any]:
     """Return who recorded a result that is to be confirmed, and who is asked to confirm what."""
     if facts.entry is None or facts.room is None or not is_answerable(tx, facts.decision):
-        return {"entry": facts.entry}
+        return {"entry": facts.entry, "waiting_answer": find_waiting_answer(tx, facts.decision)}
     confirmers = list_confirmers(tx, facts)
     requests = list_requests(tx, facts.room.meeting)[reader] if reader and reader in confirmers else []
     own = (request for request in requests if any(entry.decision.id == facts.decision.id for entry in request))

@@ -19,6 +19,7 @@ from bot.services.record.awaited_rulings import answered
 from bot.services.record.budgets import funding_of
 from bot.services.record.dispute_stage import dispute_before
 from bot.services.record.disputes import dispute_of, dispute_on
+from bot.services.record.meeting_entries import find_entry, is_waiting
 from bot.services.record.outcomes import ended, opened_again, outcome_now, put_before, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
 from bot.services.record.ratification_meetings import answer_at
@@ -27,6 +28,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import find_spending_status, with_cost
 from bot.services.record.unnamed_counts import map_count_voters
 from storage.facts import DecisionState, ItemKind, MinutesState, SittingState
+from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -163,6 +165,10 @@ class ItemBrief:
     """When each of its uploaded papers was added."""
     voted_undeclared: frozenset[str] = frozenset()
     """Who voted on the decision to be ratified without declaring an interest in that vote."""
+    unconfirmed_entry: MeetingEntry | None = None
+    """This meeting's ratification or approval of minutes, while it is to be confirmed."""
+    minutes_outside: bool = False
+    """This meeting approved those minutes as a document that is kept outside Quorate."""
 
     @property
     def answer(self) -> Ratification | None:
@@ -348,6 +354,7 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
                 spending=_find_status(tx, about, item.meeting) if about else None,
                 ratification=answer_at(tx, item.meeting, facts) if facts else None,
                 answered=answered(tx, facts) if facts else None,
+                unconfirmed_entry=_find_unconfirmed_entry(tx, item),
                 awaits_signature=facts is not None and _is_unsigned(tx, facts),
                 dispute=dispute_of(tx, facts) if facts else None,
                 disputed_at=_find_dispute_time(tx, about) if about else None,
@@ -362,6 +369,11 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
 def _list_undeclared_voters(facts: DecisionFacts) -> frozenset[str]:
     voters = frozenset(ballot.cast_by for ballot in facts.ballots).union(facts.count_voters.values())
     return voters - {entry.declared_by for entry in facts.conflicts}
+
+
+def _find_unconfirmed_entry(tx: Transaction, item: AgendaItem) -> MeetingEntry | None:
+    entry = find_entry(tx, tx.meeting(item.meeting), item.decision)
+    return entry if entry is not None and is_waiting(tx, entry) else None
 
 
 def _is_unsigned(tx: Transaction, facts: DecisionFacts) -> bool:
@@ -383,13 +395,18 @@ def _describe_minutes_item(tx: Transaction, item: AgendaItem, put: tuple[PutBrie
     earlier, sitting = tx.sitting(item.decision), tx.sitting(item.meeting)
     approved = earlier.minutes_approved_at if earlier is not None else None
     closed = sitting.closed_at if sitting is not None else None
-    corrections = tx.corrections(item.decision)
+    corrections, meeting = tx.corrections(item.decision), tx.meeting(item.meeting)
+    entry = find_entry(tx, meeting, item.decision)
+    is_outside = earlier is not None and meeting is not None and earlier.approved_outside_at == meeting.held_at
+    was_approved = is_outside or (approved is not None and (closed is None or approved <= closed))
     return ItemBrief(
         item=item,
         put=put,
         minutes_of=tx.meeting(item.decision),
         minutes_sent=earlier is None or earlier.minutes is not MinutesState.NONE,
-        minutes_approved=approved is not None and (closed is None or approved <= closed),
+        minutes_approved=was_approved if entry is None else bool(entry.is_correct),
+        minutes_outside=is_outside if entry is None else entry.kind is EntryKind.OUTSIDE_MINUTES,
+        unconfirmed_entry=_find_unconfirmed_entry(tx, item),
         minutes_amended=any(correction.taken for correction in corrections),
         open_corrections=sum(1 for row in corrections if not row.answers)
         - sum(1 for row in corrections if row.answers),

@@ -18,7 +18,7 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.confidence import decision_told
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
-from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed
+from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed, is_agenda_past
 from bot.services.people.room import THERE
 from bot.services.people.seats import held_on, judged_as_of, seated_at, terms_on
 from bot.services.people.short_notice import ShortNotice, read_short_notice
@@ -32,8 +32,10 @@ from bot.services.read_models.readers import MeetingReader, reader_of
 from bot.services.read_models.stored_minutes import Reader, ReadersCopy, find_readers_copy
 from bot.services.read_models.withheld import actions_shown, items_shown, redact_around
 from bot.services.record.budgets import budgets_now, budgets_of
+from bot.services.record.meeting_entries import list_entries
 from bot.services.record.roll import take_roll
 from storage.facts import ItemKind, PresenceState, SittingState
+from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -45,7 +47,8 @@ if TYPE_CHECKING:
     from bot.services.common.roles import Role
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.budgets import BudgetBrief
-    from storage.facts import ActionPoint, Body, Correction, Meeting, Presence, Sitting
+    from bot.services.record.entries import WaitingEntry
+    from storage.facts import ActionPoint, Body, Correction, Decision, Meeting, Presence, Sitting
     from storage.transaction import Transaction
 
 
@@ -63,6 +66,16 @@ class OwnEntry:
     """The seat for which they voted as a deputy or proxy holder."""
     objection: str = ""
     """`vote` or `withdrawn` for a vote, and otherwise what they denied. Empty if they have not objected."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OtherEntry:
+    """A ratification, approval of minutes or appointment, with what its confirmer needs to know about it."""
+
+    entry: MeetingEntry
+    decision: Decision | None = None
+    """The decision to ratify. It is redacted if it is confidential, because the request can be emailed."""
+    minutes_of: Meeting | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -110,6 +123,11 @@ class MeetingBrief:
     """Who consents, if the meeting was called at short notice."""
     own_entries: tuple[OwnEntry, ...] = ()
     """How the reader was recorded in a write-up. It is loaded only for their receipt."""
+    appointments: tuple[MeetingEntry, ...] = ()
+    """The members who were present under an appointment that was entered afterwards."""
+    entries_to_confirm: tuple[OtherEntry, ...] = ()
+    motions_to_confirm: tuple[WaitingEntry, ...] = ()
+    """These two are what the reader is asked to confirm. They are loaded only for that request."""
 
     @property
     def held(self) -> Mapping[str, str]:
@@ -124,12 +142,18 @@ class MeetingBrief:
     @property
     def missed(self) -> bool:
         """Whether its day has passed without it being started in Quorate. It may still have been held."""
-        return has_day_passed(self.terms, self.meeting, self.now) and self.sitting.state is SittingState.CALLED
+        is_unknown = self.sitting.state is SittingState.CALLED and self.sitting.outside_notice is None
+        return has_day_passed(self.terms, self.meeting, self.now) and is_unknown
 
     @property
     def has_dispersed(self) -> bool:
         """Whether it must have ended, so that no one can join it or vote online."""
         return dispersed(self.terms, self.meeting, self.now) is not None
+
+    @property
+    def is_agenda_past(self) -> bool:
+        """Whether its agenda is being entered after the meeting."""
+        return is_agenda_past(self.meeting, self.sitting, self.now)
 
     @property
     def was_reported(self) -> bool:
@@ -274,6 +298,7 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
         minuted=account,
         named_until=house.named_until,
         short_notice=short_notice,
+        appointments=tuple(entry for entry in list_entries(tx, house.meeting) if entry.kind is EntryKind.APPOINTMENT),
     )
 
 

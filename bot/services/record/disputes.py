@@ -9,6 +9,7 @@ from bot.rules.facts.findings import Outcome, Result, Waiting
 from bot.rules.facts.record import Choice
 from bot.services.common.permissions import not_met
 from bot.services.record.facts import DecisionFacts
+from bot.services.record.meeting_entries import has_waiting_refusal
 from bot.services.record.outcomes import list_later_votes, opened_again, outcome_now
 from bot.services.record.presence_denials import denials, is_undermined, without
 from bot.services.record.rules_input import load_facts
@@ -69,7 +70,7 @@ def is_disputed(tx: Transaction, decision: Decision) -> bool:
 def is_stopped(tx: Transaction, facts: DecisionFacts) -> bool:
     """Return whether no one may act on a closed decision, because of a dispute or a replacement."""
     dispute = dispute_of(tx, facts)
-    return dispute is not None and dispute.stops_action
+    return (dispute is not None and dispute.stops_action) or has_waiting_refusal(tx, facts.decision)
 
 
 def list_successors(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:

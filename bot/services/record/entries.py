@@ -8,24 +8,30 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.stages import needs_unanimity
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import OPEN_QUESTIONS, Result
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Channel, Choice
+from bot.services.common.write_ups import MAX_HOLD
 from bot.services.matters.interests import has_interest
 from bot.services.people.away import find_away
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.presiding import presides_there
-from bot.services.people.seats import list_backdated, seated_under
+from bot.services.people.seats import list_backdated, seated_under, terms_on
 from bot.services.record.disputes import is_disputed
 from bot.services.record.facts import ENTRY_STEPS
 from bot.services.record.first_asked import send_request
+from bot.services.record.meeting_entries import is_waiting, list_entries
 from bot.services.record.outcomes import is_unconfirmed, opened_again, outcome_now
+from bot.services.record.ratification_votes import on_record
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.ties import find_casting_voter, has_new_interest, is_tie_in_doubt
-from storage.facts import Step, StepKind
+from storage.facts import PresenceState, SittingState, Step, StepKind
+from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
     from datetime import datetime
 
     from bot.rules.facts.findings import Outcome
+    from bot.rules.facts.record import MeetingVote
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
@@ -33,6 +39,8 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 REQUEST = "confirmation-request"
+WRITE_UP_REQUEST = "write-up-request"
+"""A request that has more than motions to confirm."""
 MAX_IN_REQUEST = 8
 ENTRY_EVENTS = {
     StepKind.TO_CONFIRM: "slack:entry:to-confirm",
@@ -54,6 +62,8 @@ class WaitingEntry:
     is_disputed: bool = False
     newcomers: tuple[str, ...] = ()
     """Those present whose appointments were entered after the meeting."""
+    notice_at: datetime | None = None
+    """When notice is said to have been given, if the meeting was not called in Quorate."""
 
 
 def add_entry_step(
@@ -66,20 +76,22 @@ def add_entry_step(
 def hold_if_unchecked(tx: Transaction, meeting: MeetingFacts, motion: Decision, closes_at: datetime) -> None:
     """Mark a motion that is being closed as to be confirmed, if the actor's word is not enough for its result."""
     person, terms = tx.act.person, tx.terms_on(motion)
-    if not needs_second_person(tx, meeting, motion, person):
+    if meeting.sitting.lacks_notice or not needs_second_person(tx, meeting, motion, person):
         return
     is_interested = has_interest(tx, motion.matter, person)
+    is_uncalled = meeting.sitting.outside_notice is not None
     facts = load_facts(tx, replace(motion, closed_at=closes_at))
     recorded = (*tx.recorded_votes(motion.id), tx.unnamed_count(motion.id))
     has_recorded = any(votes is not None and votes.recorded_by == person for votes in recorded)
-    if person == meeting.presider and not (has_recorded or (facts.room and facts.room.agreed)):
+    if person == meeting.presider and not (is_uncalled or has_recorded or (facts.room and facts.room.agreed)):
         return  # Other people gave or recorded every vote.
     outcome = decide(terms, build_record(facts, at_close=True), at=closes_at)
     may_carry = outcome.result is Result.CARRIED or not outcome.waiting_for.isdisjoint(OPEN_QUESTIONS)
-    if may_carry or (is_interested and outcome.result is not Result.INQUORATE):
+    if may_carry or ((is_interested or is_uncalled) and outcome.result is not Result.INQUORATE):
         add_entry_step(tx, motion, StepKind.TO_CONFIRM)
         data = {"seat": "", "why": _find_doubt(tx, meeting, motion, person)}
         tx.log(motion.body, ENTRY_EVENTS[StepKind.TO_CONFIRM], data, decision=motion.id)
+        hold_appointments(tx, meeting)
 
 
 def has_personal_votes(tx: Transaction, motion: Decision) -> bool:
@@ -94,11 +106,13 @@ def needs_second_person(tx: Transaction, meeting: MeetingFacts, motion: Decision
 def _find_doubt(tx: Transaction, meeting: MeetingFacts, motion: Decision, person: str) -> str:
     """Return why one person's word is not enough for a result, or "" if it is.
 
-    They have an interest or, after the meeting, they count a member who was appointed since or enter spending that no
-    signatory will see.
+    They have an interest, or the meeting was not called in Quorate. Or, after the meeting, they count a member who was
+    appointed since or enter spending that no signatory will see.
     """
     if has_interest(tx, motion.matter, person):
         return "interest"
+    if meeting.sitting.outside_notice is not None:
+        return "uncalled"
     terms = tx.terms_on(motion)
     if dispersed(terms, meeting.meeting, tx.now()) is None:
         return ""
@@ -113,6 +127,58 @@ def _list_newcomers(tx: Transaction, meeting: Meeting, terms: Terms) -> set[str]
     """Return the members whose appointments were backdated to a meeting after it had ended."""
     posts = list_backdated(tx, meeting, terms, tx.now())
     return {post.person for post in posts if dispersed(terms, meeting, post.entered_at) is not None}
+
+
+def is_answer_unchecked(tx: Transaction, meeting: MeetingFacts) -> bool:
+    """Return whether a meeting's answer on a ratification needs a second person."""
+    newcomers = _list_newcomers(tx, meeting.meeting, meeting.terms)
+    return meeting.sitting.outside_notice is not None or not newcomers.isdisjoint(meeting.there.values())
+
+
+def hold_entry(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    kind: EntryKind,
+    about: str,
+    *,
+    note: str = "",
+    vote: MeetingVote | None = None,
+) -> MeetingEntry:
+    """Store a ratification or an approval of minutes as to be confirmed, and ask for that."""
+    entry = replace(_build_entry(tx, meeting, kind, about, tx.act.person), note=note, vote=vote)
+    hold_appointments(tx, meeting)
+    _store_entry(tx, meeting, entry)
+    request_confirmations(tx, meeting.meeting.id)
+    return entry
+
+
+def hold_appointments(tx: Transaction, meeting: MeetingFacts) -> None:
+    """List as to be confirmed each member who was present under an appointment that was entered afterwards."""
+    newcomers = _list_newcomers(tx, meeting.meeting, meeting.terms)
+    if not newcomers:
+        return
+    came = {row.person for row in tx.comings(meeting.meeting.id) if row.state is PresenceState.PRESENT}
+    listed = {entry.about for entry in tx.meeting_entries(meeting.meeting.id)}
+    authors = {post.person: post.entered_by for post in list_backdated(tx, meeting.meeting, meeting.terms, tx.now())}
+    for person in sorted((newcomers & came) - listed):
+        _store_entry(tx, meeting, _build_entry(tx, meeting, EntryKind.APPOINTMENT, person, authors[person]))
+
+
+def _build_entry(tx: Transaction, meeting: MeetingFacts, kind: EntryKind, about: str, author: str) -> MeetingEntry:
+    held = meeting.meeting
+    return MeetingEntry(
+        team=held.team, id=tx.new_id(), meeting=held.id, kind=kind, about=about, recorded_by=author, at=tx.now()
+    )
+
+
+def _store_entry(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) -> None:
+    tx.add_meeting_entry(entry)
+    data = {"entry": entry.id, "meeting": entry.meeting, "kind": entry.kind.value, "about": entry.about}
+    details = {"note": tx.text(entry.note) if entry.note else None, "vote": on_record(entry.vote)}
+    decision = entry.about if entry.is_ratification else None
+    tx.log(
+        meeting.body.id, "slack:write-up:to-confirm", {**data, **details, "by": entry.recorded_by}, decision=decision
+    )
 
 
 def list_authors(facts: DecisionFacts) -> tuple[str, ...]:
@@ -144,8 +210,41 @@ def list_confirmers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
         return _list_casting_confirmer(tx, facts, facts.recorded_casting)
     terms, eligible = tx.terms_on(facts.decision), _map_eligible(tx, facts)
     chair = presides_there(tx, facts.decision)
-    ranked = [eligible[seat] for seat in (chair[0] if chair else "", *terms.may_preside) if seat in eligible]
-    away = find_away(tx, facts.decision.body)
+    return _choose_confirmers(tx, facts.decision.body, (chair[0] if chair else "", *terms.may_preside), eligible)
+
+
+def list_entry_confirmers(tx: Transaction, entry: MeetingEntry) -> tuple[str, ...]:
+    """Return who is asked to confirm a ratification, an approval of minutes or an appointment, as for a motion."""
+    meeting, sitting = tx.meeting(entry.meeting), tx.sitting(entry.meeting)
+    decision = tx.decision(entry.about) if entry.is_ratification else None
+    if meeting is None or sitting is None or not is_waiting(tx, entry):
+        return ()
+    if decision and (opened_again(tx, decision) or (entry.kind is EntryKind.RATIFIED and is_disputed(tx, decision))):
+        return ()
+    terms = tx.terms(terms_on(tx, meeting.body, meeting.held_at))
+    there, holders = tx.present_seats(meeting.id, until=entry.at), seated_under(tx, meeting.body, terms)
+    excluded = {entry.recorded_by, *_list_newcomers(tx, meeting, terms)}
+    excluded |= {denial.person for denial in tx.denials_at(meeting.id)}
+    own_seats = [seat for seat, person in (*holders.items(), *there.items()) if person == entry.recorded_by]
+    own_partners = _find_partners(terms, own_seats) if _are_partners_unanimous(terms) else set()
+    eligible = {
+        seat: person
+        for seat, person in there.items()
+        if holders.get(seat) == person and person not in excluded
+        if not (decision and has_interest(tx, decision.matter, person))
+        if own_partners.isdisjoint(terms.seat(seat).organisations)
+    }
+    return _choose_confirmers(tx, meeting.body, (sitting.presiding, *terms.may_preside), eligible)
+
+
+def _are_partners_unanimous(terms: Terms) -> bool:
+    return any(needs_unanimity(kind.vote_in(Channel.MEETING).condition) for kind in terms.classes.values())
+
+
+def _choose_confirmers(
+    tx: Transaction, body: str, officers: Iterable[str], eligible: Mapping[str, str]
+) -> tuple[str, ...]:
+    ranked, away = [eligible[seat] for seat in officers if seat in eligible], find_away(tx, body)
     available = next((person for person in ranked if person not in away), None)
     return tuple(dict.fromkeys((*ranked[:1], *([available] if available else eligible.values()))))
 
@@ -184,7 +283,11 @@ def _find_own_partners(terms: Terms, facts: DecisionFacts, authors: tuple[str, .
         return set()
     there = facts.room.there if facts.room else {}
     seats = {seat for seat, person in (*facts.holders.items(), *there.items()) if person in authors}
-    return {name for seat in seats.intersection(terms.voters) if (name := terms.seat(seat).organisation)}
+    return _find_partners(terms, seats)
+
+
+def _find_partners(terms: Terms, seats: Iterable[str]) -> set[str]:
+    return {name for seat in seats if seat in terms.voters and (name := terms.seat(seat).organisation)}
 
 
 def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingEntry]]]:
@@ -199,7 +302,7 @@ def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingE
         outcome = None if facts is None else outcome_now(tx, facts.as_confirmed)
         if facts is None or facts.room is None or outcome is None:
             continue
-        held = tx.meeting(meeting)
+        held, sitting = tx.meeting(meeting), tx.sitting(meeting)
         newcomers = _list_newcomers(tx, held, tx.terms_on(motion)) if held else set()
         casting = facts.recorded_casting.choice if facts.recorded_casting else None
         entry = WaitingEntry(
@@ -207,6 +310,7 @@ def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingE
             outcome=outcome,
             agreed=facts.room.agreed,
             casting=casting,
+            notice_at=sitting.called_at if sitting and sitting.outside_notice else None,
             is_disputed=is_disputed(tx, motion),
             newcomers=tuple(person for person in facts.room.there.values() if person in newcomers),
         )
@@ -220,11 +324,36 @@ def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingE
     return requests
 
 
+def map_other_entries(tx: Transaction, meeting: str) -> dict[str, list[MeetingEntry]]:
+    """Return each confirmer's waiting ratifications, approvals of minutes and appointments at a meeting."""
+    held, waiting = tx.meeting(meeting), dict[str, list[MeetingEntry]]()
+    for entry in list_entries(tx, held) if held else ():
+        for person in list_entry_confirmers(tx, entry):
+            waiting.setdefault(person, []).append(entry)
+    return waiting
+
+
+def find_shared_motions(messages: Iterable[list[WaitingEntry]]) -> list[WaitingEntry]:
+    """Return those of a confirmer's motions that go in one message with their other entries."""
+    return next((motions for motions in messages if motions[0].decision.confidential is None), [])
+
+
 def request_confirmations(tx: Transaction, meeting: str) -> None:
-    """Ask each confirmer about a meeting's waiting entries. New entries join a request that is not yet answered."""
+    """Ask each confirmer about a meeting's waiting entries. New entries join a request that is not yet answered.
+
+    Minutes and ratifications are entered first, so their request is held for the rest of the write-up.
+    """
+    others, sitting = map_other_entries(tx, meeting), tx.sitting(meeting)
     for person, messages in list_requests(tx, meeting).items():
-        for first, *_ in messages:
+        shared = find_shared_motions(messages) if person in others else []
+        for first, *_ in (motions for motions in messages if motions is not shared):
             send_request(tx, REQUEST, first.decision, [person])
+    for person, (entry, *_) in others.items():
+        key, data = f"{WRITE_UP_REQUEST}:{entry.id}:{person}", {"meeting": meeting}
+        if sitting is not None:
+            tx.post(WRITE_UP_REQUEST, body=sitting.body, to=person, key=key, data=data, not_before=entry.at + MAX_HOLD)
+        if sitting is not None and sitting.state is not SittingState.SITTING:
+            tx.release_messages([key])
     redraw_confirmations(tx, meeting)
 
 
@@ -232,6 +361,11 @@ def redraw_confirmations(tx: Transaction, meeting: str) -> None:
     for tabled in tx.tabled_at(meeting):
         for key in tx.request_data(tabled.decision):
             if key.startswith(REQUEST):
+                tx.redraw(key=key)
+    held = tx.meeting(meeting)
+    for entry in list_entries(tx, held) if held else ():
+        for person in tx.present_seats(meeting, until=entry.at).values():
+            if tx.posted_at(key := f"{WRITE_UP_REQUEST}:{entry.id}:{person}") is not None:
                 tx.redraw(key=key)
 
 

@@ -20,6 +20,7 @@ from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.people.presiding import in_the_chair
 from bot.services.people.seats import seated_under
 from bot.services.people.short_notice import find_lack_of_consent
+from bot.services.record.meeting_entries import find_entry
 from bot.services.record.outcomes import ended
 from bot.services.record.outdated_notices import retire_outdated_notices
 from bot.services.record.presence_denials import fallen, ratified_since
@@ -34,7 +35,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import Decision, Meeting, Ratification
+    from storage.facts import Decision, Meeting, Ratification, Sitting
     from storage.transaction import Transaction
 
 LOOKED_THROUGH = 200
@@ -191,6 +192,8 @@ def passed_over(tx: Transaction, decision: Decision, meeting: Meeting) -> bool:
     it lacked consent to its short notice.
     """
     sitting = tx.sitting(meeting.id)
+    if sitting is not None and _cannot_answer(tx, decision, meeting, sitting):
+        return True
     if sitting is None or sitting.state is SittingState.SITTING:
         return False
     if sitting.state is not SittingState.CLOSED and meeting.held_at > tx.now():
@@ -206,6 +209,20 @@ def passed_over(tx: Transaction, decision: Decision, meeting: Meeting) -> bool:
         return False
     facts = load_facts(tx, decision)
     return too_few(tx, facts, asked_at(tx, facts, meeting)) is not None
+
+
+def _cannot_answer(tx: Transaction, decision: Decision, meeting: Meeting, sitting: Sitting) -> bool:
+    """Return whether a meeting that is entered afterwards lacked notice, or has an answer that is not confirmed.
+
+    One that was not called in Quorate answers only in its write-up. A refused answer can be entered again until the
+    meeting is closed.
+    """
+    if sitting.lacks_notice or (sitting.outside_notice is not None and sitting.began_at is None):
+        return True
+    entry = find_entry(tx, meeting, decision.id)
+    if entry is None or entry.is_correct:
+        return False
+    return entry.is_correct is None or sitting.state is SittingState.CLOSED
 
 
 def compute_follow_up_time(terms: Terms, meeting: Meeting) -> datetime:

@@ -9,7 +9,18 @@ from bot.rules.decision.entitled import list_entitled, set_aside_lost_votes
 from bot.rules.decision.missed import exclude_lapsed
 from bot.rules.decision.stages import find_objectors
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
-from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Capacity, Choice, Proxy, Record, Ruling, Weighed
+from bot.rules.facts.record import (
+    THIRD_EDITION,
+    Alternate,
+    Ballot,
+    Capacity,
+    Choice,
+    Entry,
+    Proxy,
+    Record,
+    Ruling,
+    Weighed,
+)
 from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import put_there
 from bot.services.people.missed import lapsed_on
@@ -123,6 +134,7 @@ def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
     seats = {elector.seat: elector.person for elector in facts.electorate}
     alternates, doubled = _find_acting(facts, ballots, at_close=at_close)
     casting, presiding = _find_casting_vote(facts, at_close=at_close)
+    steps = (step for step in facts.steps if not at_close or step.kind is StepKind.TO_CONFIRM)
     record = Record(
         decision_class=decision.judged_as,
         opened_as=decision.decision_class if decision.said_money else "",
@@ -157,7 +169,7 @@ def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
         edition=decision.edition,
         vote_called=facts.vote_called,
         casting_ended=None if at_close else facts.casting_ended,
-        entry=get_entry(step for step in facts.steps if not at_close or step.kind is StepKind.TO_CONFIRM),
+        entry=Entry.WITHOUT_NOTICE if room is not None and room.lacks_notice else get_entry(steps),
         unnamed=facts.unnamed,
     )
     return exclude_lapsed(record, facts.lapses)

@@ -98,7 +98,8 @@ def entries_of(tx: Transaction, body: Body, reader: str, *, own: bool) -> tuple[
 
 def _list_meeting_entries(tx: Transaction, body: Body) -> Iterator[Entry]:
     for meeting in tx.meetings_ever(body.id, tx.now() - BACK):
-        yield from _build_meeting_entries(tx, body, meeting)
+        if (sitting := tx.sitting(meeting.id)) is None or sitting.outside_notice is None:
+            yield from _build_meeting_entries(tx, body, meeting)
 
 
 def build_meeting_entry(tx: Transaction, body: Body, meeting: Meeting) -> Entry:

@@ -153,7 +153,7 @@ TABLE: tuple[Told, ...] = (
             *("conflict-ruling", "item-ruling", "signature-request", "signatory-missing", "casting-request"),
             *("confirmation-request", "ratification-prompt", "alternate-offer", "proxy-offer", "mandate-offer"),
             *("return-asked", "alternate-noted", "handover-asked", "activation-request", "proposal-made"),
-            *("petition-due", "committed-request", "ratification-notice"),
+            *("petition-due", "committed-request", "ratification-notice", "write-up-request"),
             *("interest-suggestion", "stand-in-named", "stand-down-asked", "agenda-asked", "count-denied"),
         ),
     ),
@@ -166,7 +166,7 @@ TABLE: tuple[Told, ...] = (
             *("alternate-answered", "proxy-answered", "mandate-answered", "return-answered", "alternate-confirmed"),
             "meeting-request-answered",
             *("ruling-given", "activation-answered", "proposal-answered", "item-left-out", "minutes-corrected"),
-            *("report-answered", "entry-refused"),
+            *("report-answered", "entry-refused", "write-up-refused"),
         ),
     ),
     Told(

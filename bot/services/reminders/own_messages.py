@@ -24,6 +24,7 @@ ASKED_IN: Mapping[str, str] = {
     "ratification": "ratification-prompt:{decision}:{meeting}",
     "casting-vote": "casting-request:{decision}",
     "result-confirmation": "confirmation-request:{decision}",
+    "write-up-confirmation": "write-up-request:{subject}",
     "committed": "committed-request:{decision}",
     "rule-on-conflict": "conflict-ruling:{subject}",
     "answer-nomination": "alternate-offer:{subject}",

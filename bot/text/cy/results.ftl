@@ -560,6 +560,7 @@ outcome-recorded = { $ref }: { $outcome ->
     [ratified] cadarnhawyd
     [refused] heb ei gadarnhau, ac mae pawb wedi cael neges i stopio
     [waits] yn dibynnu ar ddyfarniad, ac mae’r cais wedi’i anfon
+    [unconfirmed] i’w gadarnhau gan ail berson
    *[not-reached] yn symud i’r cyfarfod nesaf
  }
 

@@ -588,6 +588,7 @@ outcome-recorded = { $ref }: { $outcome ->
     [ratified] ratified
     [refused] not ratified, and everyone has been told to stop
     [waits] depends on a ruling, which has been requested
+    [unconfirmed] to be confirmed by a second person
    *[not-reached] moves to the next meeting
  }
 

@@ -70,6 +70,8 @@ def render_start(console: Console, entered: Entered, words: Words) -> Middle:
         blocks.append(section(state_of(brief, words), words.say("meeting-missed-how")))
         if brief.reader is not None and brief.reader.stands_down:
             row.append(button("meeting.stand-down", words.say("title-stand-down"), brief.meeting.id))
+    if brief.is_agenda_past and brief.reader is not None and brief.reader.edits_agenda:
+        row.append(button("agenda.edit", words.say("button-home-edit-agenda"), brief.meeting.id))
     blocks.append(actions("start", *row))
     for number, start in enumerate(range(0, len(expected), GROUP_SIZE)):
         label = words.say("console-present-more" if number else "console-present")
@@ -234,8 +236,11 @@ def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
     item = get_item(console)
     corrected = words.say("console-minutes-corrected", count=console.corrections_made)
     lines = [corrected if item.minutes_sent else words.say("console-minutes-unsent")]
+    lines = [words.say("minutes-before")] if item.minutes_of is not None and item.minutes_of.earlier else lines
     lines += [words.say("approve-minutes-open", count=item.open_corrections)] if item.open_corrections else []
-    choices = list_choices("console-minutes", ("approved" if item.minutes_sent else "send", "deferred"), words)
+    is_own = item.minutes_of is not None and not item.minutes_of.earlier
+    answers = ("approved" if item.minutes_sent else "send", *(["outside"] if is_own else []), "deferred")
+    choices = list_choices("console-minutes", answers, words)
     outcome = form.picked(Field(name="minutes", label=words.say("settle-outcome")), choices)
     blocks = [section(*lines), outcome, *_render_open_actions(console, words)]
     read = button("minutes.show", words.say("console-read-minutes"), item.item.decision)

@@ -12,6 +12,9 @@ from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Part, Quote
 from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+    from datetime import datetime
+
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.record.entries import WaitingEntry
     from bot.text import Words
@@ -27,16 +30,28 @@ def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
     value = " ".join(entry.decision.id for entry in entries)
     confirm = primary(button("entry.confirm", words.say("button-entry-confirm", count=len(entries)), value))
     lead = Heading(words.say("entry-asked", count=len(entries)))
+    notice = describe_outside_notice(entries[0].notice_at, brief.zone, words)
     if len(entries) == 1:
-        row = actions("entry", confirm, _render_refusal(entries[0].decision.id, "refuse", words))
-        return compose_about(brief, words, lead, _quote(entries[0], words), _describe(entries[0], words), intro, row)
-    parts: list[Part] = [intro]
-    for entry in entries:
-        title, refuse = words.called(own(entry.decision.title, MAX_TITLE)), entry.decision.id
-        parts += [section(strong(title), _describe(entry, words), accessory=_render_refusal(refuse, "refuse", words))]
-        parts += [_quote(entry, words)]
+        row = actions("entry", confirm, render_refusal(entries[0].decision.id, "refuse", words))
+        facts = _describe(entries[0], words)
+        return compose_about(brief, words, lead, _quote(entries[0], words), facts, intro, notice, row)
+    parts: list[Part] = [intro, notice, *list_motion_parts(entries, words)]
     shown = compose(lead, own(brief.body.name, MAX_NAME), *parts, actions("entry", confirm))
     return Message(compose(lead, own(brief.body.name, MAX_NAME), intro).text, shown.blocks)
+
+
+def describe_outside_notice(given_at: datetime | None, zone: str, words: Words) -> str:
+    """Say when notice is said to have been given, because confirming a result also vouches for that."""
+    return words.say("entry-outside-notice", date=words.past(given_at, zone)) if given_at else ""
+
+
+def list_motion_parts(entries: Iterable[WaitingEntry], words: Words) -> list[Part]:
+    parts: list[Part] = []
+    for entry in entries:
+        title, refuse = words.called(own(entry.decision.title, MAX_TITLE)), entry.decision.id
+        parts += [section(strong(title), _describe(entry, words), accessory=render_refusal(refuse, "refuse", words))]
+        parts += [_quote(entry, words)]
+    return parts
 
 
 def _quote(entry: WaitingEntry, words: Words) -> Quote:
@@ -57,18 +72,20 @@ def _describe(entry: WaitingEntry, words: Words) -> str:
     )
 
 
-def _render_refusal(decision: str, verb: str, words: Words) -> Block:
+def render_refusal(entry: str, verb: str, words: Words, warning: str = "entry-refuse-sure") -> Block:
     label = words.say(f"button-entry-{verb}")
-    control, question = button("entry.refuse", label, decision), words.say("entry-refuse-sure")
+    control, question = button("entry.refuse", label, entry), words.say(warning)
     return asking_first(control, words.say("entry-refuse-title"), question, label, words.say("close-form"))
 
 
 def list_entry_buttons(brief: DecisionBrief, words: Words) -> list[Block]:
     """Return the button with which the reader can withdraw a result that they recorded, until it is confirmed."""
-    reader = brief.reader
+    reader, answer = brief.reader, brief.waiting_answer
+    if reader is not None and not reader.has_no_role and answer is not None and answer.recorded_by == reader.person.id:
+        return [render_refusal(answer.id, "withdraw", words, "write-up-refuse-sure")]
     if reader is None or reader.has_no_role or not brief.can_withdraw_entry:
         return []
-    return [_render_refusal(brief.id, "withdraw", words)]
+    return [render_refusal(brief.id, "withdraw", words)]
 
 
 def render_entry_refused(brief: DecisionBrief, data: Data, words: Words) -> Message:

@@ -22,7 +22,12 @@ def in_dispute(brief: DecisionBrief) -> bool:
 
 def is_stopped(brief: DecisionBrief) -> bool:
     """Return whether no one may act on a decision, because its result or its ratification is in doubt."""
-    return brief.dispute is not None and brief.dispute.stops_action
+    return (brief.dispute is not None and brief.dispute.stops_action) or has_waiting_refusal(brief)
+
+
+def has_waiting_refusal(brief: DecisionBrief) -> bool:
+    """Return whether a meeting's refusal to ratify is recorded, and is still to be confirmed."""
+    return brief.waiting_answer is not None and brief.waiting_answer.kind == "not-ratified"
 
 
 def _is_open(dispute: Dispute | None) -> TypeGuard[Dispute]:

@@ -51,7 +51,7 @@ class NextSteps:
         status, money = find_status(brief, outcome), "yes" if involves_spending(brief) else "no"
         if status == "not-ratified":
             return self.words.say("not-ratified-what")
-        if status in {"declined", "vetoed", "not-confirmed", "count-unusable"} or is_stopped(brief):
+        if status in {"declined", "vetoed", "not-confirmed", "count-unusable", "without-notice"} or is_stopped(brief):
             return self.words.say("hold-stop", money=money)
         if status == "confirmation":
             return self.words.say("hold-yet", money=money)
@@ -117,6 +117,8 @@ class NextSteps:
         if status == "declined" and brief.signature is not None:
             day = (words.date if self.in_document else words.past)(brief.signature.at, brief.zone)
             return words.say("next-signature-declined", who=by_names(brief, [brief.signature.person], words), date=day)
+        if self.outcome.lacks_notice:
+            return words.say("next-without-notice")
         if self.outcome.is_void:
             problem = self.outcome.count_problem
             return (
@@ -182,6 +184,8 @@ class NextSteps:
 
     def _list_ratification_steps(self) -> list[str]:
         brief, words = self.brief, self.words
+        if (answer := brief.waiting_answer) is not None:
+            return [words.say("step-confirm-answer", what=answer.kind.value)]
         if brief.answered is not None and brief.answered.waits:
             if any(conflict.asked for conflict in brief.conflicts):
                 return [words.say("step-ratification-ruling", ruling=step) for step in self._list_ruling_steps()]

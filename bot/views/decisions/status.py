@@ -19,7 +19,7 @@ _ICONS = {
     **dict.fromkeys(("final", "casting-vote", "chairs-action"), "✅"),
     **dict.fromkeys(("not-final", "chairs-action-not-final", "tied", "ruling", "member", "signature"), "⏳"),
     "confirmation": "⏳",
-    **dict.fromkeys(("not-confirmed", "count-unusable"), "⚠️"),
+    **dict.fromkeys(("not-confirmed", "count-unusable", "without-notice"), "⚠️"),
     **dict.fromkeys(("not-carried", "tie-falls", "no-consensus"), "❌"),
     **dict.fromkeys(("inquorate", "disputed", "replaced", "deferred", "dispute-procedure", "invalid"), "⚠️"),
     **dict.fromkeys(("declined", "vetoed", "not-ratified"), "🛑"),
@@ -64,6 +64,8 @@ def _find_undetermined_status(brief: DecisionBrief, outcome: Outcome) -> str:
         return "declined"
     if outcome.count_problem is not None:
         return "count-unusable"
+    if outcome.lacks_notice:
+        return "without-notice"
     waits = (Waiting.MEMBER, Waiting.RULING, Waiting.CONFIRMATION, Waiting.SIGNATURE)
     awaited = (wait.value for wait in waits if wait in outcome.waiting_for)
     return next(awaited, "not-confirmed" if outcome.is_refused_entry else "invalid")

@@ -104,7 +104,7 @@ _OPENING_LABELS = {
     **dict.fromkeys(("rule-on-conflict", "rule-after-close", "rule-on-item"), "rule"),
     **dict.fromkeys(("declare-first", "meeting-declare"), "declare"),
     **dict.fromkeys(("confirm", "confirm-entry", "move-to-vote", "minutes-release"), "review"),
-    **dict.fromkeys(("vote-again", "agenda-bring"), "review"),
+    **dict.fromkeys(("vote-again", "agenda-bring", "confirm-write-up"), "review"),
     **dict.fromkeys(("consent", "consent-or-block", "confirm-membership", "same-matter", "second"), "respond"),
     **dict.fromkeys(("answer-nomination", "answer-proxy", "answer-mandate", "answer-mandate-proxy"), "respond"),
     **dict.fromkeys(("meeting-alternate", "meeting-deputy", "meeting-held", "meeting-stand-down"), "respond"),

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.services.agenda.order import is_listed, list_part
+from bot.services.agenda.outside_minutes import is_typed_minutes
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT
 from bot.services.common.visibility import WITHHELD
 from bot.services.meetings.agenda_editing import OWN_KINDS
@@ -32,7 +33,7 @@ def edit_agenda(brief: MeetingBrief, words: Words, outcome: str = "", *, is_aske
 
     `outcome` says what the last action did. `is_asked` means that others have been asked to agree the agenda.
     """
-    is_waiting = is_asked and needs_agreement(brief)
+    is_waiting = is_asked and needs_agreement(brief) and not brief.is_agenda_past
     words = words.naming(brief.held)
     when = words.deadline(brief.meeting.held_at, brief.meeting.zone)
     status = words.say("agenda-awaiting") if is_waiting else _describe_status(brief, words)
@@ -49,6 +50,8 @@ def edit_agenda(brief: MeetingBrief, words: Words, outcome: str = "", *, is_aske
 
 
 def _describe_status(brief: MeetingBrief, words: Words) -> str:
+    if brief.is_agenda_past:
+        return words.say("agenda-status-past")
     if brief.sitting.agenda_agreed_at is None:
         return words.say("agenda-status-unsent")
     return words.say("agenda-status-changed" if _has_unsent_changes(brief) else "agenda-status-sent")
@@ -60,6 +63,8 @@ def _has_unsent_changes(brief: MeetingBrief) -> bool:
 
 def _describe_next(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> str:
     """Say who must agree the agenda before it goes out, or else when the papers are due."""
+    if brief.is_agenda_past:
+        return words.say("agenda-without-notice") if brief.sitting.lacks_notice else ""
     others = [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits if seat not in brief.mine]
     if others:
         note = words.say("agenda-waiting-for" if is_waiting else "agenda-goes-to", people=words.listing(others))
@@ -73,6 +78,8 @@ def _describe_next(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> st
 
 def _render_send(brief: MeetingBrief, words: Words) -> Block:
     """Render the button for the next thing to send: the agenda, the papers if they have a deadline, or updates."""
+    if brief.is_agenda_past:
+        return primary(button("meeting.run", words.say("button-held"), brief.meeting.id))
     papers = [choice for choice in papers_buttons(brief, words) if choice["action_id"] == "agenda.papers-out"]
     if papers and not needs_agreement(brief):
         return primary(papers[0])
@@ -86,7 +93,7 @@ def _describe(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
     count = len([line for line in item.papers.splitlines() if line.strip()]) + len(item.uploads.split())
     if count:
         facts.append(words.say("agenda-papers", count=count))
-    elif item.kind == "matter" and item.confidential is None and not entry.asks:
+    elif item.kind == "matter" and item.confidential is None and not (entry.asks or brief.is_agenda_past):
         facts.append(words.say("agenda-no-paper"))
     return [join_facts(*list_reason(entry), *facts)]
 
@@ -103,7 +110,7 @@ def _render_menu(entry: ItemBrief, brief: MeetingBrief, words: Words) -> Block |
         "move-up": item != part[0],
         "move-down": item != part[-1],
         "part-two" if item.confidential is None else "part-one": may_mark,
-        "remove": is_own,
+        "remove": is_own or is_typed_minutes(entry.minutes_of),
     }
     shown = (name for name, applies in choices.items() if applies)
     return menu(*(button(f"agenda.{name}", words.say(f"button-agenda-{name}"), item.id) for name in shown))
@@ -111,8 +118,9 @@ def _render_menu(entry: ItemBrief, brief: MeetingBrief, words: Words) -> Block |
 
 def add_items(brief: MeetingBrief, words: Words) -> Block:
     """Render the form that adds agenda items, one title per line."""
-    titles = form.typed(question("titles", "agenda-titles", words), lines=True)
-    return form.sheet("agenda.add-items", "add-items", [titles], words, about=brief.meeting.id)
+    titles = form.typed(question("titles", "agenda-titles", words, optional=True), lines=True)
+    minutes = form.day(question("minutes_date", "agenda-outside-minutes", words, optional=True))
+    return form.sheet("agenda.add-items", "add-items", [titles, minutes], words, about=brief.meeting.id)
 
 
 def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
@@ -120,7 +128,7 @@ def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     item, numbers, title = entry.item, number_items(brief), plainly(item_title(entry, words))
     blocks = [section(strong(item_title(entry, words)))]
     if item.kind in OWN_KINDS:
-        key = "item-title" if brief.sitting.agenda_agreed_at is None else "agenda-agreed-title"
+        key = "item-title" if brief.sitting.agenda_agreed_at is None or brief.is_agenda_past else "agenda-agreed-title"
         entered = item.proposed_title or item.title or title
         blocks = [form.typed(question("title", key, words), entered=entered, most=TITLE_LIMIT)]
     if item.id in numbers:

@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from bot.rules.schema.slots import ConsensusForm
     from bot.rules.terms.parts import Terms
     from bot.services.meetings.calling import CallingBrief
+    from bot.services.meetings.past_meetings import PastNotice
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
 
@@ -58,11 +59,11 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
             entered=typed.get("date", ""),
             at_once=True,
         ),
-        *bank_holiday(typed.get("date", ""), brief.terms, words),
+        *([] if brief.past else bank_holiday(typed.get("date", ""), brief.terms, words)),
         *_render_notice_check(brief, words),
         form.clock_time(time, entered=typed.get("time", "")),
         *clock_change(brief.clock, brief.terms, words, typed),
-        how_long(typed.get("lasts", ""), words),
+        *(_ask_about_notice(brief.past, typed, words) if brief.past else [how_long(typed.get("lasts", ""), words)]),
         form.typed(
             question("place", "call-place", words, optional=True), entered=typed.get("place", ""), most=PLACE_LIMIT
         ),
@@ -73,7 +74,24 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
             most=WORDS,
         ),
     ]
-    return form.sheet("meeting.call", "call", blocks, words, about=f"{brief.body.id} {request}".strip())
+    name = "enter-meeting" if brief.past else "call"
+    return form.sheet("meeting.call", name, blocks, words, about=f"{brief.body.id} {request}".strip())
+
+
+def _ask_about_notice(past: PastNotice, typed: Mapping[str, str], words: Words) -> list[Block]:
+    """Ask when a past meeting's notice was given, and warn if that was not enough."""
+    day = question("notice_date", "call-notice-date", words, action="call.date")
+    blocks = [form.day(day, entered=typed.get("notice_date", ""), at_once=True)]
+    if past.needs_time:
+        time = question("notice_time", "call-notice-time", words, action="call.time")
+        blocks.append(form.clock_time(time, entered=typed.get("notice_time", "")))
+    if past.finding is not None and not past.finding.met:
+        key = "call-notice-needs-consent" if past.can_consent else "call-notice-short"
+        blocks.append(context(words.say(key, cited=words.cited(past.finding.clause))))
+    if past.can_consent:
+        people = [(person, own(name, 75) or words.say("somebody")) for person, name in past.can_consent]
+        blocks.append(form.some_of(question("consent", "call-past-consent", words, optional=True), people))
+    return blocks
 
 
 def _must_name_matters(brief: CallingBrief) -> bool:
@@ -84,6 +102,11 @@ def _must_name_matters(brief: CallingBrief) -> bool:
 
 def _render_notice_check(brief: CallingBrief, words: Words) -> list[Block]:
     """Render whether the chosen date gives enough notice or, before one is chosen, the earliest valid date."""
+    if brief.past is not None:
+        error = "" if brief.notice is None else words.field_error(brief.notice, brief.terms)
+        return [context(error or words.say("call-past"))]
+    if brief.only_past is not None:
+        return [context(f"{words.finding(brief.only_past, brief.terms)} {words.say('call-only-past')}")]
     if brief.can_consent:
         return ask_consent(brief, words)
     lines = []

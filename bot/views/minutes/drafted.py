@@ -30,6 +30,7 @@ from bot.views.meetings.meeting import heading, render_message
 from bot.views.minutes.copies import copy_button, copying_blocks, copying_lines
 from bot.views.minutes.notes import untranslated
 from bot.views.papers.in_short import in_short
+from bot.views.papers.minute_write_ups import describe_outside_approval
 from bot.views.papers.stored_minutes import current_minutes
 
 if TYPE_CHECKING:
@@ -56,7 +57,7 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     blocks: list[Block] = []
     row: list[Block] = []
     closed = brief.sitting.state == "closed"
-    if reader is not None and closed and state != "approved":
+    if reader is not None and closed and not brief.sitting.has_approved_minutes:
         row += [minutes_button("notes", brief.meeting.id, words)] if reader.may_run else []
         if reader.may_run and state == "none":
             row.append(minutes_button("send", brief.meeting.id, words))
@@ -93,6 +94,8 @@ def _explain_absence(brief: MeetingBrief, words: Words) -> list[str]:
 def ready(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Ask the secretary, and the person who closed the meeting, to check and send the draft minutes."""
     meeting, state = brief.meeting.id, brief.sitting.minutes.value
+    if outside := describe_outside_approval(brief, words):
+        return render_message(brief, words, words.say("title-minutes"), [outside])
     if brief.reader is not None and not brief.reader.may_run:
         return render_message(brief, words, words.say("title-minutes"), [words.say("minutes-others")])
     lines, buttons = [], [button("minutes.show", words.say("title-minutes"), meeting)]
@@ -115,6 +118,8 @@ def draft(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Ask a member to check the draft minutes. Once they are approved, say so instead."""
     if brief.sitting.minutes == "approved":
         return approved(brief, data, words)
+    if outside := describe_outside_approval(brief, words):
+        return render_message(brief, words, words.say("title-minutes"), [outside])
     buttons = [
         primary(button("minutes.show", words.say("title-minutes"), brief.meeting.id)),
         button("minutes.correct", words.say("title-correct"), brief.meeting.id),

@@ -28,7 +28,7 @@ def mark_approved(paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | No
 
     The draft may use an earlier layout or wording, so its parts are recognised by their `look`.
     """
-    words, approved_at = get_words_of(paper), brief.sitting.minutes_approved_at or brief.now
+    words, approved_at = get_words_of(paper), brief.sitting.approval_dated_at or brief.now
     day = words.date(approved_at, brief.meeting.zone)
     parts: list[Part] = list(paper.parts)
     if isinstance(lead := parts[0], Para) and lead.look == "lead":

@@ -104,6 +104,11 @@ def _list_item_outcomes(entry: ItemBrief, words: Words) -> Iterator[tuple[str, s
             classify_ratification(entry, entry.answer, entry.dispute),
             _format_title(entry.about, entry.spending, words),
         )
+    if entry.unconfirmed_entry is not None:
+        yield (
+            "unconfirmed",
+            _format_title(entry.about, entry.spending, words) if entry.about else item_title(entry, words),
+        )
     if not entry.put and entry.item.state.value in ("deferred", "referred"):
         yield entry.item.state.value, item_title(entry, words)
 

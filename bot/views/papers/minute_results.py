@@ -151,7 +151,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     if (is_unconfirmed or classify_dispute(dispute) == "disputed") and has_casting_vote(outcome):
         details.append(words.say("minute-casting-vote-used"))
     details += _describe_objections(put, dispute, brief, words)
-    if is_disputed or outcome.waiting_for or not is_plain:
+    if is_disputed or outcome.waiting_for or not (is_plain or outcome.lacks_notice):
         details += [words.say("full-stop", sentence=ended_as(outcome, dispute, words)), way_out(dispute, words)]
     if put.agreed and dispute is not None and dispute.denials:
         details.append(agreed_there(outcome, dispute, brief.terms, words))
@@ -198,12 +198,15 @@ def _make_result_label(result: str, put: PutBrief, outcome: Outcome, brief: Meet
     label = words.say(f"minute-result-{result}")
     if outcome.result is Result.INQUORATE:
         return words.say("minute-not-quorate", result=label)
-    if outcome.present is None or (outcome.result is Result.UNDETERMINED and result != "unconfirmed"):
+    has_figures = result == "unconfirmed" or outcome.lacks_notice
+    if outcome.present is None or (outcome.result is Result.UNDETERMINED and not has_figures):
         return words.say("paper-result", result=label)
+    if put.agreed and outcome.lacks_notice:
+        return words.say("minute-by-vote", result=label, figures=words.say("minute-agreed-by-all"))
     if put.agreed:
         return words.say("minute-by-consensus" if result == "resolved" else "paper-result", result=label)
     figures = _format_votes(outcome.votes_for, outcome.votes_against, outcome.abstentions, words)
-    if result in ("disputed", "unconfirmed"):
+    if result == "disputed" or has_figures:
         return words.say("minute-by-vote", result=label, figures=figures)
     if has_casting_vote(outcome):
         seat = next(str(finding.facts["presiding"]) for finding in outcome.findings if finding.code == "casting-vote")
@@ -293,6 +296,10 @@ def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: Meeti
     subject, details = words.say("minute-the-decision", day=day), [_add_amount(decision, words)]
     if item.answer is not None:
         return _describe_ratification(item, item.answer, decision, brief, words)
+    if (entry := item.unconfirmed_entry) is not None:
+        label = words.say("paper-result", result=words.say("minute-result-unconfirmed"))
+        subject = words.say("minute-to-ratify" if entry.kind == "ratified" else "minute-not-to-ratify", day=day)
+        return [_quote_decision(label, subject, decision, words), *_make_paragraph(details, words)]
     if _is_held_up(item, brief) or is_unanswered(item, brief):
         details += [] if _is_held_up(item, brief) else [words.say("minute-unanswered")]
     elif item.item.kind is ItemKind.NOTING and item.item.state is ItemState.DONE:
@@ -360,10 +367,12 @@ def _describe_challenge(dispute: Dispute | None, answer: Ratification, brief: Me
 def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
     """Return the line that says how an item ended, unless the line for its last motion has said so."""
     state, is_closed = item.item.state, brief.sitting.state is SittingState.CLOSED
-    if item.minutes_of is not None and item.minutes_approved:
+    if item.minutes_of is not None and (item.minutes_approved or item.unconfirmed_entry is not None):
         day = _format_day(item.minutes_of.held_at, brief, words)
-        label = words.say("paper-result", result=words.say("minute-result-resolved"))
+        result = "resolved" if item.minutes_approved else "unconfirmed"
+        label = words.say("paper-result", result=words.say(f"minute-result-{result}"))
         approval = "minute-to-approve-amended" if item.minutes_amended else "minute-to-approve"
+        approval = "minute-to-approve-outside" if item.minutes_outside else approval
         return [_make_line(label, words.say(approval, day=day), words)]
     last = next((put.outcome.result for put in reversed(item.put) if put.outcome is not None), None)
     is_formality = item.item.kind is ItemKind.DECLARATIONS or item.item.standing == "welcome"

@@ -25,6 +25,7 @@ from bot.views.papers.minute_money import build_spending_table
 from bot.views.papers.minute_names import find_occupant, name_person
 from bot.views.papers.minute_order import sort_as_taken
 from bot.views.papers.minute_results import list_results
+from bot.views.papers.minute_write_ups import describe_outside_approval, describe_write_up
 from bot.views.papers.runs import runs, typed
 from storage.facts import ItemKind, ItemState, MinutesState, SittingState, StandingItem
 
@@ -47,9 +48,10 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
         notice: list[Part] = [_make_sentence("paper-stood-down", words), reason]
         return paper_of(brief, "minutes", words.say("paper-status-stood-down"), notice, words)
     lead = "" if brief.sitting.minutes is MinutesState.APPROVED else words.say("paper-until-approved")
+    lead = describe_outside_approval(brief, words) or lead
     late_papers = papers_lines(brief, words) if brief.around.papers.late else []
     parts: list[Part] = [*build_lead(brief.body, words, lead), *list_time_and_venue(brief, words)]
-    parts += _make_paragraphs(_describe_short_notice(brief, words), words)
+    parts += _make_paragraphs([*describe_write_up(brief, words), *_describe_short_notice(brief, words)], words)
     parts += _build_section("there", [*list_attendance(brief, words), *_make_paragraphs(late_papers, words)], words)
     parts += _build_section("short", in_short(brief, words), words)
     parts += _build_section("discussed", _list_business(brief, words), words)
@@ -79,7 +81,7 @@ def note(brief: MeetingBrief, words: Words) -> Paper:
 def status(brief: MeetingBrief, words: Words) -> str:
     """Return the status line of the minutes: not yet sent, draft, corrected draft or approved."""
     sitting, zone = brief.sitting, brief.meeting.zone
-    since = sitting.minutes_approved_at if sitting.minutes == "approved" else sitting.minutes_sent_at
+    since = sitting.approval_dated_at if sitting.minutes == "approved" else sitting.minutes_sent_at
     if since is None:
         return words.say("paper-status-none")
     accepted = list_redrafts(brief)
@@ -270,7 +272,7 @@ def _describe_next_meeting(brief: MeetingBrief, words: Words) -> Para:
 
 def _list_approval(brief: MeetingBrief, words: Words) -> list[Part]:
     """Say when the minutes were approved, if they have been, and give the lines to sign on."""
-    approved, zone = brief.sitting.minutes_approved_at, brief.meeting.zone
+    approved, zone = brief.sitting.approval_dated_at, brief.meeting.zone
     sentences = [words.say("paper-approved-on", day=words.date(approved, zone))] if approved else []
     labels = (words.say("minute-signed", **body_words(brief.terms)), words.say("paper-when"))
     return [*_make_paragraphs(sentences, words), *(Para(runs=runs(label, words), look="signature") for label in labels)]

@@ -18,6 +18,7 @@ from bot.views.papers.approval import mark_approved
 from bot.views.papers.corrected import corrections
 from bot.views.papers.head import by_name, paper_of
 from bot.views.papers.minute_attendance import describe_disputed_attendance
+from bot.views.papers.minute_write_ups import describe_outside_approval
 from bot.views.papers.runs import runs
 
 if TYPE_CHECKING:
@@ -73,6 +74,7 @@ def _list_later_events(brief: MeetingBrief, stored: ReadersCopy, copy: Copy, wor
     now = list_results(brief.items)
     changed = {decision for decision, result in now.items() if stored.results.get(decision, result) != result}
     lines = [line for item in brief.items for line in _describe_changes(item, changed, brief, words)]
+    lines += filter(None, [describe_outside_approval(brief, words)])
     sent_at = brief.sitting.minutes_sent_at
     if sent_at is not None and any(at >= sent_at for at in brief.minuted.denying.values()):
         lines += describe_disputed_attendance(brief, words)

@@ -10,9 +10,10 @@ from bot.views.components.blocks import Block, Message, actions, button, primary
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import kept
-from bot.views.decisions.hindrances import objections
+from bot.views.decisions.hindrances import has_waiting_refusal, objections
 from bot.views.decisions.layout import MAX_NAME, Heading, compose_about, get_committee_word, get_cost, get_title
 from bot.views.decisions.next_steps import on_whom
+from bot.views.decisions.result import result
 from bot.views.decisions.titles import by_names, in_short
 
 if TYPE_CHECKING:
@@ -87,6 +88,8 @@ def _describe_answer(brief: DecisionBrief, meeting: str, words: Words) -> str:
         day = words.past(brief.ratified_at or answer.at, brief.zone)
         event = words.say("event-ratified" if answer.ratified else "event-not-ratified", date=day)
         return words.say("full-stop", sentence=event)
+    if brief.waiting_answer is not None and brief.waiting_answer.meeting == meeting:
+        return words.say("write-up-unconfirmed-done")
     if (answered := brief.answered) is not None and answered.waits and answered.meeting.id == meeting:
         return words.say("ratification-waits", seats=on_whom(brief, answered, words))
     if brief.dispute is not None and brief.dispute.overtaken:
@@ -99,6 +102,11 @@ def _describe_answer(brief: DecisionBrief, meeting: str, words: Words) -> str:
 def render_stop_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the channel or one person that a decision was not ratified."""
     lead, row = Heading(words.say("not-ratified-stop"), "🛑"), actions("explain", buttons.how_decided(brief, words))
+    if data.get("unconfirmed") and (brief.ratification is None or brief.ratification.ratified):
+        if not has_waiting_refusal(brief):
+            return result(brief, words)
+        lead = Heading(words.say("not-ratified-unconfirmed"), "🛑")
+        return compose_about(brief, words, lead, words.say("not-ratified-unconfirmed-what"), row)
     if brief.withheld:
         return compose_about(brief, words, lead, kept(brief, words), row)
     day, chair = words.past(_read_meeting_time(brief, data), brief.zone), text_of(data, "chair")

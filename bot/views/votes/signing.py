@@ -12,7 +12,7 @@ from bot.text.urgent import choose_urgent_key
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.hindrances import ending, in_dispute, is_stopped, nobody_signs, objections
+from bot.views.decisions.hindrances import ending, has_waiting_refusal, in_dispute, is_stopped, nobody_signs, objections
 from bot.views.decisions.layout import MAX_NAME, Heading, Part, Quote, compose_about, get_cost
 from bot.views.decisions.money import how_much, said_by
 from bot.views.decisions.next_steps import NextSteps, compute_signature_due
@@ -119,6 +119,9 @@ def signed_disputed(brief: DecisionBrief, _data: Data, words: Words) -> Message:
 
 
 def _render_stop(brief: DecisionBrief, words: Words, *more: Part) -> Message:
+    if has_waiting_refusal(brief):
+        lead = Heading(words.say("not-ratified-unconfirmed"), "🛑")
+        return compose_about(brief, words, lead, words.say("not-ratified-unconfirmed-what"), *more)
     is_replaced = brief.dispute is not None and brief.dispute.overtaken
     lead = Heading(words.say("signed-replaced" if is_replaced else "signed-disputed"), "🛑")
     stop = strong(words.say("hold-stop", money="yes" if involves_spending(brief) else "no"))

@@ -12,6 +12,7 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.papers.minute_attendance import list_attendance
+from tests.services import past_meeting_world as past
 from tests.services.deciding import adopt
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, gathered, look, put
@@ -60,8 +61,9 @@ async def test_a_co_opted_member_counts_from_the_next_motion(world, tmp_path, de
     await finish_meeting(world, meeting)
     if delay == LATER:
         assert await get_result(world, following) == ("undetermined", "confirmation")
-        (request,) = await Inbox(world, "confirmation-request").texts(LEAD)
+        (request,) = await Inbox(world, "confirmation-request", "write-up-request").texts(LEAD)
         assert "whose appointment was entered after the meeting" in request
+        assert "Took part as a new member." in request
         accepted(await answer(world, "lead", following))
     assert [await get_figures(world, motion) for motion in (election, following)] == [(6, 11), (7, 12)]
     assert {await get_result(world, motion) for motion in (election, following)} == {("carried",)}
@@ -111,3 +113,20 @@ async def test_the_form_is_offered_only_while_there_is_a_vacancy(world):
     assert [await is_offered(reader) for reader in (SECRETARY, LEAD, PEOPLE["gp"])] == [True, True, False]
     await co_opt(world)
     assert not await is_offered(SECRETARY)
+
+
+@pytest.mark.parametrize(
+    ("is_correct", "result"), [(True, ("undetermined", "confirmation")), (False, ("undetermined",))]
+)
+async def test_a_refused_appointment_takes_with_it_the_results_that_counted_the_member(world, is_correct, result):
+    meeting = await start(world, LATER)
+    election = await enter_motion(world, meeting, 0)
+    await co_opt(world)
+    accepted(await tick(world, meeting))
+    following = await enter_motion(world, meeting, 1)
+    await finish_meeting(world, meeting)
+    assert "after the meeting, and is to be confirmed." in await past.read_minutes(world, meeting)
+    (appointment,) = await past.list_entry_ids(world, meeting)
+    accepted(await past.answer(world, "lead", appointment, is_correct=is_correct))
+    assert [await get_result(world, motion) for motion in (election, following)] == [("carried",), result]
+    assert ("and was not confirmed." in await past.read_minutes(world, meeting)) is not is_correct

@@ -74,7 +74,7 @@ async def test_only_those_whom_the_terms_name_call_a_meeting(world, by):
 
 async def test_a_meeting_without_a_day_or_in_the_past_is_answered_at_the_field(world):
     assert (await call(world, date="")).errors["date"].code == "meeting-date-missing"
-    assert (await call(world, date="2026-11-01")).errors["date"].code == "held-before-notice"
+    assert (await call(world, date="2026-11-01")).errors["date"].code == "meeting-before-set-up"
     assert (await call(world, date="2026-02-30")).errors["date"].code == "deadline-unreadable"
 
 

@@ -59,7 +59,7 @@ async def list_told(world):
         ({"consent": (*SEVEN[:6], GP)}, "consent", "short-notice"),
         ({"consent": (*SEVEN, SECRETARY)}, "consent", "consent-of-non-member"),
         ({"consent": SEVEN, "kind": "ordinary"}, "date", "notice"),
-        ({"consent": SEVEN, "date": "2026-11-20"}, "date", "held-before-notice"),
+        ({"consent": SEVEN, "date": "2026-11-20"}, "date", "meeting-before-set-up"),
     ],
 )
 async def test_without_enough_consent_the_meeting_is_not_called(committee, changes, field, code):

@@ -1,0 +1,51 @@
+"""Checks that a meeting which was entered afterwards decided nothing without due notice and a second person."""
+
+from __future__ import annotations
+
+from typing import Any
+
+SETTLING = {
+    "slack:ratification:recorded": ("meeting", "decision"),
+    "slack:minutes:approved": ("by_meeting", "meeting"),
+    "slack:minutes:approved-outside": ("by_meeting", "meeting"),
+}
+"""The log entries by which a meeting settles earlier business, with the fields that name each."""
+
+
+class WriteUps:
+    def __init__(self) -> None:
+        self.notices: dict[str, str] = {}
+        self.motions: dict[str, str] = {}
+        self.waiting: dict[str, Any] = {}
+        self.confirmed: set[tuple[str, str]] = set()
+
+    def add(self, kind: str, said: Any) -> list[str]:
+        """Process the next log entry, and return what is wrong with it."""
+        data = said["data"]
+        if kind == "slack:meeting:entered":
+            self.notices[data["meeting"]] = data["notice"]
+        elif kind == "slack:decision:put-to-the-meeting" and data.get("meeting") in self.notices:
+            self.motions[data["decision"]] = self.notices[data["meeting"]]
+        elif kind == "slack:write-up:to-confirm":
+            self.waiting[data["entry"]] = data
+        elif kind == "slack:write-up:refused":
+            self.waiting.pop(data["entry"], None)
+        elif kind == "slack:write-up:confirmed":
+            entry = self.waiting.pop(data["entry"], None)
+            if entry is None or entry["by"] == said["actor"]["user"]:
+                return ["Something in a write-up was not confirmed by a second person."]
+            self.confirmed.add((entry["meeting"], entry["about"]))
+        elif kind in SETTLING:
+            meeting, about = (data.get(name) for name in SETTLING[kind])
+            if self.notices.get(meeting) == "short":
+                return ["A meeting without due notice answered a ratification or approved minutes."]
+            if meeting in self.notices and (meeting, about) not in self.confirmed:
+                return ["A meeting that was entered afterwards settled something that no second person confirmed."]
+        return []
+
+    def agrees(self, motion: str, record: Any, result: str) -> bool:
+        """Return whether a motion's record and announced result follow from how its meeting was called."""
+        notice = self.motions.get(motion)
+        if (record.get("entry") == "without-notice") != (notice == "short"):
+            return False
+        return notice is None or bool(record.get("entry")) or result in ("inquorate", "undetermined")

@@ -1,0 +1,101 @@
+"""Confirm everything in a write-up with one answer, or refuse a part of it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Refusal
+from bot.services.common.permissions import PERMISSIONS, not_met
+from bot.services.decisions.entry_answers import AnswerEntries, EntriesAnswered, answer_entries
+from bot.services.decisions.ratification import release_answer
+from bot.services.minutes.minutes import record_approval
+from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at, roles_at, tell_at
+from bot.services.record.entries import list_entry_confirmers, list_requests, map_other_entries, request_confirmations
+from bot.services.record.meeting_entries import is_waiting
+from storage.facts import ItemKind, ItemState, SittingState
+from storage.facts.meeting_entries import EntryKind, MeetingEntry
+
+if TYPE_CHECKING:
+    from bot.services.minutes.stored import StoreCopies
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.entries import WaitingEntry
+    from storage.transaction import Transaction
+
+
+def answer_write_up(
+    tx: Transaction, command: AnswerEntries, store_copies: StoreCopies | None = None
+) -> EntriesAnswered | Refusal:
+    """Like `answer_entries`, but the command can also list ratifications, approvals of minutes and appointments."""
+    first = next(filter(None, map(tx.meeting_entry, command.decisions)), None)
+    meeting = load_meeting(tx, first.meeting) if first else None
+    if meeting is None:
+        return answer_entries(tx, command)
+    listed = [entry for entry in tx.meeting_entries(meeting.meeting.id) if entry.id in command.decisions]
+    entries = [entry for entry in listed if _can_answer(tx, meeting, entry, is_correct=command.is_correct)]
+    motions = [motion for motion in _list_own_motions(tx, meeting) if motion.decision.id in command.decisions]
+    if not entries and not motions:
+        code = "not-asked-to-confirm" if any(is_waiting(tx, entry) for entry in listed) else "nothing-to-confirm"
+        return refuse_at(tx, "confirmation", not_met(meeting.terms, code, "meeting"), meeting)
+    if refused := {entry.about for entry in entries if entry.kind is EntryKind.APPOINTMENT and not command.is_correct}:
+        entries += [entry for entry in _list_relying(tx, meeting, refused) if entry not in entries]
+        motions += [motion for motion in _list_own_motions(tx, meeting) if refused.intersection(motion.newcomers)]
+    for entry in entries:
+        _record_answer(tx, meeting, entry, is_correct=command.is_correct)
+    shown = tuple(motion.decision.id for motion in motions)
+    answered = answer_entries(tx, replace(command, decisions=shown)) if shown else None
+    for entry in entries:
+        _follow_answer(tx, meeting, entry, store_copies, is_correct=command.is_correct)
+    request_confirmations(tx, meeting.meeting.id)
+    refresh_panel(tx, meeting)
+    tx.redraw(key=f"meeting-over:{meeting.meeting.id}")
+    return answered if isinstance(answered, EntriesAnswered) else EntriesAnswered(refs=())
+
+
+def _list_own_motions(tx: Transaction, meeting: MeetingFacts) -> list[WaitingEntry]:
+    return [motion for message in list_requests(tx, meeting.meeting.id).get(tx.act.person, ()) for motion in message]
+
+
+def _can_answer(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, *, is_correct: bool) -> bool:
+    person = tx.act.person
+    can_record = not roles_at(tx, meeting, person).isdisjoint(PERMISSIONS["item"].roles)
+    is_withdrawal = not is_correct and can_record and person == entry.recorded_by and is_waiting(tx, entry)
+    return is_withdrawal or person in list_entry_confirmers(tx, entry)
+
+
+def _list_relying(tx: Transaction, meeting: MeetingFacts, people: set[str]) -> list[MeetingEntry]:
+    """Return the actor's waiting entries that counted any of these people. A refusal to ratify keeps its effect."""
+    return [
+        entry
+        for entry in map_other_entries(tx, meeting.meeting.id).get(tx.act.person, ())
+        if entry.is_approval or entry.kind is EntryKind.RATIFIED
+        if people.intersection(tx.present_seats(entry.meeting, until=entry.at).values())
+    ]
+
+
+def _record_answer(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, *, is_correct: bool) -> None:
+    tx.answer_meeting_entry(entry.id, tx.act.person, is_correct=is_correct)
+    event, decision = "confirmed" if is_correct else "refused", entry.about if entry.is_ratification else None
+    tx.log(meeting.body.id, f"slack:write-up:{event}", {"entry": entry.id}, decision=decision)
+
+
+def _follow_answer(
+    tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, store_copies: StoreCopies | None, *, is_correct: bool
+) -> None:
+    if not is_correct and meeting.sitting.state is SittingState.SITTING:
+        _reopen_item(tx, entry)
+    if entry.is_ratification:
+        release_answer(tx, meeting.meeting, entry, is_correct=is_correct)
+    elif entry.is_approval and is_correct and (earlier := load_meeting(tx, entry.about)) is not None:
+        record_approval(tx, earlier, meeting, store_copies, is_outside=entry.kind is EntryKind.OUTSIDE_MINUTES)
+    if not is_correct and entry.recorded_by != tx.act.person:
+        data = {"by": tx.act.person, "what": entry.kind.value, "member": entry.about}
+        tell_at(tx, "write-up-refused", meeting, entry.recorded_by, entry.id, **data)
+
+
+def _reopen_item(tx: Transaction, entry: MeetingEntry) -> None:
+    """Let the outcome be entered again while the write-up is still open."""
+    for item in tx.items(entry.meeting):
+        is_own = item.kind in (ItemKind.MINUTES, ItemKind.RATIFICATION) and item.decision == entry.about
+        if is_own and item.state is ItemState.DONE:
+            tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None)

@@ -1,0 +1,38 @@
+"""Build the read model of the request to confirm a write-up that has more than motions."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.services.common.redaction import redact
+from bot.services.read_models.meeting import MeetingBrief, OtherEntry, meeting_brief
+from bot.services.record.entries import find_shared_motions, list_requests, map_other_entries
+from bot.services.record.spending import with_cost
+
+if TYPE_CHECKING:
+    from bot.services.people.meeting_facts import MeetingQuery
+    from storage.facts.meeting_entries import MeetingEntry
+    from storage.transaction import Transaction
+
+MAX_OTHER_ENTRIES = 12
+"""The most that fit in a message beside its motions. The rest are requested once these are answered."""
+
+
+def read_write_up_request(tx: Transaction, query: MeetingQuery) -> MeetingBrief | None:
+    """Return the meeting as its reader may see it, with what they are asked to confirm."""
+    brief = meeting_brief(tx, query)
+    if brief is None or query.reader is None:
+        return brief
+    entries = map_other_entries(tx, query.meeting).get(query.reader, [])[:MAX_OTHER_ENTRIES]
+    motions = find_shared_motions(list_requests(tx, query.meeting).get(query.reader, ()))
+    return replace(
+        brief, entries_to_confirm=tuple(_describe(tx, entry) for entry in entries), motions_to_confirm=tuple(motions)
+    )
+
+
+def _describe(tx: Transaction, entry: MeetingEntry) -> OtherEntry:
+    if entry.is_ratification and (decision := tx.decision(entry.about)) is not None:
+        other = OtherEntry(entry=entry, decision=with_cost(tx, decision))
+        return other if decision.confidential is None else OtherEntry(entry=redact(entry), decision=redact(decision))
+    return OtherEntry(entry=entry, minutes_of=tx.meeting(entry.about) if entry.is_approval else None)

@@ -1,0 +1,36 @@
+"""What minutes say about notice or minutes from outside Quorate, and about appointments that were entered later."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.views.papers.minute_names import name_person
+
+if TYPE_CHECKING:
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+
+def describe_write_up(brief: MeetingBrief, words: Words) -> list[str]:
+    """Say when notice was given if that was outside Quorate, and which members' appointments are not confirmed."""
+    sitting, sentences = brief.sitting, []
+    if sitting.outside_notice is not None:
+        day, cited = (
+            words.date(sitting.called_at, brief.meeting.zone),
+            words.cited(brief.notice.clause if brief.notice else ""),
+        )
+        given = words.say("minute-outside-notice", day=day)
+        sentences.append(
+            f"{given} {words.say('minute-without-notice', cited=cited)}" if sitting.lacks_notice else given
+        )
+    for entry in brief.appointments:
+        if not entry.is_correct:
+            key = "minute-appointment-unconfirmed" if entry.is_correct is None else "minute-appointment-refused"
+            sentences.append(words.say(key, who=name_person(entry.about, brief, words)))
+    return sentences
+
+
+def describe_outside_approval(brief: MeetingBrief, words: Words) -> str:
+    """Say that Quorate's draft is not the approved text, or return "" if no other text was approved."""
+    approved = brief.sitting.approved_outside_at
+    return words.say("minute-approved-outside", day=words.date(approved, brief.meeting.zone)) if approved else ""

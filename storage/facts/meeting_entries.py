@@ -1,0 +1,48 @@
+"""What a write-up records, other than a motion, that a second person has to confirm."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+
+from bot.rules.facts.record import MeetingVote
+
+
+class EntryKind(StrEnum):
+    RATIFIED = "ratified"
+    NOT_RATIFIED = "not-ratified"
+    MINUTES = "minutes"
+    OUTSIDE_MINUTES = "outside-minutes"
+    """The approval of minutes that were kept outside Quorate."""
+    APPOINTMENT = "appointment"
+    """Someone was present as a member under an appointment that was entered after the meeting."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingEntry:
+    """Something that a meeting is said to have done. It takes effect only once it is confirmed."""
+
+    team: str
+    id: str
+    meeting: str
+    kind: EntryKind
+    about: str
+    """The ID of the decision to ratify, of the meeting whose minutes are approved, or of the person appointed."""
+    recorded_by: str
+    at: datetime
+    note: str = ""
+    vote: MeetingVote | None = None
+    """This and `note` are as in a `Ratification`."""
+    is_correct: bool | None = None
+    """None until it is confirmed, refused or withdrawn."""
+    answered_by: str | None = None
+    answered_at: datetime | None = None
+
+    @property
+    def is_ratification(self) -> bool:
+        return self.kind in (EntryKind.RATIFIED, EntryKind.NOT_RATIFIED)
+
+    @property
+    def is_approval(self) -> bool:
+        return self.kind in (EntryKind.MINUTES, EntryKind.OUTSIDE_MINUTES)
