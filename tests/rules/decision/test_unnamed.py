@@ -59,7 +59,7 @@ def test_a_count_has_at_most_one_vote_for_each_person_entitled(abstained, proble
     assert why(small(OF_VOTES), meeting(), count(2, 1, abstained)) == problem
 
 
-@pytest.mark.parametrize("entry", [None, Entry.UNCONFIRMED])
+@pytest.mark.parametrize("entry", [None, Entry.UNCONFIRMED, Entry.WITHOUT_NOTICE])
 def test_a_count_that_no_longer_fits_decides_nothing_and_waits_for_no_one(entry):
     outcome = decide(cluster(), meeting(CLUSTER[:10], "financial", unnamed=count(11), entry=entry))
     assert (outcome.result, outcome.waiting_for, outcome.is_void) == ("undetermined", frozenset(), True)
@@ -171,3 +171,9 @@ def test_names_are_needed_if_there_are_too_many_ways_to_try(monkeypatch, limit, 
     """There are 15 ways to choose the two of six who were against, and each is carried."""
     monkeypatch.setattr(unnamed, "MAX_ASSIGNMENTS", limit)
     assert why(*large(6, weights=range(20, 26)), count(4, 2)) == problem
+
+
+def test_a_meeting_without_due_notice_keeps_its_figures_and_decides_nothing():
+    outcome = decide(cluster(), meeting(CLUSTER[:10], "financial", unnamed=count(10), entry=Entry.WITHOUT_NOTICE))
+    assert (outcome.result, outcome.waiting_for, outcome.votes_for) == ("undetermined", frozenset(), 10)
+    assert (outcome.lacks_notice, outcome.is_void) == (True, True)

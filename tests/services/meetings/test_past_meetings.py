@@ -231,6 +231,7 @@ async def test_a_refusal_to_ratify_stops_spending_while_it_waits(world, tmp_path
     await finish_meeting(world, meeting)
     assert await get_result(world, vote) == ("carried", "ratification")
     assert "Do not spend." in await read_card(world, vote)
+    assert {CHANNEL, LEAD} <= {message["to"] for message in await world.parcels("not-ratified")}
     assert "Stop: recorded as not ratified" in (await inbox.texts(LEAD))[0]
     accepted(await answer(world, "lead", *await list_entry_ids(world, meeting), is_correct=is_correct))
     assert await get_result(world, vote) == (("not-ratified",) if is_correct else ("carried", "ratification"))
