@@ -153,9 +153,8 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     after = choose_replaced(tx, item, draft.text, command.replaces)
     finding = check_may_put(tx, meeting, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
     finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
-    finding = finding or inquorate(tx, meeting, item, draft.decision_class)
     earlier = find_reopened(tx, item.body, draft.text, after)
-    finding = finding or _check_not_decided_since(tx, meeting, earlier)
+    finding = finding or inquorate(tx, meeting, item, draft.decision_class) or _check_not_stale(tx, meeting, earlier)
     finding = finding or check_no_open_vote(tx, [item.matter], earlier.id if earlier else "", text=draft.text)
     if finding is not None:
         return _refuse_motion(tx, meeting, finding)
@@ -165,7 +164,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     return motion
 
 
-def _check_not_decided_since(tx: Transaction, meeting: MeetingFacts, earlier: Decision | None) -> Finding | None:
+def _check_not_stale(tx: Transaction, meeting: MeetingFacts, earlier: Decision | None) -> Finding | None:
     """Return a finding if a motion that is entered afterwards would replace a decision taken after its meeting."""
     if earlier is None or meeting.sitting.outside_notice is None or not is_in_force(tx, earlier):
         return None

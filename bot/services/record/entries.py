@@ -23,7 +23,7 @@ from bot.services.record.outcomes import is_unconfirmed, opened_again, outcome_n
 from bot.services.record.ratification_votes import on_record
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.ties import find_casting_voter, has_new_interest, is_tie_in_doubt
-from storage.facts import PresenceState, SittingState, Step, StepKind
+from storage.facts import SittingState, Step, StepKind
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
@@ -153,14 +153,13 @@ def hold_entry(
 
 
 def hold_appointments(tx: Transaction, meeting: MeetingFacts) -> None:
-    """List as to be confirmed each member who was present under an appointment that was entered afterwards."""
+    """List as to be confirmed each member who is present under an appointment that was entered afterwards."""
     newcomers = _list_newcomers(tx, meeting.meeting, meeting.terms)
     if not newcomers:
         return
-    came = {row.person for row in tx.comings(meeting.meeting.id) if row.state is PresenceState.PRESENT}
     listed = {entry.about for entry in tx.meeting_entries(meeting.meeting.id)}
     authors = {post.person: post.entered_by for post in list_backdated(tx, meeting.meeting, meeting.terms, tx.now())}
-    for person in sorted((newcomers & came) - listed):
+    for person in sorted(newcomers.intersection(meeting.there.values()) - listed):
         _store_entry(tx, meeting, _build_entry(tx, meeting, EntryKind.APPOINTMENT, person, authors[person]))
 
 

@@ -18,6 +18,7 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.text import words
 from bot.views.decisions.result import result
+from tests.services.deciding import TALKS
 from tests.services.duties.owing import named, owed
 from tests.services.inbox import Inbox
 from tests.services.meeting_world import HELD, LEAD, agree, called, look, matters
@@ -231,7 +232,7 @@ async def test_a_refusal_to_ratify_stops_spending_while_it_waits(world, tmp_path
     await finish_meeting(world, meeting)
     assert await get_result(world, vote) == ("carried", "ratification")
     assert "Do not spend." in await read_card(world, vote)
-    assert {CHANNEL, LEAD} <= {message["to"] for message in await world.parcels("not-ratified")}
+    assert {TALKS, LEAD} <= {message["to"] for message in await world.parcels("not-ratified")}
     assert "Stop: recorded as not ratified" in (await inbox.texts(LEAD))[0]
     accepted(await answer(world, "lead", *await list_entry_ids(world, meeting), is_correct=is_correct))
     assert await get_result(world, vote) == (("not-ratified",) if is_correct else ("carried", "ratification"))
