@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
+from bot.services.agenda.coming import CheckAgendas, check_agendas
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.decisions.presence_denied import Deny, deny
@@ -249,6 +250,7 @@ async def test_silence_never_confirms_and_the_item_stays_on_the_next_agenda_unti
     await finish_meeting(world, meeting)
     following = await call_next(world)
     world.now += timedelta(days=9)
+    await world.store.run(check_agendas, CheckAgendas(act=world.act("", ""), body=world.body))
     assert await get_result(world, decision) == WAITING
     assert await list_titles(world, following) == ["Winter pressures"]
     accepted(await answer(world, "lead", decision))
@@ -284,7 +286,10 @@ async def test_an_item_whose_result_waits_is_not_minuted_as_deferred(world):
     minuted = " ".join(run.words for part in list_results(item, brief, ENGLISH) for run in part.runs)
     assert minuted.startswith("TO BE CONFIRMED (12 for, 0 against):")
     assert "DEFERRED" not in minuted
-    assert "Winter pressures" in await list_titles(world, await call_next(world))
+    world.now += timedelta(days=8)
+    assert "Winter pressures" in await list_titles(
+        world, await called(world, kind="ordinary", date="2026-12-23", matters="")
+    )
 
 
 async def test_a_casting_vote_that_was_never_confirmed_is_not_said_to_have_decided_anything(world):
@@ -327,6 +332,7 @@ async def test_a_recorded_casting_vote_outlasts_the_meeting_and_counts_once_conf
     refused(await casts(world, decision, choice), "casting-not-recordable")
     await finish_meeting(world, meeting)
     world.now += timedelta(days=9)
+    await world.store.run(check_agendas, CheckAgendas(act=world.act("", ""), body=world.body))
     assert await get_result(world, decision) == WAITING
     refused(await answer(world, "gp", decision), "not-asked-to-confirm")
     assert "Your casting vote" in (await show(world, decision, LEAD, confirmation_request)).text
