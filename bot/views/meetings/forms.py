@@ -59,7 +59,7 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
             entered=typed.get("date", ""),
             at_once=True,
         ),
-        *([] if brief.past else bank_holiday(typed.get("date", ""), brief.terms, words)),
+        *bank_holiday(typed.get("date", ""), brief.terms, words),
         *_render_notice_check(brief, words),
         form.clock_time(time, entered=typed.get("time", "")),
         *clock_change(brief.clock, brief.terms, words, typed),
