@@ -178,7 +178,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
 
 def find_following(items: Sequence[AgendaItem], item: AgendaItem) -> str:
     """Return the ID of the item to take after this one, or "". If two matters were swapped, it is the other one."""
-    remaining = [other for other in unsettled(items) if other.id != item.id]
+    remaining = [other for other in unsettled(tuple(items)) if other.id != item.id]
     is_swappable = item.kind is ItemKind.MATTER and not item.late and item.confidential is None
     swapped = (other for other in remaining if other.place == item.place - 1 and other.kind is ItemKind.MATTER)
     later = (other for other in remaining if other.place > item.place)
