@@ -15,6 +15,7 @@ from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.common.fields import FieldErrors
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.budgets import EnterBudget, enter_budget
+from bot.services.decisions.casting_vote import ConfirmResult, awaits_chair, confirm_result
 from bot.services.decisions.closing import CloseDecision, close_decision
 from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
 from bot.services.decisions.opening import open_decision
@@ -125,6 +126,10 @@ def _give_confirmations(entry: Entry) -> None:
         tx = entry.database.read()
         for person in list_confirmers(tx, load_facts(tx, tx.decision(tabled.decision)))[:1]:
             entry.require(answer_entries, AnswerEntries, person, decisions=(tabled.decision,), is_correct=True)
+        tx = entry.database.read()
+        motion = tx.decision(tabled.decision)
+        if awaits_chair(tx, motion, tx.terms_on(motion), motion.outcome):
+            entry.attempt(confirm_result, ConfirmResult, entry.chair, decision=motion.id)
 
 
 def prepare_meeting(described: Meeting) -> Entry:

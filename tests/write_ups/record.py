@@ -31,6 +31,8 @@ YEARS = (date(2026, 4, 1), date(2027, 4, 1))
 READ_ON = date(2027, 5, 20)
 """Both records are read on the same day, which is after the latest write-up."""
 _CLOCK = r"(?:\d+(?::\d\d)?[ap]m|midday|midnight)"
+_CONFIRMED = re.compile("Record confirmed|Confirmed by")
+"""A confirmation is dated when it is given."""
 _DAY = re.compile(r"\d+ (?:Feb|Mar|Apr|May)")
 
 
@@ -53,7 +55,7 @@ def read_record(entry: Entry) -> dict[str, Any]:
         },
         "cards": {shown.title: _DAY.findall(str(card(shown, english).blocks)) for shown in briefs},
         "timelines": {
-            shown.title: [event for event in list_events(shown, english) if not event.startswith("Record confirmed")]
+            shown.title: [event for event in list_events(shown, english) if not _CONFIRMED.match(event)]
             for shown in briefs
         },
         "attendance": came(tx, entry.meeting),

@@ -62,4 +62,4 @@ def test_spending_agreed_on_31_march_belongs_to_that_year(gap):
 )
 def test_minutes_give_a_time_only_if_it_was_observed(delay, left):
     entry = enter_meeting(replace(YEAR_END, ratification=None), delay and Gap(delay=delay))
-    assert f"ahp ({left} item " in read_attendance_lines(entry)[0]
+    assert f"ahp (Allied Health Professional Collaborative Lead; {left} item " in read_attendance_lines(entry)[0]

@@ -176,8 +176,7 @@ def record_approval(
         else:
             retell_at(tx, "minutes-draft", meeting, person)
     tx.redraw(key=f"minutes-draft:{meeting.meeting.id}")
-    if is_late or is_outside:
-        drop_minutes_items(tx, meeting.body, meeting.meeting.id)
+    drop_minutes_items(tx, meeting.body, meeting.meeting.id)
 
 
 def _list_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.record import Channel
+from bot.services.people.meeting_dates import date_decision
 from storage.facts import DecisionState, MandateKind, OfferState
 
 if TYPE_CHECKING:
@@ -13,7 +15,7 @@ if TYPE_CHECKING:
 
     from bot.rules.facts.record import Choice
     from bot.services.registers.asked import Asked
-    from storage.facts import LodgedProxy, Mandate
+    from storage.facts import Decision, LodgedProxy, Mandate, Nomination
     from storage.transaction import Transaction
 
 INSTANT = timedelta(microseconds=1)
@@ -41,6 +43,8 @@ class ActingLine:
     last: date | None = None
     told: bool = False
     choice: Choice | None = None
+    entered_at: datetime | None = None
+    """It orders the lines that are dated at the same meeting."""
 
 
 def acting_lines(tx: Transaction, asked: Asked) -> tuple[ActingLine, ...]:
@@ -54,18 +58,25 @@ def acting_lines(tx: Transaction, asked: Asked) -> tuple[ActingLine, ...]:
     for nomination in named:
         decision = tx.decision(nomination.decision) if nomination.decision and nomination.mandate is None else None
         if decision is not None:
-            line = ActingLine(
-                seat=nomination.seat,
-                member=nomination.nominated_by,
-                kind=MandateKind.ALTERNATE,
-                person=nomination.person,
-                given_at=nomination.nominated_at,
-                state=nomination.state,
-                ref=decision.ref,
-            )
-            lines.append(line)
+            lines.append(_build_nomination_line(tx, nomination, decision))
     shown = [row for row in lines if _is_in_period(row, asked)]
-    return tuple(sorted(shown, key=lambda row: (row.given_at, row.seat), reverse=True))
+    return tuple(sorted(shown, key=lambda row: (row.given_at, row.entered_at or row.given_at, row.seat), reverse=True))
+
+
+def _build_nomination_line(tx: Transaction, nomination: Nomination, decision: Decision) -> ActingLine:
+    """At a meeting, the deputy's vote is entered by the person who puts the motion, perhaps days later."""
+    electors = tx.electorate(decision.id) if decision.channel is Channel.MEETING else ()
+    member = next((elector.person for elector in electors if elector.seat == nomination.seat), None)
+    return ActingLine(
+        seat=nomination.seat,
+        member=member or nomination.nominated_by,
+        kind=MandateKind.ALTERNATE,
+        person=nomination.person,
+        given_at=date_decision(tx, decision, nomination.nominated_at),
+        state=nomination.state,
+        ref=decision.ref,
+        entered_at=nomination.nominated_at,
+    )
 
 
 def _build_mandate_line(tx: Transaction, asked: Asked, mandate: Mandate) -> ActingLine:

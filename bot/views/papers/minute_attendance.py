@@ -59,7 +59,7 @@ def _join(names: Sequence[str]) -> str:
     A long list of people with roles or organisations has a line for each.
     """
     if sum("(" in name or "," in name for name in names) > MAX_IN_A_LINE:
-        return "".join(f"\n{name[:1].upper()}{name[1:]}" for name in names)
+        return "".join(f"\n{name}" for name in names)
     line = ("; " if any("," in name.partition("(")[0] for name in names) else ", ").join(names)
     return line[:1].upper() + line[1:]
 

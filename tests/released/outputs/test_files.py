@@ -15,11 +15,24 @@ from tests.released.outputs.vocabulary import record_vocabulary
 CODE = re.compile(r"\w+_codes?|waiting_for")
 COUNTED_TWICE = "valley-2026-8: takes no part; "
 """0.1 listed a ruling again for the decision that inherited it. It is now listed once, under either setting."""
+CHAIR, SENT_BY = (
+    "Cadeirydd Glan‑y‑môr",
+    {"Cydweithiwr 1 o Gaer‑ŵyl": "Person U09", "Cydweithiwr 2 o Gaer‑ŵyl": "Person U11"},
+)
+"""For a deputy at a meeting, releases gave the person who put the motion as the member. It is now the deputy's own."""
 WARNINGS_KEPT = {
     "decisions.title": "CONFIDENTIAL · MEMBERS ONLY · Register of decisions of Clwstwr Glan‑y‑môr",
     "titles": "CONFIDENTIAL · MEMBERS ONLY · Clwstwr Glan‑y‑môr, Registers",
 }
 """0.1 did not mark a confidential table. The mark stays under either setting."""
+
+
+def correct_released(row):
+    """Apply the two corrections of fact to a line that a release wrote."""
+    member = next(
+        (member for deputy, member in SENT_BY.items() if deputy in row and re.search("cluster-2026-[78]", row)), CHAIR
+    )
+    return row.replace(COUNTED_TWICE, "").replace(CHAIR, member)
 
 
 @pytest.fixture(params=["0.2.0", "0.1"])
@@ -81,7 +94,7 @@ def test_rewording_the_screens_changes_nothing(briefs, release, reworded_screens
 def test_commands_write_the_files_of_the_release(database, tmp_path, release):
     today = {line: list(map(remove_codes, lines)) for line, lines in record_files(tmp_path, database).items()}
     released = read_samples(release, "files")
-    assert today == {line: [row.replace(COUNTED_TWICE, "") for row in rows] for line, rows in released.items()}
+    assert today == {line: list(map(correct_released, rows)) for line, rows in released.items()}
 
 
 def test_cases_that_0_1_could_not_tell_apart_get_its_values(briefs, monkeypatch):
