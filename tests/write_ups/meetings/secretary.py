@@ -1,0 +1,125 @@
+"""Drive "Run meeting" as the secretary, and count her taps: one for a button, tick or field, and two for a menu."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from bot.services.record.matter_links import FIELD_PREFIX
+from tests.stories.console import Console
+
+MENUS = frozenset(
+    {"static_select", "multi_static_select", "users_select", "multi_users_select", "datepicker", "timepicker"}
+)
+
+
+class Secretary(Console):
+    """Every method that touches the screen counts, so a story can't leave taps out."""
+
+    async def open(self) -> str:
+        self.taps += 1
+        return await super().open()
+
+    async def press(self, action: str) -> str:
+        elements = (element for block in self.view["blocks"] for element in block.get("elements", ()))
+        self.taps += not any(element.get("action_id") == action for element in elements)  # It is in a menu.
+        return await super().press(action)
+
+    async def choose(self, name: str, wanted: Any) -> str:
+        block, before = self.field(name), self.taps
+        text = await super().choose(name, wanted)
+        choices = len(wanted) if isinstance(wanted, list) else 1
+        self.taps = before + choices * (2 if block["element"]["type"] in MENUS else 1)
+        return text
+
+    async def write(self, *boxes: str) -> None:
+        """Type the item's notes. Each further box must appear once the one before is nearly full."""
+        name = self.field("notes")["block_id"] if boxes else ""
+        for number, text in enumerate(boxes, 1):
+            await self.choose(name if number == 1 else f"{name}+{number}", text)
+
+    async def next_item(self, notes: str = "") -> str:
+        """During a live meeting the screen waits for the Chair's confirmation, which she can give afterwards."""
+        if self.submit_label == "Save notes":
+            return await self.fill_in("meeting.settle")
+        return await super().next_item(notes)
+
+    def expect(self, title: str) -> None:
+        assert title in self.title, f"expected {title!r}, but the screen shows: {self.text}"
+
+    async def note(self, title: str, *notes: str) -> None:
+        """Finish an item that has no further decision."""
+        self.expect(title)
+        await self.write(*notes)
+        await self.next_item()
+
+    async def agree(self, title: str, motion: str, **cost: str) -> None:
+        """Record a motion that everyone agreed, and stay on its result."""
+        self.expect(title)
+        await self.submit(next="agreed", text=motion, **cost)
+        if self.field("how"):
+            await self.submit()
+
+    async def move(self, title: str, motion: str, how: str, *supporters: str, **cost: str) -> None:
+        """Put a motion, with its proposer and seconder if it had them, and say how it was decided."""
+        self.expect(title)
+        if not supporters and how in [option["value"] for option in self.field("next")["element"]["options"]]:
+            await self.submit(next=how, text=motion, **cost)
+            return
+        await self.submit(text=motion, **cost)
+        if self.field("interests"):  # The rules ask for declarations before the first motion.
+            await self.submit(interests="none")
+        if supporters and not self.field("proposed_by"):
+            await self.press("console.supporters")
+        if supporters:
+            await self.choose("proposed_by", supporters[0])
+        if supporters[1:]:
+            await self.choose("seconded_by", list(supporters[1:]))
+        await self.submit(how=how)
+        if asked := [block["block_id"] for block in self.view["blocks"] if block["block_id"].startswith(FIELD_PREFIX)]:
+            await self.submit(**{name: "different matter" for name in asked if self.field(name)})
+
+    async def record_count(self, **figures: int) -> None:
+        """Enter a show of hands without names, and stay on its result."""
+        await self.submit(**{f"count.{choice}": str(figure) for choice, figure in figures.items()})
+        await self.close_count()
+
+    async def name_voters(self, most: str) -> None:
+        await self.press("console.names")
+        await self.submit(most=most)
+        await self.close_count()
+
+    async def mark_left(self, name: str) -> None:
+        """Remove one name from the list of those present, which is one tap."""
+        await self.press("meeting.attendance")
+        listed = self.field("present")["element"]["initial_options"]
+        before = self.taps
+        await self.choose("present", [option["value"] for option in listed if name not in option["text"]["text"]])
+        self.taps = before + 1
+        await self.submit()
+
+    async def close_count(self) -> None:
+        """In a write-up, the secretary sees the figures before she closes the vote."""
+        if self.submit_label == "Close vote":
+            await self.submit()
+
+    async def defer(self, title: str, **until: str) -> None:
+        self.expect(title)
+        await self.submit(next="deferred", **until)
+
+    async def take(self, title: str) -> None:
+        """Go to another item, accepting the one that the form offers if it is the right one."""
+        await self.press("console.agenda")
+        offered = self.field("go_to")["element"].get("initial_option", {"text": {"text": ""}})
+        await self.submit(**({} if title in offered["text"]["text"] else {"go_to": title}))
+        self.expect(title)
+
+    async def declare(self, **interest: str) -> None:
+        await self.submit(interests="yes")
+        await self.submit(**interest)
+
+    async def close(self, **times: str) -> None:
+        assert self.submit_label == "Close meeting", self.text
+        if "started" not in times and "initial_time" in self.field("started")["element"]:
+            await self.choose("started", None)  # A live meeting offers the time at which it was started in Quorate.
+        confirmation = {"confirmed": "yes"} if self.field("confirmed") else {}
+        assert "Meeting closed." in await self.submit(**times, **confirmation)
