@@ -9,7 +9,7 @@ import pytest
 from bot.rules.facts.findings import Finding
 from bot.services.minutes.actions import ActionLine
 from bot.services.read_models.items import ItemBrief
-from bot.services.read_models.meeting import OwnEntry
+from bot.services.read_models.meeting import OtherEntry, OwnEntry
 from bot.services.read_models.meetings import NamedMeeting
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.views.console.forms import render_agenda
@@ -23,6 +23,7 @@ from bot.views.minutes import drafted as minutes
 from bot.views.minutes.notes import note_fields
 from bot.views.votes import decision_forms
 from storage.facts import ItemState, MinutesState
+from storage.facts.meeting_entries import EntryKind, MeetingEntry
 from tests.views import briefs as b
 from tests.views.meetings import consoles
 from tests.views.meetings.meeting_briefs import (
@@ -78,6 +79,12 @@ def messages(own):
     entry = OwnEntry(decision=written_up.items[2].put[0].decision.id, by="U0LEAD", how="voted", choice="for")
     entries = (entry, dataclasses.replace(entry, for_seat="gp", objection="vote"))
     yield "write-up-receipt", AT_MEETINGS["write-up-receipt"](brief(own, own_entries=entries), DATA, SAY)
+    held = brief(own).meeting
+    approval = MeetingEntry(
+        team="T1", id="E1", meeting=held.id, kind=EntryKind.MINUTES, about="M0", recorded_by="U0GP", at=held.held_at
+    )
+    waiting = brief(own, entries_to_confirm=(OtherEntry(entry=approval, minutes_of=held),))
+    yield "write-up-request", AT_MEETINGS["write-up-request"](waiting, DATA, SAY)
     line = ActionLine(action=action(own), body=b.body(name=own), late=True, mine=True)
     yield "actions", points.action_list((line,) * 30, SAY)
     yield "no actions", points.action_list((), SAY)
