@@ -94,7 +94,7 @@ async def test_times_that_cannot_be_right_leave_the_meeting_open(world):
     assert (await look(world, meeting)).sitting.closed_at is None
 
 
-@pytest.mark.parametrize(("ended", "departure"), [("16:00", "(left at 3:40pm"), ("15:00", "(left early)")])
+@pytest.mark.parametrize(("ended", "departure"), [("16:00", "; left at 3:40pm"), ("15:00", "; left early)")])
 async def test_no_one_is_minuted_as_leaving_after_the_meeting_ended(world, ended, departure):
     meeting = await run_meeting(world, 90, 100)
     await here(world, meeting, "gp", PresenceState.LEFT)

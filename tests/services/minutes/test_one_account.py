@@ -55,6 +55,13 @@ def find(text, start):
     return next((line for line in text if line.startswith(start)), "")
 
 
+def list_people(text, group):
+    """Return the entries of an attendance list, which is either one line or a line for each person."""
+    listed = re.search(rf"^{group}:\s+(Person .*(?:\nPerson .*)*)", "\n".join(text), re.MULTILINE)
+    timeless = re.sub(r"\d+(:\d\d)?[ap]m|midday", "TIME", listed[1] if listed else "")
+    return list(filter(None, re.split(r"(?:\n|, )(?=Person )", timeless)))
+
+
 class Documents:
     def __init__(self, world, played):
         self.world, self.played = world, played
@@ -97,23 +104,23 @@ async def check_attendance(documents, *texts):
     played, world = documents.played, documents.world
     habits = {seat: habit for habit, seat in played.habits.items()}
     expected = {"Present": [], "Apologies": [], "Absent": []}
-    column = {}
+    column, terms = {}, (await look(world, played.meeting, SECRETARY)).terms
     for seat in SEATS:
         habit = habits.get(seat, "present")
         group = {"mistaken": "Absent", "absent": "Absent", "apologies": "Apologies", "proxy": "Apologies"}.get(habit)
+        role = terms.seat(seat).title
         entry = {
             "deputy": f"Person {COLLEAGUE} (deputy for {name(seat)})",
-            "early": f"{name(seat)} (left at TIME, after item {played.turning_point})",
-            "late": f"{name(seat)} (from item {played.turning_point + 1})",
-        }.get(habit, f"{name(seat)} (Lead)" if seat == "lead" else name(seat))
+            "early": f"{name(seat)} ({role}; left at TIME, after item {played.turning_point})",
+            "late": f"{name(seat)} ({role}; from item {played.turning_point + 1})",
+        }.get(habit, name(seat) if group == "Absent" else f"{name(seat)} ({role})")
         expected[group or "Present"].append(entry)
         column[seat] = "Deputy present" if habit == "deputy" else group or "Present"
     expected["In attendance"] = [f"Person {SECRETARY} (Secretary)"]
     expected["Minutes taken by"] = [f"Person {SECRETARY}"]
     expected["Proxies"] = [f"{name('lead')} for {name(seat)}" for seat in habits if habits[seat] == "proxy"]
     for text in texts:
-        found = {group: re.sub(r"\d+(:\d\d)?[ap]m|midday", "TIME", find(text, f"{group}: ")) for group in expected}
-        assert found == {group: f"{group}: {', '.join(names)}" if names else "" for group, names in expected.items()}
+        assert {group: list_people(text, group) for group in expected} == expected
 
     columns = ("Present", "Deputy present", "Apologies", "Absent")
     register = {row["Name"]: [key for key in columns if row[key]] for row in await documents.rows(Document.ATTENDANCE)}
