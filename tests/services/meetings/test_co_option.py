@@ -104,15 +104,15 @@ async def test_the_newcomer_is_never_asked_to_confirm(world):
     assert set((await world.brief(motion)).confirmers) == {PEOPLE[seat] for seat in PRESENT}
 
 
-async def test_the_form_is_offered_only_while_there_is_a_vacancy(world):
+async def test_the_form_is_offered_to_officers_even_with_no_vacancy_as_for_an_election(world):
     meeting = await start(world, LIVE)
 
     async def is_offered(reader):
-        return (await world.ask(read_console, MeetingQuery, reader, meeting=meeting, reader=reader)).can_fill_vacancy
+        return (await world.ask(read_console, MeetingQuery, reader, meeting=meeting, reader=reader)).can_appoint
 
     assert [await is_offered(reader) for reader in (SECRETARY, LEAD, PEOPLE["gp"])] == [True, True, False]
     await co_opt(world)
-    assert not await is_offered(SECRETARY)
+    assert await is_offered(SECRETARY)
 
 
 @pytest.mark.parametrize(
