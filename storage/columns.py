@@ -8,7 +8,8 @@ from datetime import UTC, datetime
 from enum import StrEnum
 from functools import lru_cache
 from operator import methodcaller
-from typing import Any
+from types import UnionType
+from typing import Any, cast
 
 from pydantic import TypeAdapter
 from sqlalchemy import BigInteger, DateTime, Dialect, Integer, String, Text
@@ -126,15 +127,15 @@ def _decode_title(mapping: dict[str, Any]) -> object:
 
 
 class Kept(TypeDecorator[Any]):
-    """A frozen dataclass, stored as JSON."""
+    """A frozen dataclass, or one of a union of them, stored as JSON."""
 
     impl = Text
     cache_ok = True
 
-    def __init__(self, cls: type[Any]) -> None:
+    def __init__(self, cls: type[Any] | UnionType) -> None:
         super().__init__()
         self.cls = cls
-        self.adapter: TypeAdapter[Any] = TypeAdapter(cls)
+        self.adapter: TypeAdapter[Any] = TypeAdapter(cast("Any", cls))
 
     def process_bind_param(self, value: Any, dialect: Dialect) -> str | None:  # noqa: ARG002 - SQLAlchemy's signature
         return None if value is None else self.adapter.dump_json(value).decode()

@@ -23,6 +23,7 @@ from storage.queries.interests import InterestQueries
 from storage.queries.matter_questions import MatterQuestionQueries
 from storage.queries.note_drafts import NoteDraftQueries
 from storage.queries.petitions import PetitionQueries
+from storage.queries.record_corrections import RecordCorrectionQueries
 from storage.queries.restoring import RestoreQueries
 from storage.queries.stating import StatementQueries
 from storage.queries.uploads import UploadQueries
@@ -52,6 +53,7 @@ class Transaction(
     UploadQueries,
     AddressQueries,
     AbsenceQueries,
+    RecordCorrectionQueries,
 ):
     """One service call's access to the database.
 
@@ -67,6 +69,7 @@ class Transaction(
         self._messages: list[tuple[dict[str, Any], bool]] = []
         self._replacements: dict[str, tuple[str, str]] = {}
         self._redraws: _Redraws | None = None
+        self.is_rehearsal = False
 
     def post(
         self,
@@ -152,6 +155,19 @@ class Transaction(
         outbox.redraw_several(
             self._link, self.team, self.now(), decision=decision, people=batch.people, keys=batch.keys
         )
+
+    @contextmanager
+    def rehearse(self) -> Iterator[Transaction]:
+        """Yield a transaction that sees this one's writes, and whose own writes, messages and events are discarded.
+
+        A preview can then run the same code as the change itself.
+        """
+        if not self._writing:
+            raise TypeError("a reading act rehearses no change")
+        with self._link.roll_back_after():
+            trial = Transaction(self._link, self.act, self._clock)
+            trial.is_rehearsal = True
+            yield trial
 
     def release_messages(self, keys: Collection[str]) -> None:
         """Send at once the messages with these keys that an earlier transaction posted with `not_before`."""

@@ -243,7 +243,7 @@ class DecisionCase(Case):
     objects: tuple[Seat, ...] | None = None
     ballots: dict[Seat, Choice] = Field(default_factory=dict)
     count: CountFacts | None = None
-    casting: Choice | Literal["declined", "lapsed"] | None = None
+    casting: Choice | Literal["declined", "lapsed", "corrected"] | None = None
     entry: Entry | None = None
     signed: bool | None = None
     unopposed: bool = False

@@ -7,8 +7,10 @@ from typing import TYPE_CHECKING
 from bot.services.bodies.known_people import LanguageQuery, language_of
 from bot.services.bodies.languages import ChannelLanguageQuery, channel_language
 from bot.services.common.write_ups import RECEIPT
+from bot.services.corrections.notices import ABOUT_CORRECTIONS
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.seated import Seated, SeatedQuery, seated
+from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.register import BriefQuery, brief
@@ -57,6 +59,8 @@ async def load_message_data(
         meeting, batch = str(parcel.data["meeting"]), str(parcel.data["batch"])
         receipt_query = ReceiptQuery(act=act, meeting=meeting, batch=batch, reader=person, owed=owed)
         about = await store.read(read_receipt, receipt_query)
+    elif parcel.kind in ABOUT_CORRECTIONS:
+        about = await store.read(read_correcting, _ask_about_corrections(act, parcel, person, owed=owed))
     elif parcel.kind in AT_MEETINGS:
         meeting = str(parcel.data["meeting"])
         meeting_query = MeetingQuery(act=act, meeting=meeting, reader=person or None, owed=owed)
@@ -71,3 +75,8 @@ async def load_message_data(
         return about, about.body.language
     language_query = ChannelLanguageQuery(act=act, channel=parcel.to, body=parcel.body)
     return None, await store.read(channel_language, language_query)
+
+
+def _ask_about_corrections(act: Act, parcel: OutboxMessage, person: str, *, owed: bool) -> CorrectingQuery:
+    meeting, named = str(parcel.data["meeting"]), tuple(str(parcel.data.get("corrections", "")).split())
+    return CorrectingQuery(act=act, meeting=meeting, reader=person, owed=owed, is_message=True, corrections=named)

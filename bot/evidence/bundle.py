@@ -13,6 +13,7 @@ from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile
 
 from bot.evidence.one_file import verifier
 from bot.services.bodies.interviews import list_cases
+from bot.services.decisions.closing import RECOUNTED
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from storage.facts import Act, DecisionState
 from storage.proof import phrases
@@ -24,7 +25,14 @@ if TYPE_CHECKING:
 ALL = 1_000_000
 _MARK = re.compile(rb'"([0-9a-f]{64})"')
 CHOICES = frozenset(
-    {"slack:ballot:cast", "slack:ballot:recorded", "slack:proxy:given", "slack:proxy:voted", "clock:decision:closed"}
+    {
+        "slack:ballot:cast",
+        "slack:ballot:recorded",
+        "slack:proxy:given",
+        "slack:proxy:voted",
+        "clock:decision:closed",
+        RECOUNTED,
+    }
 )
 """The events that commit to how someone voted. Their texts are exported only for closed, non-secret votes."""
 _CHECKPOINTS = "# How many entries the log had, the hash that stands for them (RFC 6962), its four words, and when.\n"
@@ -130,7 +138,8 @@ def _write_cases(tx: Transaction, body: Body, file: ZipFile) -> None:
 
 def _can_show_votes(tx: Transaction, decision: Decision) -> bool:
     """Return whether a decision's individual votes may be disclosed."""
-    return decision.state is DecisionState.CLOSED and tx.terms_on(decision).ballots.shown != "never"
+    was_closed = decision.state is DecisionState.CLOSED or decision.correction is not None
+    return was_closed and tx.terms_on(decision).ballots.shown != "never"
 
 
 def _list_electorates(tx: Transaction, decisions: Iterable[str], people: set[str]) -> Iterator[dict[str, object]]:

@@ -19,6 +19,7 @@ PARTS = (
     "counting",
     "unnamed",
     "doubts",
+    "corrections",
     "decisions",
     "texts",
     "checking",

@@ -9,6 +9,7 @@ from bot.views.bodies import by_email, changes, channels, handovers, matters, pu
 from bot.views.components.blocks import Message
 from bot.views.components.both import both
 from bot.views.console.requests import render_close_request
+from bot.views.corrections import messages as correction_messages
 from bot.views.decisions.entries import render_entry_refused
 from bot.views.decisions.result import result
 from bot.views.decisions.translation import read_in
@@ -129,6 +130,10 @@ AT_MEETINGS: Mapping[str, Render] = {
     "minutes-correction": _require_meeting(corrections.correction),
     "minutes-corrected": _require_meeting(corrections.answered),
     "minutes-redrafted": _require_meeting(corrections.redrafted),
+    "correction-request": _require_meeting(correction_messages.render_request),
+    "correction-settled": _require_meeting(correction_messages.render_answer),
+    "record-corrected": _require_meeting(correction_messages.render_personal),
+    "meeting-reopened": _require_meeting(correction_messages.render_reopened),
     "minutes-approved": _require_meeting(drafted.approved),
     "action-given": _require_meeting(points.action_given),
     "close-request": _require_meeting(render_close_request),
@@ -183,6 +188,7 @@ RENDER: Mapping[str, Render] = {
     "signature-request": _require_decision(signing.signature_request),
     "unsigned": _require_decision(unsigned),
     "signatory-missing": _require_decision(signing.signatory_missing),
+    "result-corrected": _require_decision(correction_messages.render_result),
     "signed-disputed": _require_decision(signing.signed_disputed),
     "signature-given": _require_decision(answers.signature_given),
     "ratification-prompt": _require_decision(ratification.ratification_prompt),

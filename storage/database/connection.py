@@ -5,7 +5,8 @@ Measured on the path of a vote, this costs a quarter as much as executing throug
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from operator import itemgetter
 from typing import Any, Protocol, TypeVar
@@ -195,6 +196,20 @@ class DbConnection:
     def at_the_end(self, place: Place, statement: Prepared, **values: Any) -> None:  # noqa: ARG002 - used by subclasses
         """Write at some point before the commit. Subclasses defer it, and keep only the last write per `place`."""
         self.change(statement, **values)
+
+    @contextmanager
+    def roll_back_after(self) -> Iterator[None]:
+        """Undo the block's writes when it ends. It must defer none with `at_the_end`.
+
+        After an error the caller's whole transaction is rolled back instead.
+        """
+        before = self.tracker, self.posted, dict(self.noted)
+        self.driver.execute("SAVEPOINT rehearsal")
+        yield
+        self.driver.execute("ROLLBACK TO rehearsal")
+        self.driver.execute("RELEASE rehearsal")
+        self.found.clear()
+        self.tracker, self.posted, self.noted = before
 
     def run(self, statement: Prepared, values: dict[str, Any]) -> Cursor:
         """Convert the parameters and execute a statement. Every query and write goes through here.

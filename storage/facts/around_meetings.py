@@ -97,6 +97,8 @@ class Denial:
     at: datetime
     recorded_by: str | None = None
     """The officer who said that the person was never there. None if it is the person's own word."""
+    settled_by: str | None = None
+    """If set, this row ends the seat's earlier ones: the ID of the correction or the meeting that settled them."""
 
     @property
     def kind(self) -> str:

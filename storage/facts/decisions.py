@@ -10,6 +10,7 @@ from enum import StrEnum
 from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import EDITION, Capacity, Channel, Choice
 from storage.facts.acting import OfferState
+from storage.facts.record_corrections import Hold
 
 
 class PersonKind(StrEnum):
@@ -152,6 +153,11 @@ class Decision:
     """When the casting vote on its tie lapses. None if there is no tie, or it arose before casting votes lapsed."""
     downtime_seconds: int | None = None
     """How long Quorate was unavailable while voting was open, or None if it never was."""
+    correction: str | None = None
+    """The ID of the last correction to change this motion. The log has every earlier wording, cost and result."""
+    agreed: bool | None = None
+    """Whether the motion was agreed without a vote, if a correction has changed that."""
+    hold: Hold | None = None
 
     def discussed_at(self, now: datetime) -> bool:
         """Return whether the decision is still in its discussion period, so that no one can vote yet."""

@@ -131,6 +131,10 @@ class Sitting:
     """The local time (HH:MM) given for the minutes. Empty if it was left blank, or None if no one has been asked."""
     end_time: str | None = None
     """Like `start_time`. If it is the earlier of the two, the meeting passed midnight."""
+    taken_order: str | None = None
+    """The IDs of the items in the order in which they were taken, separated by spaces, if that has been corrected."""
+    reopened_at: datetime | None = None
+    """When the meeting was last reopened, having been closed too early."""
     outside_notice: OutsideNotice | None = None
     """Set if the meeting was entered afterwards. `called_by` then entered it, and notice was given at `called_at`."""
     approved_outside_at: datetime | None = None
@@ -249,6 +253,11 @@ class Presence:
     state: PresenceState
     recorded_by: str
     at: datetime
+    correction: str | None = None
+    """The ID of the correction that added this row. Its rows replace all the seat's earlier ones.
+
+    `at` is then only a position among the meeting's items, and not a time that anyone observed.
+    """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -16,6 +16,8 @@ class Signature:
     signed: bool
     reason: str
     at: datetime
+    voided_by: str | None = None
+    """If set, this row is no answer. It marks the correction after which the earlier answers no longer count."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,3 +46,5 @@ class Ratification:
     """None in older rows, which did not record who was present."""
     waits: bool = False
     """Whether the result depends on a pending ruling on an interest. The final result is stored as a new row."""
+    voided_by: str | None = None
+    """If set, this row is no answer. It marks the correction that voided the meeting's earlier answers."""

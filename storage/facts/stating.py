@@ -130,6 +130,10 @@ class RecordedVote:
     """When the member withdrew the objection as mistaken."""
     proxy: str | None = None
     """The free proxy that `person` holds for `seat`. If it is set, `ballot` is the reference of a `ProxyVote`."""
+    claim: str | None = None
+    """What the member says was true: a `Choice`, or "none" if they did not vote. None if they did not say."""
+    overruled_by: str | None = None
+    """The ID of the meeting that ended the objection by keeping the record. `withdrawn_at` is then set too."""
 
     @property
     def by_show_of_hands(self) -> bool:

@@ -66,6 +66,7 @@ TYPED = {
     "presences": ("person",),
     "proposals": ("title", "text", "reason"),
     "ratifications": ("note",),
+    "recordcorrections": ("change", "reason", "preview"),
     "recorded_votes": ("evidence", "objection"),
     "sentups": ("title", "words", "attention", "concern", "own"),
     "signatures": ("reason",),

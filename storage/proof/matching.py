@@ -35,7 +35,20 @@ _TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"(\s*:)?')
 _CODE = re.compile(r"[a-z0-9:_.+-]*|[A-Z0-9:.+-]*[0-9][A-Z0-9:.+-]*")
 _SLACK_ID = re.compile("[UWX](?=.*[0-9]|.{8})[A-Z0-9]+")
 _TEXT_KEYS = frozenset(
-    {"$title", "agreed", "consulted", "email", "member", "name", "nature", "note", "organisation", "papers", "person"}
+    {
+        "$title",
+        "earlier_text",
+        "agreed",
+        "consulted",
+        "email",
+        "member",
+        "name",
+        "nature",
+        "note",
+        "organisation",
+        "papers",
+        "person",
+    }
     | {"plan_line", "project", "purpose", "reason", "text", "text_there", "title", "title_there", "words", "cy", "en"}
 )
 """JSON fields whose value is typed text even if it looks like a code, such as one word in lower case."""

@@ -49,6 +49,13 @@ _SELECT_GUEST_PASS = Prepared(
 )
 
 
+def _drop_settled(rows: tuple[Denial, ...]) -> tuple[Denial, ...]:
+    ends = {(row.decision, row.meeting, row.seat): index for index, row in enumerate(rows) if row.settled_by}
+    if not ends:
+        return rows
+    return tuple(row for index, row in enumerate(rows) if index > ends.get((row.decision, row.meeting, row.seat), -1))
+
+
 class MeetingDetailQueries(MeetingQueries):
     """Transaction methods for a meeting's supporting records."""
 
@@ -89,13 +96,16 @@ class MeetingDetailQueries(MeetingQueries):
 
     def denials(self, decision: str) -> tuple[Denial, ...]:
         """Return members' objections to how they were counted on a decision: the latest per seat and meeting."""
-        return tuple(
-            {(row.meeting, row.seat): row for row in self._all(DENIALS, _SELECT_DENIALS, decision=decision)}.values()
-        )
+        rows = _drop_settled(self._all(DENIALS, _SELECT_DENIALS, decision=decision))
+        return tuple({(row.meeting, row.seat): row for row in rows}.values())
 
     def denials_at(self, meeting: str) -> tuple[Denial, ...]:
-        """Return every objection to how someone was counted at a meeting, oldest first, including replaced ones."""
-        return self._all(DENIALS, _SELECT_MEETING_DENIALS, meeting=meeting)
+        """Return every objection to how someone was counted at a meeting, oldest first, until it is settled."""
+        return _drop_settled(self._all(DENIALS, _SELECT_MEETING_DENIALS, meeting=meeting))
+
+    def settled_denials(self, meeting: str) -> tuple[Denial, ...]:
+        """Return the rows that ended objections about a meeting."""
+        return tuple(row for row in self._all(DENIALS, _SELECT_MEETING_DENIALS, meeting=meeting) if row.settled_by)
 
     def add_chairing(self, chairing: Chairing) -> None:
         self._add(CHAIRINGS, chairing)
@@ -110,8 +120,15 @@ class MeetingDetailQueries(MeetingQueries):
         return tuple(max(fact.at for fact in facts) for facts in noted if facts)
 
     def chairings(self, meeting: str) -> tuple[Chairing, ...]:
-        """Return who was named to chair the whole meeting, and by whom, oldest first."""
-        return tuple(entry for entry in self._all(CHAIRINGS, _SELECT_CHAIRINGS, meeting=meeting) if entry.item is None)
+        """Return who was named to chair the whole meeting, and by whom, oldest first.
+
+        A correction is dated at the meeting's start, and so replaces every earlier entry with a later time.
+        """
+        entries: list[Chairing] = []
+        for entry in self._all(CHAIRINGS, _SELECT_CHAIRINGS, meeting=meeting):
+            if entry.item is None:
+                entries = [*(earlier for earlier in entries if earlier.at <= entry.at), entry]
+        return tuple(entries)
 
     def item_chairs(self, meeting: str, until: datetime | None = None) -> dict[str, Chairing]:
         """Return the latest hand-over of the chair for each agenda item that has had one, up to `until`."""

@@ -37,7 +37,7 @@ _SELECT_ITEMS = of_meeting(ITEMS, "place", "id")
 _SELECT_AGREEMENTS, _SELECT_PRESENCES = of_meeting(AGREEMENTS, "number"), of_meeting(PRESENCES, "number")
 _p = PRESENCES.table.c
 _SELECT_ATTENDANCE = Prepared(
-    select(_p.seat, _p.person, _p.state)
+    select(_p.seat, _p.person, _p.state, _p.correction)
     .where(_p.team == bindparam("team"), _p.meeting == bindparam("meeting"))
     .order_by(_p.number)
 )
@@ -84,6 +84,19 @@ _SELECT_DEFERRED_ITEMS = Prepared(
 _SELECT_CONFIDENTIAL_ITEMS = Prepared(
     ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.confidential.is_not(None))
 )
+
+
+def _apply_corrections(entries: tuple[Presence, ...]) -> tuple[Presence, ...]:
+    """Drop the entries that corrections have replaced, and put the new ones in their places."""
+    if not any(entry.correction for entry in entries):
+        return entries
+    by_place: dict[str, list[tuple[datetime, int, Presence]]] = {}
+    for index, entry in enumerate(entries):
+        own = by_place.setdefault(entry.seat or entry.person, [])
+        if entry.correction and own and own[-1][2].correction != entry.correction:
+            own.clear()
+        own.append((entry.at, index, entry))
+    return tuple(entry for _, _, entry in sorted(row for own in by_place.values() for row in own))
 
 
 class MeetingQueries(OutcomeQueries):
@@ -198,7 +211,7 @@ class MeetingQueries(OutcomeQueries):
     def presences(self, meeting: str, until: datetime | None = None) -> tuple[Presence, ...]:
         """Return the latest attendance record for each seat, or each person without one, up to the time `until`."""
         latest: dict[str, Presence] = {}
-        for presence in self._all(PRESENCES, _SELECT_PRESENCES, meeting=meeting):
+        for presence in self.comings(meeting):
             if until is None or presence.at <= until:
                 latest[presence.seat or presence.person] = presence
         return tuple(latest.values())
@@ -209,11 +222,14 @@ class MeetingQueries(OutcomeQueries):
 
     def attendance_history(self, meeting: str) -> tuple[tuple[str, str, PresenceState], ...]:
         """Return `(seat, person, state)` for each of `comings`."""
-        return tuple(self._link.rows(_SELECT_ATTENDANCE, team=self.team, meeting=meeting))
+        rows = self._link.rows(_SELECT_ATTENDANCE, team=self.team, meeting=meeting)
+        if any(row[3] for row in rows):
+            return tuple((entry.seat, entry.person, entry.state) for entry in self.comings(meeting))
+        return tuple([row[:3] for row in rows])
 
     def comings(self, meeting: str) -> tuple[Presence, ...]:
-        """Return all of a meeting's attendance records, including arrivals and departures, in order."""
-        return self._all(PRESENCES, _SELECT_PRESENCES, meeting=meeting)
+        """Return all of a meeting's attendance records as corrected, including arrivals and departures, in order."""
+        return _apply_corrections(self._all(PRESENCES, _SELECT_PRESENCES, meeting=meeting))
 
     def sent_away(self, meeting: str, until: datetime | None = None) -> tuple[Presence, ...]:
         """Return the records in which someone else marked a person who had been present in a seat as no longer there.
@@ -222,7 +238,7 @@ class MeetingQueries(OutcomeQueries):
         """
         present: set[tuple[str, str]] = set()
         gone: dict[tuple[str, str], Presence] = {}
-        for presence in self._all(PRESENCES, _SELECT_PRESENCES, meeting=meeting):
+        for presence in self.comings(meeting):
             if until is not None and presence.at > until:
                 continue
             key = (presence.seat, presence.person)
@@ -235,12 +251,12 @@ class MeetingQueries(OutcomeQueries):
 
     def presence_of(self, meeting: str, seat: str, person: str) -> Presence | None:
         """Return a person's latest attendance record for a seat, even if someone else has taken the seat since."""
-        rows = (row for row in self._all(PRESENCES, _SELECT_PRESENCES, meeting=meeting) if row.seat == seat)
+        rows = (row for row in self.comings(meeting) if row.seat == seat)
         return next((row for row in reversed(tuple(rows)) if row.person == person), None)
 
     def guests(self, meeting: str) -> tuple[str, ...]:
         """Return the guests invited to a whole meeting, as user IDs or, for people outside the workspace, as names."""
-        rows = self._all(PRESENCES, _SELECT_PRESENCES, meeting=meeting)
+        rows = self.comings(meeting)
         invited = (row for row in rows if row.state is PresenceState.EXPECTED and row.recorded_by != row.person)
         return tuple(dict.fromkeys(row.person for row in invited if not row.seat))
 

@@ -49,6 +49,13 @@ _SELECT_IMPORT_MARKS = Prepared(
 )
 
 
+def _drop_voided(rows: tuple[Ratification, ...]) -> tuple[Ratification, ...]:
+    voided = {(row.decision, row.meeting): index for index, row in enumerate(rows) if row.voided_by}
+    if not voided:
+        return rows
+    return tuple(row for index, row in enumerate(rows) if index > voided.get((row.decision, row.meeting), -1))
+
+
 class OutcomeQueries(MandateQueries):
     """Transaction methods for signatures, meetings and ratifications."""
 
@@ -57,7 +64,8 @@ class OutcomeQueries(MandateQueries):
 
     def signature(self, decision: str) -> Signature | None:
         """Return the latest response from a signatory to a decision, whether a signature or a refusal."""
-        return self._one(SIGNATURES, _SELECT_SIGNATURE, decision=decision)
+        latest = self._one(SIGNATURES, _SELECT_SIGNATURE, decision=decision)
+        return None if latest is None or latest.voided_by else latest
 
     def add_meeting(self, meeting: Meeting) -> None:
         self._add(MEETINGS, meeting)
@@ -77,15 +85,18 @@ class OutcomeQueries(MandateQueries):
 
     def ratification(self, decision: str) -> Ratification | None:
         """Return a decision's latest ratification result, ignoring any that waits for a ruling."""
-        return self._one(RATIFICATIONS, _SELECT_FINAL_RATIFICATION, decision=decision)
+        latest = self._one(RATIFICATIONS, _SELECT_FINAL_RATIFICATION, decision=decision)
+        if latest is None or not latest.voided_by:
+            return latest
+        return next((answer for answer in reversed(self.meeting_answers(decision)) if not answer.waits), None)
 
     def meeting_answers(self, decision: str) -> tuple[Ratification, ...]:
         """Return all of a decision's ratification results, oldest first, including any that waited for a ruling."""
-        return self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision)
+        return _drop_voided(self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision))
 
     def answered_by(self, meeting: str) -> tuple[Ratification, ...]:
         """Return all the ratification results that one meeting recorded."""
-        return self._all(RATIFICATIONS, _SELECT_BY_MEETING, meeting=meeting)
+        return _drop_voided(self._all(RATIFICATIONS, _SELECT_BY_MEETING, meeting=meeting))
 
     def add_earlier_decision(self, decision: EarlierDecision) -> None:
         self._add(DECIDED, decision)

@@ -54,14 +54,14 @@ _RECORD_OBJECTION = Prepared(
     .where(
         _r.team == bindparam("by_team"), _r.decision == bindparam("by_decision"), _r.ballot == bindparam("by_ballot")
     )
-    .values(objected_at=bindparam("objected_at"), objection=bindparam("objection"))
+    .values(objected_at=bindparam("objected_at"), objection=bindparam("objection"), claim=bindparam("claim"))
 )
 _WITHDRAW_OBJECTION = Prepared(
     update(RECORDED.table)
     .where(
         _r.team == bindparam("by_team"), _r.decision == bindparam("by_decision"), _r.ballot == bindparam("by_ballot")
     )
-    .values(withdrawn_at=bindparam("withdrawn_at"))
+    .values(withdrawn_at=bindparam("withdrawn_at"), overruled_by=bindparam("overruled_by"))
 )
 _SELECT_CARD = Prepared(
     select(_outbox.c.decision).where(
@@ -146,15 +146,22 @@ class StatementQueries(TransactionScope):
         """Return every vote that was recorded on a person's behalf."""
         return self._all(RECORDED, _SELECT_RECORDED_FOR, person=person)
 
-    def object_to_recorded(self, decision: str, ballot: str, at: datetime, words: str) -> None:
+    def object_to_recorded(
+        self, decision: str, ballot: str, at: datetime, words: str, claim: str | None = None
+    ) -> None:
         """Store a member's objection to a vote recorded for them. The caller voids the ballot separately."""
         key = {"by_decision": decision, "by_ballot": ballot}
-        self._link.change(_RECORD_OBJECTION, by_team=self.team, **key, objected_at=at, objection=words)
+        self._link.change(_RECORD_OBJECTION, by_team=self.team, **key, objected_at=at, objection=words, claim=claim)
 
-    def withdraw_objection(self, decision: str, ballot: str, at: datetime) -> None:
-        """Record that a member has withdrawn their objection to a recorded vote. This cannot be undone."""
+    def withdraw_objection(self, decision: str, ballot: str, at: datetime, overruled_by: str | None = None) -> None:
+        """Record that an objection to a recorded vote was withdrawn, or overruled by a meeting. This is final."""
         self._link.change(
-            _WITHDRAW_OBJECTION, by_team=self.team, by_decision=decision, by_ballot=ballot, withdrawn_at=at
+            _WITHDRAW_OBJECTION,
+            by_team=self.team,
+            by_decision=decision,
+            by_ballot=ballot,
+            withdrawn_at=at,
+            overruled_by=overruled_by,
         )
 
     def add_proposal(self, proposal: Proposal) -> None:

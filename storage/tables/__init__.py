@@ -72,6 +72,7 @@ from storage.tables.people import Attendances, Bodies, FormerNames, Offices, Peo
 from storage.tables.petitions import Backings, Petitions
 from storage.tables.practices import Practices
 from storage.tables.proposals import Proposals
+from storage.tables.record_corrections import RecordCorrections
 from storage.tables.stating import MoneyWords, RecordedVotes, Statements, Steps, UnnamedCounts
 from storage.tables.uploads import UploadFiles, Uploads
 
@@ -151,6 +152,7 @@ __all__ = [
     "Proxies",
     "ProxyVotes",
     "Ratifications",
+    "RecordCorrections",
     "RecordedVotes",
     "Reminders",
     "Rounds",

@@ -56,6 +56,7 @@ class Denials(Row, table=True):
     words: str = column(Text())
     at: datetime = column(Instant())
     recorded_by: str | None = None
+    settled_by: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("decisions", "decision"),

@@ -13,6 +13,7 @@ from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
 from storage.columns import Document, Instant, Kept, Number, Words
 from storage.facts import DecisionState, OfferState
 from storage.facts.interests import InError
+from storage.facts.record_corrections import Hold
 from storage.tables.base import Row, column, flag, holds, number, owned, where
 
 
@@ -63,6 +64,9 @@ class Decisions(Row, table=True):
     committed_at: datetime | None = column(Instant(), nullable=True)
     casting_until: datetime | None = column(Instant(), nullable=True)
     downtime_seconds: int | None = None
+    correction: str | None = None
+    agreed: bool | None = None
+    hold: Hold | None = column(Words(Hold), nullable=True)
     unsettled: bool = flag(default=True)
     """Whether the decision may need follow-up. A check clears this, and later activity sets it again."""
     __table_args__ = (

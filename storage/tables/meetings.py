@@ -55,6 +55,8 @@ class Sittings(Row, table=True):
     outside_notice: OutsideNotice | None = column(Words(OutsideNotice), nullable=True)
     approving_meeting_at: datetime | None = column(Instant(), nullable=True)
     approved_outside_at: datetime | None = column(Instant(), nullable=True)
+    taken_order: str | None = None
+    reopened_at: datetime | None = column(Instant(), nullable=True)
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),
@@ -140,6 +142,7 @@ class Presences(Row, table=True):
     state: PresenceState = column(Words(PresenceState))
     recorded_by: str
     at: datetime = column(Instant())
+    correction: str | None = None
     __table_args__ = (
         _reference_meeting(),
         UniqueConstraint("team", "id"),

@@ -20,6 +20,7 @@ class Signatures(Row, table=True):
     signed: bool
     reason: str = column(Text())
     at: datetime = column(Instant())
+    voided_by: str | None = None
     __table_args__ = (owned("decisions", "decision"), Index(None, "team", "decision"))
 
 
@@ -49,6 +50,7 @@ class Ratifications(Row, table=True):
     at: datetime = column(Instant())
     vote: MeetingVote | None = column(Kept(MeetingVote), nullable=True)
     waits: bool = flag(default=False)
+    voided_by: str | None = None
     __table_args__ = (
         owned("decisions", "decision"),
         ForeignKeyConstraint(("team", "meeting"), ("meetings.team", "meetings.id")),

@@ -97,6 +97,8 @@ class RecordedVotes(Row, table=True):
     objection: str = column(Text())
     withdrawn_at: datetime | None = column(Instant(), nullable=True)
     proxy: str | None = None
+    claim: str | None = None
+    overruled_by: str | None = None
     __table_args__ = (
         owned("decisions", "decision"),
         owned("proxies", "proxy"),

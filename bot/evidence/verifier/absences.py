@@ -28,6 +28,10 @@ class Absences:
                 present.add(data["of_seat"])
             elif data["state"] != "left":
                 present.discard(data["of_seat"])
+        elif kind == "slack:meeting:presence-corrected" and not data["attended"]:
+            present = self.there.get(data["meeting"], set())
+            self.came[data["of_seat"]] -= data["of_seat"] in present
+            present.discard(data["of_seat"])
         elif kind == "slack:meeting:closed":
             self.meetings += 1
             self.came.update(self.there.get(data["meeting"], ()))

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from bot.evidence.verifier.absences import Absences
+from bot.evidence.verifier.corrections import RECOUNTED, STRUCK_OUT, Corrections
 from bot.evidence.verifier.counting import Ended, certain
 from bot.evidence.verifier.doubts import TooManyDoubtsError, decided
 from bot.evidence.verifier.limits import Zipped
@@ -44,7 +45,9 @@ class Decisions:
         self.open: dict[str, Any] = {}
         self.closed: dict[str, Any] = {}
         self.authors: dict[str, set[str]] = {}
-        self.absences, self.write_ups = Absences(), WriteUps()
+        self.motions: dict[str, Any] = {}
+        self.absences, self.corrections = Absences(), Corrections()
+        self.write_ups = WriteUps()
         self.problems: list[str] = []
         self.uncounted: Counter[str] = Counter()
         self.counted = self.ratified = self.from_outside = self.void = self.lapsed = 0
@@ -54,6 +57,12 @@ class Decisions:
         kind, data = said["type"], said["data"]
         ident = data.get("decision")
         self.absences.add(kind, data)
+        self.corrections.add(said)
+        if not (ident in self.closed and self.corrections.covers(said) and self.follow_correction(kind, ident, said)):
+            self.follow(kind, ident, said)
+
+    def follow(self, kind: str, ident: str, said: Any) -> None:
+        data = said["data"]
         self.follow_entry(kind, ident, said)
         self.follow_count(kind, ident, data)
         self.problems += self.write_ups.add(kind, said)
@@ -61,7 +70,7 @@ class Decisions:
             self.open[ident] = {"opened": data, "ballots": {}}
             self.electorate(ident, data)
         elif kind in CAST and ident in self.open:
-            self.open[ident]["ballots"][data.get("ballot")] = data
+            self.open[ident]["ballots"][data.get("ballot")] = {"of": said["actor"]["user"], **data}
         elif kind == "slack:vote:opened" and ident in self.open:
             self.open[ident]["called"] = "closes_at" in data
         elif kind == "clock:decision:closed":
@@ -70,7 +79,7 @@ class Decisions:
             if known and known["opened"].get("channel") == "remote":
                 cast = [known["ballots"].get(ballot, {}) for ballot in data["ballots"]]
                 self.absences.voted({vote.get("seat", vote.get("of_seat")) for vote in cast})
-        elif kind in (*CAST, "slack:decision:withdrawn") and ident in self.closed:
+        elif kind in (*CAST, RECOUNTED, STRUCK_OUT, "slack:decision:withdrawn") and ident in self.closed:
             self.problems.append(f"{self.closed[ident]['ref']}: something was entered after it had closed.")
         elif kind == "slack:casting:given":
             self.cast(ident)
@@ -98,7 +107,51 @@ class Decisions:
             self.problems.append(f"{ref}: it was closed without being open.")
             return
         self.closed[ident] = {"ref": ref, "terms": known["opened"].get("terms")}
-        mark = data.get("record")
+        known["is_unconfirmed"] = ident in self.authors
+        if known["opened"].get("channel") == "meeting":
+            self.motions[ident] = known
+        self.check_result(ident, known, data)
+
+    def follow_correction(self, kind: str, ident: str, said: Any) -> bool:
+        """Process an entry that is part of a correction. Return False if it also needs the usual checks."""
+        data, closed, known = said["data"], self.closed[ident], self.motions.get(ident)
+        if kind in ("slack:ratification:recorded", "slack:ratification:voided"):
+            is_changed = "ratified" in data and data["ratified"] is not closed.get("ratified")
+            self.check_correction(closed, changes_result=is_changed, set_aside=set(), changes_own_votes=False)
+        elif known and kind == "slack:ballot:recorded" and data.get("received") == "show-of-hands":
+            known["ballots"][data["ballot"]] = data
+            return True
+        elif known and kind == "slack:count:recorded":
+            known["unnamed"] = [data.get(choice) for choice in FIGURES]
+            return True
+        elif known and kind in (RECOUNTED, STRUCK_OUT):
+            self.recount(ident, known, data)
+            return True
+        return False
+
+    def recount(self, ident: str, known: Any, data: Any) -> None:
+        """Check a motion's new result, or that it could be struck out, which leaves it none."""
+        before, opened, is_struck = known["closed"], known["opened"], "result" not in data
+        votes = {ballot: known["ballots"][ballot] for ballot in before["ballots"]}
+        own = {ballot: vote["of"] for ballot, vote in votes.items() if vote.get("received") != "show-of-hands"}
+        cost = data.get("amount_pence", opened.get("amount_pence")) or None
+        record = json.loads(self.texts.get(data.get("record"), "{}"))
+        self.check_correction(
+            self.closed[ident],
+            changes_result=data.get("result") != before["result"] or cost != (opened.get("amount_pence") or None),
+            set_aside={person for ballot, person in own.items() if ballot not in data.get("ballots", ())},
+            changes_own_votes=bool(own) and (is_struck or "text_sha" in data or record.get("objections") is not None),
+        )
+        known["opened"] = {**opened, "amount_pence": cost}
+        if not is_struck:
+            self.counted -= bool(known.get("is_counted"))
+            self.check_result(ident, known, data)
+
+    def check_correction(self, closed: Any, **facts: Any) -> None:
+        self.problems += [f"{closed['ref']}: {problem}." for problem in self.corrections.check(**facts)]
+
+    def check_result(self, ident: str, known: Any, data: Any) -> None:
+        ref, mark, known["closed"] = data.get("ref"), data.get("record"), data
         record = json.loads(self.texts[mark]) if mark in self.texts else None if mark else self.records.get(ident)
         if record is None:
             self.uncounted[SECRET] += 1
@@ -111,6 +164,7 @@ class Decisions:
             self.problems.append(f"{ref}: it cannot be counted again ({type(error).__name__}: {error}).")
         else:
             self.counted += 1
+            known["is_counted"] = True
             self.from_outside += not mark
 
     def count(self, ident: str, record: Any, known: Any, data: Any) -> None:
@@ -129,7 +183,7 @@ class Decisions:
             self.problems.append(f"{ref}: the count without names is not the one in the log.")
         if not self.write_ups.agrees(ident, record, data["result"]):
             self.problems.append(f"{ref}: the record and the log disagree on how its meeting was called.")
-        if (record.get("entry") not in (None, "without-notice")) != (ident in self.authors):
+        if (record.get("entry") not in (None, "without-notice")) != known["is_unconfirmed"]:
             self.problems.append(f"{ref}: the record and the log disagree on whether it had to be confirmed.")
         if record.get("vote_called", False) != known.get("called", False):
             self.problems.append(f"{ref}: the record and the log disagree on whether a vote was called.")
@@ -190,7 +244,7 @@ class Decisions:
 
     def ratify(self, known: Any, data: Any) -> None:
         """Check that the meeting that ratified a decision was quorate and carried it, under the terms then in force."""
-        vote = data.get("vote")
+        vote, known["ratified"] = data.get("vote"), data.get("ratified")
         if not data.get("ratified") or vote is None or "record" not in known:
             return
         try:

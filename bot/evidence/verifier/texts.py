@@ -17,6 +17,7 @@ VOTE_ENTRIES = (
     "slack:proxy:given",
     "slack:proxy:voted",
     "clock:decision:closed",
+    "slack:decision:recounted",
 )
 """Entries whose texts are left out while a decision has not closed, and if its terms never show the votes."""
 

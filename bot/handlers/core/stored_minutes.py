@@ -7,6 +7,9 @@ from typing import TYPE_CHECKING
 
 import structlog
 
+from bot.services.corrections.drafts import save_corrections
+from bot.services.corrections.settling import settle_doubt
+from bot.services.corrections.waiting import answer_corrections, drop_correction
 from bot.services.minutes.corrections import amend_notes, answer_correction
 from bot.services.minutes.minutes import approve_minutes, send_minutes
 from bot.services.minutes.write_up_answers import answer_write_up
@@ -35,6 +38,10 @@ send_and_store = partial(send_minutes, store_copies=_store_copies)
 amend_and_store = partial(amend_notes, store_copies=_store_copies)
 answer_and_store = partial(answer_correction, store_copies=_store_copies)
 confirm_and_store = partial(answer_write_up, store_copies=_store_copies)
+save_corrections_and_store = partial(save_corrections, store_copies=_store_copies)
+answer_corrections_and_store = partial(answer_corrections, store_copies=_store_copies)
+drop_correction_and_store = partial(drop_correction, store_copies=_store_copies)
+settle_and_store = partial(settle_doubt, store_copies=_store_copies)
 approve_and_store = partial(approve_minutes, store_copies=_store_copies)
 
 

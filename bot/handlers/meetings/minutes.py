@@ -114,6 +114,7 @@ async def answer_asked(desk: HandlerContext, tap: Interaction) -> Answer:
         elsewhere=notes_elsewhere(tap),
         shown=tap.prefilled,
         times=read_changed_times(tap.all_entered, tap.view),
+        needs_change=True,
     )
     return await respond_to_meeting_form(
         desk, tap, await desk.run(answer_and_store, command), "correction-answered-done", meeting

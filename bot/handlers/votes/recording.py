@@ -42,7 +42,8 @@ async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
         decision=tap.value,
         words=tap.entered("words"),
         ballot=chosen_vote or tap.entered("ballot"),
-        was_absent=bool(tap.entered("absent")),
+        was_absent=bool(tap.entered("absent")) or tap.entered("claim") == "absent",
+        claim=tap.entered("claim"),
     )
     return await respond_to_form(desk, tap, await desk.run(object_to_vote, command), "objected-done")
 

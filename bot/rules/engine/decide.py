@@ -22,7 +22,7 @@ from bot.rules.engine.alike import enumerate_distinct_subsets, make_seat_key
 from bot.rules.engine.ends import make_cached_decider
 from bot.rules.engine.unnamed import decide_count
 from bot.rules.facts.findings import OPEN_QUESTIONS, Finding, Outcome, Result, Waiting
-from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Entry, Proxy, Record, Weighed
+from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, CastingEnd, Entry, Proxy, Record, Weighed
 from bot.rules.schema.basics import Said
 from bot.rules.terms.editions import in_edition
 from bot.rules.terms.parts import Terms
@@ -54,6 +54,11 @@ def decide(terms: Terms, record: Record, at: datetime | None = None) -> Outcome:
         outcome = _decide_named(terms, record)
     else:
         outcome = decide_count(terms, record, record.unnamed, partial(_decide_named, terms))
+    if record.casting_ended is CastingEnd.CORRECTED and any(
+        row.code == "casting-not-given" for row in outcome.findings
+    ):
+        tie = Finding(code="tie-revealed", clause=terms.tie.clause, met=False)
+        outcome = replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=(tie,))
     if record.closes_at is not None and at is not None and at < record.closes_at:
         findings = (Finding(code="still-open", facts={"closes_at": record.closes_at.isoformat()}), *outcome.findings)
         return replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=findings)

@@ -107,8 +107,9 @@ class Outcome:
 
     @property
     def count_problem(self) -> Finding | None:
-        """Why nothing was decided, if a count without names does not fit or its result depends on who voted."""
-        return next((finding for finding in self.findings if finding.code in ("count-too-large", "names-needed")), None)
+        """Why nothing was decided, if a count without names does not fit or needs them, or a corrected count ties."""
+        codes = ("count-too-large", "names-needed", "tie-revealed")
+        return next((finding for finding in self.findings if finding.code in codes), None)
 
     @property
     def is_void(self) -> bool:
@@ -129,6 +130,7 @@ CODES: Mapping[str, str] = {
     "entry-refused": "The record of the result was not confirmed, so nothing was decided. met; facts: none",
     "unnamed-count": "The votes were counted without names. facts: for, against, abstain",
     "count-too-large": "A count without names has more votes than could be cast. met; facts: votes, entitled",
+    "tie-revealed": "A correction revealed a tie on which no casting vote was given. met; facts: none",
     "names-needed": "The result of a count without names could depend on who voted. met; facts: why",
     "without-notice": "The meeting was held without due notice, so nothing was decided. met; facts: none",
     "blank-open": "A number that the terms leave blank has not been filled. facts: blank",

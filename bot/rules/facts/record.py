@@ -36,6 +36,8 @@ class CastingEnd(StrEnum):
     DECLINED = "declined"
     LAPSED = "lapsed"
     NO_VOTER = "no-voter"
+    CORRECTED = "corrected"
+    """A correction of the record revealed the tie, so nothing is decided."""
 
 
 class Entry(StrEnum):

@@ -81,7 +81,7 @@ def is_unfinished(tx: Transaction, item: AgendaItem, *, is_over: bool) -> bool:
     `is_over` says whether its own meeting is over. Until then, an item that has not been dealt with stays there.
     """
     motions = [motion for motion in list_motions(tx, item) if motion.outcome is not None]
-    outcome = ended(tx, motions[-1]) if motions else None
+    outcome = ended(tx, replace(motions[-1], hold=None)) if motions else None
     if outcome is not None and (is_referred_to_parent(outcome) or outcome.result is Result.DISPUTED):
         return False
     if outcome is not None and outcome.result in (Result.REFERRED, Result.DEFERRED):
@@ -97,7 +97,7 @@ def is_unfinished(tx: Transaction, item: AgendaItem, *, is_over: bool) -> bool:
 
 def _lacks_confirmation(tx: Transaction, motion: Decision) -> bool:
     """Return whether the record of a motion is unconfirmed or void, and the motion has not been put again."""
-    outcome = ended(tx, motion)
+    outcome = ended(tx, replace(motion, hold=None))
     is_lacking = outcome is not None and (Waiting.CONFIRMATION in outcome.waiting_for or outcome.is_void)
     return is_lacking and not list_later_votes(tx, motion)
 

@@ -20,6 +20,7 @@ _PUBLIC_FIELDS = {
         team id ref body decision_class money_class channel opened_by opened_at terms edition electorate_sha attempt
         again_of corrected_as closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts
         confidential reminded_at extended_at votes_from asked_at veto_until unopposed_at matter casting_until
+        correction agreed hold
     """,
     "AgendaItem": """
         team id body meeting place kind proposed_by proposed_at late state decision settled_at notified_at left_off_by
@@ -44,7 +45,9 @@ _PUBLIC_FIELDS = {
         team id body decision seat person nominated_by nominated_at state answered_at mandate authority standing
     """,
     "Ratification": "team decision meeting ratified recorded_by at vote waits",
-    "RecordedVote": "team decision ballot seat person recorded_by received at objected_at withdrawn_at proxy",
+    "RecordedVote": """
+        team decision ballot seat person recorded_by received at objected_at withdrawn_at proxy overruled_by
+    """,
     "Signature": "team decision person signed at",
     "Statement": "team id decision seat person capacity kind at choice organisation ended",
     "Step": "team decision kind seat person at choice",
@@ -55,7 +58,7 @@ _PUBLIC_FIELDS = {
         terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
         asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
-        meeting_at dated_at entry entered_by confirmers counted_by
+        meeting_at dated_at entry entered_by confirmers counted_by hold
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
         referred_to proposed_by waiting_answer
     """,

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.services.common.outside_copies import list_outside
+from storage.facts.record_corrections import AttendanceChange, CorrectionState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -127,6 +128,9 @@ def _list_keys(tx: Transaction, batch: Batch) -> list[str]:
     for motion in batch.motions:
         people.update(tx.present_seats(batch.meeting, until=motion.closed_at).values())
         people.update(vote.person for vote in tx.recorded_votes(motion.id))
+    if any(motion.correction for motion in batch.motions):
+        changes = (row.change for row in tx.record_corrections(batch.meeting, CorrectionState.APPLIED))
+        people.update(change.person for change in changes if isinstance(change, AttendanceChange))
     readers = ("", *list_outside(tx, batch.body))
     summaries = [batch.get_key(SUMMARY, reader) for reader in readers]
     return [*summaries, *(batch.get_key(RECEIPT, person) for person in sorted(people))]

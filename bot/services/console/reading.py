@@ -10,6 +10,7 @@ from bot.services.common.permissions import PERMISSIONS
 from bot.services.console.note_drafts import find_draft
 from bot.services.console.starting import Expected, list_expected
 from bot.services.console.steps import MeetingStep, Stage, find_step
+from bot.services.corrections.settling import count_doubts
 from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
 from bot.services.meetings.mistaken_hands import count_hands
@@ -72,6 +73,8 @@ class Console:
     """Open actions from earlier meetings, shown under matters arising."""
     corrections_made: int = 0
     """How many corrections to the minutes that are up for approval were accepted."""
+    doubts: int = 0
+    """How many questions about their record this meeting can settle."""
     has_dispersed: bool = False
     """The meeting is being entered afterwards, so members can no longer vote online."""
     not_awaited: frozenset[str] = frozenset()
@@ -174,6 +177,7 @@ def _add_matters_arising(tx: Transaction, console: Console, item: AgendaItem) ->
         console,
         open_actions=tuple(action for action in earlier if not is_item_hidden(tx, action.item, "")),
         corrections_made=sum(bool(entry.answers and entry.taken) for entry in corrections),
+        doubts=count_doubts(tx, item.decision, tx.act.person),
     )
 
 

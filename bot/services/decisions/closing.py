@@ -1,4 +1,4 @@
-"""Close a decision, at its deadline or early. It closes once, and the outcome stored at the close never changes."""
+"""Close a decision, at its deadline or early. It closes once, and only a correction changes the stored outcome."""
 
 from __future__ import annotations
 
@@ -46,6 +46,8 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from storage.transaction import Transaction
 
+RECOUNTED, STRUCK_OUT = "slack:decision:recounted", "slack:decision:struck-out"
+"""The log entries that follow a close if the meeting's record is corrected."""
 JUST_AFTER = timedelta(microseconds=1)
 """Only ballots cast strictly before the close count, so an early close is timed this long after the last one."""
 
@@ -176,7 +178,7 @@ def close_and_announce(
     outcome = decide(terms, record, at=closed_at)
     tx.update_decision(decision.id, state=DecisionState.CLOSED, closed_at=closed_at, processed_at=now, outcome=outcome)
     reason = {} if why is None else {"early": why.facts["why"], "clause": why.clause}
-    log_entry = {**_build_log_entry(facts, outcome), "record": tx.text(serialize_record(record)), **reason}
+    log_entry = {**describe_result(facts, outcome), "record": tx.text(serialize_record(record)), **reason}
     tx.log(decision.body, "clock:decision:closed", log_entry, decision=decision.id)
     tx.checkpoint(decision.body, closes=decision.id)
     _announce_result(tx, decision, facts, outcome, closed_at)
@@ -224,7 +226,7 @@ def _announce_result(
         tx.redraw(key=f"alternate-noted:{sending.id}:{sending.member}")  # The question shows what depends on it.
 
 
-def _build_log_entry(facts: DecisionFacts, outcome: Outcome) -> dict[str, object]:
+def describe_result(facts: DecisionFacts, outcome: Outcome) -> dict[str, object]:
     """Return the audit log entry for a close: the result, its counts and the live ballots."""
     return {
         "ref": facts.decision.ref,

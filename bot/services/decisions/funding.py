@@ -34,18 +34,21 @@ def budget_named(
     return Finding(code="budget-unnamed", met=False, reading="entry")
 
 
-def keep_funding(tx: Transaction, body: Body, decision: Decision, draft: Draft) -> None:
+def keep_funding(tx: Transaction, body: Body, decision: Decision, draft: Draft) -> None:  # noqa: ARG001 - a released signature
     """Store and log a spending decision's budget and project, with the budget's balance at that time."""
-    if not decision.amount_pence or not (draft.budget or draft.project):
-        return
-    budget = tx.budget(draft.budget) if draft.budget else None
+    if decision.amount_pence and (draft.budget or draft.project):
+        store_funding(tx, decision, draft.budget, project=draft.project)
+
+
+def store_funding(tx: Transaction, decision: Decision, budget_id: str, *, project: str) -> None:
+    budget = tx.budget(budget_id) if budget_id else None
     left = find_available(tx, budget, decision, tx.now()) if budget else None
     funding = Funding(
         team=decision.team,
         decision=decision.id,
-        budget=draft.budget or None,
+        budget=budget_id or None,
         left_pence=left,
-        project=draft.project,
+        project=project,
     )
     tx.add_funding(funding)
     data = {
@@ -53,7 +56,7 @@ def keep_funding(tx: Transaction, body: Body, decision: Decision, draft: Draft) 
         "left_pence": left,
         "project": tx.text(funding.project) if funding.project else None,
     }
-    tx.log(body.id, "slack:decision:funded", data, decision=decision.id)
+    tx.log(decision.body, "slack:decision:funded", data, decision=decision.id)
 
 
 def sum_written(pence: int | None) -> str:

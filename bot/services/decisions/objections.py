@@ -5,6 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Choice
+from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, notify, refresh_card, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, not_met
@@ -26,7 +29,6 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.rules.facts.findings import Refusal
-    from bot.rules.facts.record import Choice
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision, RecordedVote
     from storage.transaction import Transaction
@@ -43,6 +45,8 @@ class ObjectToVote:
     """Which vote, for someone who also holds a proxy. By default it is the latest one in their own seat."""
     was_absent: bool = False
     """They were not at the meeting at which the vote was recorded. This applies to all of its business."""
+    claim: str = ""
+    """How they say that they voted: a `Choice`, or "none". Empty if they were not asked."""
 
 
 @service_result
@@ -89,14 +93,17 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
     finding = check_permission("objection", roles, decision=decision, terms=terms, now=now)
     if finding is None and votes[-1].objected_at is not None:
         finding = not_met(terms, "already-objected", "membership", ballot=votes[-1].ballot)
-    if finding is not None:
+    if (finding := finding or _check_minutes_open(tx, decision, votes[-1])) is not None:
         return refuse(tx, "objection", finding, decision)
+    claim = command.claim if command.claim in (*Choice, "none") and not command.was_absent else None
+    if claim is not None and claim == load_facts(tx, decision).live_votes.get(votes[-1].ballot):
+        return FieldErrors(errors={"claim": Finding(code="objection-same", met=False, reading="entry")})
     words = clean_text(command.words, lines=True)
     if (problem := check_words(words, name="words", limit=REASON_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"words": problem})
 
     vote, was_stopped = votes[-1], is_stopped(tx, load_facts(tx, decision))
-    tx.object_to_recorded(decision.id, vote.ballot, now, words)
+    tx.object_to_recorded(decision.id, vote.ballot, now, words, claim)
     in_time = decision.state is DecisionState.OPEN and (decision.closes_at is None or now < decision.closes_at)
     voided = in_time and void_recorded_vote(tx, decision, vote, "objected")
     if command.was_absent:
@@ -111,7 +118,18 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
 
     _announce_objection(tx, decision, vote, voided=voided)
     update_signatories(tx, facts, was_stopped=was_stopped)
+    if disputed:
+        update_agendas(tx, decision.body)
     return Objected(decision=decision.id, ref=decision.ref, ballot=vote.ballot, voided=voided)
+
+
+def _check_minutes_open(tx: Transaction, decision: Decision, vote: RecordedVote) -> Finding | None:
+    """Return a finding if a raised hand is in minutes that have been approved."""
+    tabled = tx.tabled(decision.id) if vote.by_show_of_hands else None
+    sitting = tx.sitting(tabled.meeting) if tabled else None
+    if sitting is None or not sitting.has_approved_minutes:
+        return None
+    return not_met(tx.terms_on(decision), "counted-in-minutes", "minutes", ref=decision.ref)
 
 
 def _list_disputable(tx: Transaction, decision: Decision, ballot: str) -> list[RecordedVote]:
@@ -176,6 +194,7 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
     facts = load_facts(tx, decision)
     update_signatories(tx, facts, was_stopped=was_stopped)
     _resume_decision(tx, facts, vote, counted[vote.ballot])
+    update_agendas(tx, decision.body)
     return ObjectionWithdrawn(decision=decision.id, ref=decision.ref, ballot=vote.ballot)
 
 

@@ -211,6 +211,10 @@ def _check_in_time(tx: Transaction, decision: Decision, counted: Counted, kind: 
     if kind is Denies.NOTHING:
         successors = list_successors(tx, decision)
         return not_met(terms, "opened-again", "membership", ref=successors[0].ref) if successors else None
+    settled = (row for row in tx.settled_denials(counted.meeting) if (row.person, row.said) == (counted.person, kind))
+    overruled = [row for row in settled if tx.meeting(row.settled_by or "") is not None]
+    if any(kind is Denies.ABSENT or row.decision == decision.id for row in overruled):
+        return not_met(terms, "objection-overruled", "minutes")
     approved = _are_minutes_approved(tx, counted.meeting)
     return not_met(terms, "counted-in-minutes", "minutes", ref=decision.ref) if approved else None
 

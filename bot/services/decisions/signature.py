@@ -216,7 +216,7 @@ def redraw_signing(tx: Transaction, facts: DecisionFacts) -> None:
     decision = facts.decision
     for signatory in signatories(tx, tx.terms_on(decision), facts):
         refresh_notification(tx, REQUEST, decision, signatory, decision.id)
-        for repeat in range(1, REPEATED + 1):
+        for repeat in (*range(1, REPEATED + 1), *filter(None, [decision.correction])):
             tx.redraw(key=f"{REQUEST}:{decision.id}:{repeat}:{signatory}")
     tx.redraw(key=f"{UNSIGNED}:{decision.id}:{decision.opened_by}")
     refresh_card(tx, decision)

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
+from bot.services.corrections.confirmers import find_waiting, list_awaited
 from bot.services.decisions.casting_vote import awaits_chair
 from bot.services.decisions.signature import signatories
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, on_decision
@@ -44,6 +45,7 @@ _DUTY_NAMES = {
     "casting": "casting-vote",
     "confirm": "result-confirmation",
     "confirm-entry": "result-confirmation",
+    "confirm-correction": "result-confirmation",
     "rule-after-close": "rule-on-conflict",
     "were-you-there": "presence",
     "call-meeting": "ratifying-meeting",
@@ -68,7 +70,7 @@ def _can_skip(here: BodyThatDay, decision: Decision) -> bool:
     in the one that names its signatories.
     """
     tx = here.tx
-    if not here.can_skip(()) or decision.channel is Channel.MEETING or tx.offices_of(here.reader):
+    if not here.can_skip(()) or decision.channel is Channel.MEETING or decision.hold or tx.offices_of(here.reader):
         return False
     terms = tx.terms_on(decision)
     holders, naming = seated_under(tx, decision.body, terms), naming_body(tx, here.body, terms)
@@ -98,8 +100,8 @@ def _list_decision_duties(here: BodyThatDay, terms: Terms, facts: DecisionFacts)
         yield replace(duty, key=f"{duty.name}:{decision.id}:{seat}")
     if Waiting.CASTING_VOTE in waiting:
         yield from _list_casting_duty(here, terms, facts)
-    if Waiting.CONFIRMATION in waiting and (confirmers := list_confirmers(here.tx, facts)):
-        yield _build_duty(here, decision, "confirm-entry", confirmers, "")
+    if Waiting.CONFIRMATION in waiting or decision.hold is not None:
+        yield from _list_confirmation_duties(here, facts)
     if awaits_chair(here.tx, decision, terms, decision.outcome):
         clause = "" if terms.confirmation is None else terms.confirmation.clause
         presiding = presider(here.tx, decision, terms)
@@ -142,6 +144,15 @@ def _build_signature_duty(here: BodyThatDay, terms: Terms, facts: DecisionFacts)
             duty, name="signature-declined", act="settle-signature", owners=here.presiding or here.secretariat
         )
     return duty if signers else replace(duty, name="signatory", act="appoint", subject=here.body.id)
+
+
+def _list_confirmation_duties(here: BodyThatDay, facts: DecisionFacts) -> Iterator[Duty]:
+    decision = facts.decision
+    if confirmers := list_confirmers(here.tx, facts):
+        yield _build_duty(here, decision, "confirm-entry", confirmers, "")
+    elif decision.hold is not None and (people := list_awaited(here.tx, decision)):
+        entered_at = find_waiting(here.tx, decision)[-1].at
+        yield _build_duty(here, decision, "confirm-correction", people, "", asked=entered_at)
 
 
 def _build_duty(

@@ -37,6 +37,7 @@ from bot.services.people.at_meeting import (
     out_of_phase,
     refresh_panel,
     refuse_at,
+    retell_at,
     tell_at,
     unfit_at,
     unsettled,
@@ -176,7 +177,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     )
 
 
-def find_following(items: Sequence[AgendaItem], item: AgendaItem) -> str:
+def find_following(items: tuple[AgendaItem, ...], item: AgendaItem) -> str:
     """Return the ID of the item to take after this one, or "". If two matters were swapped, it is the other one."""
     remaining = [other for other in unsettled(tuple(items)) if other.id != item.id]
     is_swappable = item.kind is ItemKind.MATTER and not item.late and item.confidential is None
@@ -315,16 +316,19 @@ def _check_closer(tx: Transaction, meeting: MeetingFacts, command: CloseMeeting)
 def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> None:
     """Post a summary in the channel, announce the draft minutes, and send the secretariat the minutes as files."""
     announce_at(tx, "meeting-over", meeting)
+    reopened = meeting.sitting.reopened_at
+    if reopened is not None:
+        tx.redraw(key=f"meeting-over:{meeting.meeting.id}")
     release_batches(tx, meeting.meeting.id)
     request_confirmations(tx, meeting.meeting.id)
     retire_past_cover(tx, meeting.body.id, meeting=meeting.meeting.id)
     redraw_item_requests(tx, meeting)
     secretariat = tx.officers(meeting.body.id, SECRETARIAT)
     for person in dict.fromkeys((closer, *secretariat)):
-        tell_at(tx, "minutes-ready", meeting, person)
+        (retell_at if reopened else tell_at)(tx, "minutes-ready", meeting, person)
     minutes = Wanted(document="minutes", about=meeting.meeting.id, forms=("word", "pdf"))
     for person in secretariat:
-        send_file(tx, meeting.body.id, person, minutes, once=meeting.meeting.id)
+        send_file(tx, meeting.body.id, person, minutes, once=tx.new_id() if reopened else meeting.meeting.id)
 
 
 def _complete_items(tx: Transaction, meeting: MeetingFacts, *, taken: bool) -> None:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.facts.findings import Refusal
+from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.titles import Title, elsewhere_of
 from bot.services.agenda.notes import check_notes, is_joined, merge_notes
 from bot.services.common.fields import FieldErrors, check_words, clean_text
@@ -14,18 +14,18 @@ from bot.services.common.files import Tongue, Wanted, send_file
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.visibility import Shown, can_see
-from bot.services.minutes.minutes import approved_already
+from bot.services.minutes.minutes import approved_already, name_draft
 from bot.services.people.at_meeting import load_meeting, members, refuse_at, retell_at, roles_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, amend_times, check_times
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, Correction, MinutesState
+from storage.facts.record_corrections import CorrectionState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    from bot.rules.facts.findings import Finding
     from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts.issued import Issued
@@ -87,6 +87,8 @@ class AnswerCorrection:
     shown: Mapping[str, str] = field(default_factory=dict)
     """The text that each field of the form opened with, by field. Anything saved since is kept."""
     times: EnteredTimes = NO_TIMES
+    needs_change: bool = False
+    """Refuse to accept a request if nothing in the minutes has changed since it was made."""
 
 
 @service_result
@@ -257,8 +259,9 @@ def answer_correction(
         return FieldErrors(errors=errors)
 
     changed = amended(tx, meeting, notes, elsewhere) if command.taken else ()
-    if command.taken:
-        amend_times(tx, meeting, command.times)
+    is_changed = command.taken and amend_times(tx, meeting, command.times) + len(changed)
+    if command.taken and command.needs_change and not is_changed and not _is_changed_since(tx, meeting, request):
+        return FieldErrors(errors={"became": Finding(code="correction-not-made", met=False, reading="entry")})
     answer_id = _record_answer(tx, meeting, request.id, words, taken=command.taken)
 
     tell_at(tx, "minutes-corrected", meeting, request.person, answer_id, correction=request.id)
@@ -273,8 +276,29 @@ def answer_correction(
     )
 
 
-def _record_request(tx: Transaction, meeting: MeetingFacts, words: str) -> str:
-    request = _keep(tx, meeting, words)
+def _is_changed_since(tx: Transaction, meeting: MeetingFacts, request: Correction) -> bool:
+    ident = meeting.meeting.id
+    applied = (row.settled_at for row in tx.record_corrections(ident, CorrectionState.APPLIED))
+    accepted = (row.at for row in tx.corrections(ident) if row.taken)
+    return meeting.sitting.minutes is MinutesState.NONE or any(at and at >= request.at for at in (*applied, *accepted))
+
+
+def list_as_accepted(
+    tx: Transaction, meeting: MeetingFacts, reasons: Iterable[tuple[str, str]], store_copies: StoreCopies | None
+) -> None:
+    """If the draft has been sent, list each (author, reason) below it as a correction, and send out the new draft."""
+    if meeting.sitting.minutes_sent_at is None:
+        return
+    for author, reason in dict.fromkeys(reasons):
+        request = _record_request(tx, meeting, reason, author)
+        answer = _record_answer(tx, meeting, request, "", taken=True)
+    if store_copies is not None and meeting.sitting.minutes is MinutesState.DRAFT:
+        store_copies(tx, meeting.meeting.id)
+    send_redraft(tx, meeting, next(row for row in tx.corrections(meeting.meeting.id) if row.id == request), answer, ())
+
+
+def _record_request(tx: Transaction, meeting: MeetingFacts, words: str, author: str = "") -> str:
+    request = _keep(tx, meeting, words, author=author)
     tx.log(meeting.body.id, "slack:minutes:correction", {"meeting": meeting.meeting.id, "words": tx.text(words)})
     return request
 
@@ -287,7 +311,13 @@ def _record_answer(tx: Transaction, meeting: MeetingFacts, request: str, words: 
 
 
 def _keep(
-    tx: Transaction, house: MeetingFacts, words: str, *, answers: str | None = None, taken: bool | None = None
+    tx: Transaction,
+    house: MeetingFacts,
+    words: str,
+    *,
+    answers: str | None = None,
+    taken: bool | None = None,
+    author: str = "",
 ) -> str:
     correction_id = tx.new_id()
     tx.add_correction(
@@ -295,7 +325,7 @@ def _keep(
             team=house.meeting.team,
             id=correction_id,
             meeting=house.meeting.id,
-            person=tx.act.person,
+            person=author or tx.act.person,
             words=words,
             at=tx.now(),
             answers=answers,
@@ -326,7 +356,7 @@ def send_redraft(tx: Transaction, house: MeetingFacts, asked: Correction, answer
         wanted = Wanted(document="minutes", about=house.meeting.id, forms=forms, tongue=tongue, changed=changed)
         send_file(tx, house.body.id, person, wanted, once=answer)
     for person in members(house):
-        sent = tx.parcel(f"minutes-draft:{house.meeting.id}:{person}") is not None
+        sent = tx.parcel(f"minutes-draft:{name_draft(house)}:{person}") is not None
         if sent and person not in files and person != asked.person:
             tell_at(tx, "minutes-redrafted", house, person, answer, **changed)
 

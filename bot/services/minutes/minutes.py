@@ -31,6 +31,7 @@ from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import find_entry
 from storage.facts import Act, ItemKind, MinutesState
 from storage.facts.meeting_entries import EntryKind
+from storage.facts.record_corrections import CorrectionState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -88,11 +89,17 @@ def send_minutes(
     people = members(meeting)
 
     for person in _list_recipients(tx, meeting):
-        tell_at(tx, "minutes-draft", meeting, person)
+        tell_at(tx, "minutes-draft", meeting, person, name_draft(meeting))
     if not told_alone(people):
-        announce_at(tx, "minutes-draft", meeting)
+        announce_at(tx, "minutes-draft", meeting, name_draft(meeting))
     _refresh_send_prompts(tx, meeting)
     return MinutesSent(meeting=meeting.meeting.id, people=len(people))
+
+
+def name_draft(meeting: MeetingFacts) -> str:
+    """Return what the messages that send the draft are about. A reopened meeting's draft is sent afresh."""
+    at = meeting.sitting.reopened_at
+    return meeting.meeting.id if at is None else f"{meeting.meeting.id}:{at.timestamp():.0f}"
 
 
 def _refresh_send_prompts(tx: Transaction, meeting: MeetingFacts) -> None:
@@ -143,6 +150,8 @@ def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: Meetin
     entry = find_entry(tx, approving.meeting, meeting.meeting.id)
     if entry is not None and entry.is_correct is None:
         return not_met(meeting.terms, "approval-unconfirmed", "meeting")
+    if tx.record_corrections(meeting.meeting.id, CorrectionState.WAITING):
+        return not_met(meeting.terms, "corrections-waiting", "minutes")
     return before_its_time(approving, tx.now()) or inquorate_there(without_unsent(tx, approving))
 
 
@@ -172,10 +181,10 @@ def record_approval(
         announce_at(tx, "minutes-approved", meeting)
     for person in _list_recipients(tx, meeting):
         if is_outside:
-            tx.redraw(key=f"minutes-draft:{meeting.meeting.id}:{person}")
+            tx.redraw(key=f"minutes-draft:{name_draft(meeting)}:{person}")
         else:
-            retell_at(tx, "minutes-draft", meeting, person)
-    tx.redraw(key=f"minutes-draft:{meeting.meeting.id}")
+            retell_at(tx, "minutes-draft", meeting, person, name_draft(meeting))
+    tx.redraw(key=f"minutes-draft:{name_draft(meeting)}")
     drop_minutes_items(tx, meeting.body, meeting.meeting.id)
 
 

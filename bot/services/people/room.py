@@ -66,6 +66,8 @@ class Room:
 
 def is_agreed(tx: Transaction, motion: Decision, tabled: Tabled) -> bool:
     """Return whether a motion was agreed by consensus: when it was put, or in place of its show of hands."""
+    if motion.agreed is not None:
+        return motion.agreed
     if tabled.agreed or motion.closed_at is None:
         return tabled.agreed
     return any(step.kind is StepKind.AGREED for step in tx.steps(motion.id))
@@ -85,6 +87,7 @@ def room_of(tx: Transaction, decision: Decision, *, without: frozenset[str] = fr
     }
     terms, holders = tx.terms_on(decision), {row.seat: row.person for row in tx.electorate(decision.id)}
     hand_over = tx.item_chairs(tabled.meeting, decision.closed_at).get(tabled.item)
+    corrected_chair = decision.correction and decision.closed_at and tx.presided(tabled.meeting, decision.closed_at)
     meeting = tx.meeting(tabled.meeting) if decision.closed_at is None else None
     sitting = tx.sitting(tabled.meeting)
     return Room(
@@ -94,7 +97,7 @@ def room_of(tx: Transaction, decision: Decision, *, without: frozenset[str] = fr
         meeting=tabled.meeting,
         there={seat: row.person for seat, row in there.items()},
         agreed=is_agreed(tx, decision, tabled),
-        presiding=tabled.presiding if hand_over is None else hand_over.seat,
+        presiding=(corrected_chair or tabled.presiding) if hand_over is None else hand_over.seat,
         item=tabled.item,
         sent=frozenset(seat for seat, row in there.items() if row.state is PresenceState.ACTING),
         vouched={seat: row.recorded_by for seat, row in there.items() if row.recorded_by != row.person},

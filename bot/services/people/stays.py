@@ -39,6 +39,9 @@ class Stay:
     handed_over: bool = False
     """It ended because a deputy took the member's place, or the member took it back."""
 
+    is_corrected: bool = False
+    """Its times only place it among the items, and are not printed."""
+
     def covers(self, moment: datetime) -> bool:
         return (self.since is None or self.since <= moment) and (self.until is None or moment <= self.until)
 
@@ -136,7 +139,7 @@ def build_attendance(entries: Iterable[Presence], business: Business) -> Attenda
 
 def _was_there(arrival: Presence, ending: Presence, business: Business) -> bool:
     """Return whether a person really attended, rather than being marked present by mistake and then corrected."""
-    if _was_counted(_make_stay(arrival, ending), business):
+    if arrival.correction or _was_counted(_make_stay(arrival, ending), business):
         return True
     if ending.state in NOT_THERE:
         return False
@@ -160,6 +163,7 @@ def _make_stay(arrival: Presence, ending: Presence | None = None) -> Stay:
         since=arrival.at,
         until=ending.at if ending else None,
         handed_over=ending is not None and ending.state in ARRIVED,
+        is_corrected=arrival.correction is not None,
     )
 
 

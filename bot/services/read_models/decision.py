@@ -42,6 +42,7 @@ if TYPE_CHECKING:
         Step,
     )
     from storage.facts.meeting_entries import MeetingEntry
+    from storage.facts.record_corrections import Hold
 
 
 class Via(StrEnum):
@@ -258,6 +259,7 @@ class DecisionBrief:
     """For a motion with recorded votes, when its meeting was held."""
     entry: Entry | None = None
     """Whether its record is still to be confirmed by a second person, or was refused."""
+    hold: Hold | None = None
     entered_by: tuple[str, ...] = ()
     """Who recorded it, while that can be confirmed or withdrawn."""
     waiting_answer: MeetingEntry | None = None

@@ -192,7 +192,11 @@ def _describe_casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | 
 def _describe_entry(tx: Transaction, facts: DecisionFacts, reader: str | None) -> dict[str, Any]:
     """Return who recorded a result that is to be confirmed, and who is asked to confirm what."""
     if facts.entry is None or facts.room is None or not is_answerable(tx, facts.decision):
-        return {"entry": facts.entry, "waiting_answer": find_waiting_answer(tx, facts.decision)}
+        return {
+            "entry": facts.entry,
+            "hold": facts.decision.hold,
+            "waiting_answer": find_waiting_answer(tx, facts.decision),
+        }
     confirmers = list_confirmers(tx, facts)
     requests = list_requests(tx, facts.room.meeting)[reader] if reader and reader in confirmers else []
     own = (request for request in requests if any(entry.decision.id == facts.decision.id for entry in request))

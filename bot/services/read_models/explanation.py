@@ -9,9 +9,10 @@ from bot.rules.decision.money import find_money_class
 from bot.rules.facts.record import Choice
 from bot.services.bodies.erasure import ERASED
 from bot.services.common.looking import find_visible_decision
+from bot.services.corrections.ratifications import VOIDED
 from bot.services.decisions import money
 from bot.services.decisions.casting_vote import CASTING_EVENTS
-from bot.services.decisions.closing import check_early_close
+from bot.services.decisions.closing import RECOUNTED, STRUCK_OUT, check_early_close
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.record.entries import ENTRY_EVENTS
 from bot.services.record.facts import DecisionFacts
@@ -166,19 +167,32 @@ def _find_problems(tx: Transaction, decision: Decision, events: list[Mapping[str
     yield from _check_counts(tx, decision, [event["data"] for event in events if event["type"] == COUNT_RECORDED])
     yield from _check_money(tx, facts, _list_money_entries(events))
     closings = [event for event in events if event["type"] == CLOSED]
+    recounts = [event for event in events if event["type"] == RECOUNTED]
     if decision.state is not DecisionState.CLOSED:
-        if closings:
+        if closings and all(event["type"] != STRUCK_OUT for event in events):
             yield "the log closes it, the database does not"
         return
     if len(closings) != 1:
         yield f"the log closes it {len(closings)} times"
-    yield from _check_outcome(tx, facts, closings)
+    yield from _check_outcome(tx, facts, recounts[-1:] or closings)
     yield from _check_steps(facts, events, CASTING_EVENTS, "its casting vote is not what the log says")
     yield from _check_steps(facts, events, ENTRY_EVENTS, "its confirmation is not what the log says")
-    yield from _check_signature(tx, decision, [event["data"] for event in events if event["type"] in SIGNED])
-    if (decision.unopposed_at is not None) is not any(event["type"] == UNOPPOSED for event in events):
+    reworded = [index for index, event in enumerate(events) if event["type"] == RECOUNTED and "text" in event["data"]]
+    since = events[reworded[-1] :] if reworded else events  # New words need a new signature.
+    yield from _check_signature(tx, decision, [event["data"] for event in since if event["type"] in SIGNED])
+    if (decision.unopposed_at is not None) is not any(event["type"] == UNOPPOSED for event in since):
         yield "whether the time for a veto has passed is not what the log says"
-    yield from _check_ratification(tx, facts, [event for event in events if event["type"] in RATIFIED])
+    yield from _check_ratification(tx, facts, _list_ratification_events(events))
+
+
+def _list_ratification_events(events: list[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+    """List the meetings' answers, apart from those that a correction has voided."""
+    answers: list[Mapping[str, Any]] = []
+    for event in events:
+        if event["type"] == VOIDED:
+            answers = [answer for answer in answers if answer["data"]["meeting"] != event["data"]["meeting"]]
+        answers += [event] if event["type"] in RATIFIED else []
+    return answers
 
 
 def _list_money_entries(events: list[Mapping[str, Any]]) -> list[Mapping[str, Any]]:

@@ -25,6 +25,7 @@ from bot.services.people.short_notice import ShortNotice, read_short_notice
 from bot.services.people.stays import Attendance, Business, build_attendance
 from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.read_models.around_meeting import Around, around
+from bot.services.read_models.corrected_items import leave_out_slips, list_applied
 from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
 from bot.services.read_models.minuted import Minuted, minuted, record_attendance
@@ -45,6 +46,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from bot.services.common.roles import Role
+    from bot.services.corrections.shown import Correcting
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.budgets import BudgetBrief
     from bot.services.record.entries import WaitingEntry
@@ -121,6 +123,10 @@ class MeetingBrief:
     """The minutes as they were sent or approved, in the reader's edition. None if they are not stored."""
     short_notice: ShortNotice | None = None
     """Who consents, if the meeting was called at short notice."""
+    is_corrected: bool = False
+    """A correction has changed its record."""
+    correcting: Correcting | None = None
+    """Loaded only for "Correct minutes" and its messages."""
     own_entries: tuple[OwnEntry, ...] = ()
     """How the reader was recorded in a write-up. It is loaded only for their receipt."""
     appointments: tuple[MeetingEntry, ...] = ()
@@ -268,7 +274,8 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
     waits = () if house.sitting.state is SittingState.CLOSED else agenda_waits_for(tx, house)
     agreed, then = agreed_to_stand_down(tx, house), as_held(tx, house)
     details = around(tx, house, reader, then)
-    presences, items = presences_held(tx, house), items_of(tx, then)
+    applied = list_applied(tx, house.sitting)
+    presences, items = presences_held(tx, house), leave_out_slips(items_of(tx, then), applied)
     actions = tuple(action for action in tx.actions(house.body.id) if action.meeting == house.meeting.id)
     corrections, account = tx.corrections(house.meeting.id), _load_minuted(tx, then, reader)
     named = {*named_there(then, presences, items, details), *named_after(corrections, (*actions, *account.earlier))}
@@ -289,6 +296,7 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
         stand_down_waits=tuple(seat for seat in stands_down(house.terms) if seat not in agreed),
         actions=actions,
         corrections=corrections,
+        is_corrected=bool(applied),
         reader=reader_of(tx, house, reader, waits, agreed) if reader else None,
         now=tx.now(),
         around=details,

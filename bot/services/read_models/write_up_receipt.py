@@ -38,15 +38,21 @@ def read_receipt(tx: Transaction, query: ReceiptQuery) -> MeetingBrief | None:
 
 def _list_entries(tx: Transaction, facts: DecisionFacts, person: str) -> Iterator[OwnEntry]:
     decision, choices = facts.decision.id, facts.live_votes
+    is_corrected = facts.decision.correction is not None
     for vote in tx.recorded_votes(decision):
-        if vote.by_show_of_hands and vote.can_be_disputed_by(person) and (vote.ballot in choices or vote.disowned):
+        if (
+            vote.by_show_of_hands
+            and vote.can_be_disputed_by(person)
+            and (vote.ballot in choices or (vote.disowned and not is_corrected))
+        ):
+            ending = "overruled" if vote.overruled_by else "withdrawn"
             yield OwnEntry(
                 decision=decision,
                 by=vote.recorded_by,
                 how="voted",
                 choice=choices[vote.ballot].value if vote.ballot in choices else "",
                 for_seat="" if facts.holders.get(vote.seat) == person else vote.seat,
-                objection="" if vote.objected_at is None else "vote" if vote.disowned else "withdrawn",
+                objection="" if vote.objected_at is None else "vote" if vote.disowned else ending,
             )
     counted = counted_as(tx, facts, person)
     if counted is not None and counted.by != person and counted.seat not in facts.recused:

@@ -97,7 +97,7 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
     meetings = {source.meeting for source in (facts.room, facts.ratification) if source is not None}
     denied = tuple(denial for denial in denials(tx, facts.decision.id) if denial.meeting in meetings)
     again = opened_again(tx, facts.decision)
-    outcome = outcome_now(tx, facts) if objected or denied or again else None
+    outcome = outcome_now(tx, facts.without_hold) if objected or denied or again else None
     gone = outcome is not None and bool(again) and (bool(outcome.waiting_for) or outcome.result is Result.CARRIED)
     if outcome is None or not (objected or denied or gone):
         return None
@@ -108,7 +108,7 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
         entered = facts.as_confirmed  # An objection matters if it would change the result that is to be confirmed.
         expected = outcome if entered is facts else outcome_now(tx, entered)
         readings = (without(reading, denied, by_others) for reading in _list_corrections(entered, objected.keys()))
-        stands = not gone and not any(_differs(expected, outcome_now(tx, reading)) for reading in readings)
+        stands = not gone and not any(changes_result(expected, outcome_now(tx, reading)) for reading in readings)
     if not stands and not again:  # A disputed decision is not in force, so any new vote takes its place.
         again = list_later_votes(tx, facts.decision)
         gone = bool(again and outcome.waiting_for)
@@ -175,10 +175,10 @@ def waits_for(tx: Transaction, facts: DecisionFacts) -> frozenset[Waiting]:
 
 def matters(tx: Transaction, facts: DecisionFacts, said: Iterable[Denial]) -> bool:
     """Return whether these denials, if true, would change the outcome of a closed decision."""
-    return _differs(outcome_now(tx, facts.as_confirmed), outcome_now(tx, without(facts.as_confirmed, said)))
+    return changes_result(outcome_now(tx, facts.as_confirmed), outcome_now(tx, without(facts.as_confirmed, said)))
 
 
-def _differs(outcome: Outcome | None, corrected: Outcome | None) -> bool:
+def changes_result(outcome: Outcome | None, corrected: Outcome | None) -> bool:
     """Return whether a correction changes the result, what it waits for, or whether a casting vote decided it.
 
     A veto ends a decision however it passed.

@@ -27,7 +27,7 @@ from storage.facts import SittingState, Step, StepKind
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Callable, Iterable, Mapping
     from datetime import datetime
 
     from bot.rules.facts.findings import Outcome
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import Decision, Meeting
+    from storage.facts import Decision, Meeting, Sitting
     from storage.transaction import Transaction
 
 REQUEST = "confirmation-request"
@@ -79,15 +79,15 @@ def hold_if_unchecked(tx: Transaction, meeting: MeetingFacts, motion: Decision, 
     if meeting.sitting.lacks_notice or not needs_second_person(tx, meeting, motion, person):
         return
     is_interested = has_interest(tx, motion.matter, person)
-    is_uncalled = meeting.sitting.outside_notice is not None
+    is_unwitnessed = meeting.sitting.outside_notice is not None or is_reopened_late(meeting)
     facts = load_facts(tx, replace(motion, closed_at=closes_at))
     recorded = (*tx.recorded_votes(motion.id), tx.unnamed_count(motion.id))
     has_recorded = any(votes is not None and votes.recorded_by == person for votes in recorded)
-    if person == meeting.presider and not (is_uncalled or has_recorded or (facts.room and facts.room.agreed)):
+    if person == meeting.presider and not (is_unwitnessed or has_recorded or (facts.room and facts.room.agreed)):
         return  # Other people gave or recorded every vote.
     outcome = decide(terms, build_record(facts, at_close=True), at=closes_at)
     may_carry = outcome.result is Result.CARRIED or not outcome.waiting_for.isdisjoint(OPEN_QUESTIONS)
-    if may_carry or ((is_interested or is_uncalled) and outcome.result is not Result.INQUORATE):
+    if may_carry or ((is_interested or is_unwitnessed) and outcome.result is not Result.INQUORATE):
         add_entry_step(tx, motion, StepKind.TO_CONFIRM)
         data = {"seat": "", "why": _find_doubt(tx, meeting, motion, person)}
         tx.log(motion.body, ENTRY_EVENTS[StepKind.TO_CONFIRM], data, decision=motion.id)
@@ -106,13 +106,15 @@ def needs_second_person(tx: Transaction, meeting: MeetingFacts, motion: Decision
 def _find_doubt(tx: Transaction, meeting: MeetingFacts, motion: Decision, person: str) -> str:
     """Return why one person's word is not enough for a result, or "" if it is.
 
-    They have an interest, or the meeting was not called in Quorate. Or, after the meeting, they count a member who was
-    appointed since or enter spending that no signatory will see.
+    They have an interest, or the meeting was not called in Quorate or was reopened late. Or, after the meeting, they
+    count a member who was appointed since or enter spending that no signatory will see.
     """
     if has_interest(tx, motion.matter, person):
         return "interest"
     if meeting.sitting.outside_notice is not None:
         return "uncalled"
+    if is_reopened_late(meeting):
+        return "reopened"
     terms = tx.terms_on(motion)
     if dispersed(terms, meeting.meeting, tx.now()) is None:
         return ""
@@ -126,6 +128,12 @@ def _find_doubt(tx: Transaction, meeting: MeetingFacts, motion: Decision, person
     return "terms" if terms.confirmation is not None and person != meeting.presider else ""
 
 
+def is_reopened_late(meeting: MeetingFacts) -> bool:
+    """Return whether a meeting was reopened once its members had gone, so that its new business is a correction."""
+    at = meeting.sitting.reopened_at
+    return at is not None and dispersed(meeting.terms, meeting.meeting, at) is not None
+
+
 def _list_newcomers(tx: Transaction, meeting: Meeting, terms: Terms) -> set[str]:
     """Return the members whose appointments were backdated to a meeting after it had ended."""
     posts = list_backdated(tx, meeting, terms, tx.now())
@@ -135,7 +143,8 @@ def _list_newcomers(tx: Transaction, meeting: Meeting, terms: Terms) -> set[str]
 def is_answer_unchecked(tx: Transaction, meeting: MeetingFacts) -> bool:
     """Return whether a meeting's answer on a ratification needs a second person."""
     newcomers = _list_newcomers(tx, meeting.meeting, meeting.terms)
-    return meeting.sitting.outside_notice is not None or not newcomers.isdisjoint(meeting.there.values())
+    is_unwitnessed = meeting.sitting.outside_notice is not None or is_reopened_late(meeting)
+    return is_unwitnessed or not newcomers.isdisjoint(meeting.there.values())
 
 
 def hold_entry(
@@ -223,23 +232,42 @@ def list_entry_confirmers(tx: Transaction, entry: MeetingEntry) -> tuple[str, ..
         return ()
     if decision and (opened_again(tx, decision) or (entry.kind is EntryKind.RATIFIED and is_disputed(tx, decision))):
         return ()
+    return choose_meeting_confirmers(
+        tx,
+        meeting,
+        sitting,
+        {entry.recorded_by},
+        lambda person: not (decision and has_interest(tx, decision.matter, person)),
+        at=entry.at,
+    )
+
+
+def choose_meeting_confirmers(
+    tx: Transaction,
+    meeting: Meeting,
+    sitting: Sitting,
+    authors: set[str],
+    is_free: Callable[[str], bool],
+    *,
+    at: datetime | None = None,
+) -> tuple[str, ...]:
+    """Choose among the members who were present `at` a moment, or at the close, and who have no stake in an entry."""
     terms = tx.terms(terms_on(tx, meeting.body, meeting.held_at))
-    there, holders = tx.present_seats(meeting.id, until=entry.at), seated_under(tx, meeting.body, terms)
-    excluded = {entry.recorded_by, *_list_newcomers(tx, meeting, terms)}
+    there, holders = tx.present_seats(meeting.id, until=at), seated_under(tx, meeting.body, terms)
+    excluded = {*authors, *_list_newcomers(tx, meeting, terms)}
     excluded |= {denial.person for denial in tx.denials_at(meeting.id)}
-    own_seats = [seat for seat, person in (*holders.items(), *there.items()) if person == entry.recorded_by]
-    own_partners = _find_partners(terms, own_seats) if _are_partners_unanimous(terms) else set()
+    own_seats = [seat for seat, person in (*holders.items(), *there.items()) if person in authors]
+    own_partners = _find_partners(terms, own_seats) if are_partners_unanimous(terms) else set()
     eligible = {
         seat: person
         for seat, person in there.items()
-        if holders.get(seat) == person and person not in excluded
-        if not (decision and has_interest(tx, decision.matter, person))
+        if holders.get(seat) == person and person not in excluded and is_free(person)
         if own_partners.isdisjoint(terms.seat(seat).organisations)
     }
     return _choose_confirmers(tx, meeting.body, (sitting.presiding, *terms.may_preside), eligible)
 
 
-def _are_partners_unanimous(terms: Terms) -> bool:
+def are_partners_unanimous(terms: Terms) -> bool:
     return any(needs_unanimity(kind.vote_in(Channel.MEETING).condition) for kind in terms.classes.values())
 
 

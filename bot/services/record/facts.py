@@ -155,8 +155,15 @@ class DecisionFacts:
         return next(recorded, None) if self.entry is Entry.UNCONFIRMED else None
 
     @property
+    def without_hold(self) -> DecisionFacts:
+        """The facts as they stood before a correction put them in doubt."""
+        return self if self.decision.hold is None else replace(self, decision=replace(self.decision, hold=None))
+
+    @property
     def as_confirmed(self) -> DecisionFacts:
         """The facts as they will be if what is waiting for confirmation gets it."""
+        if self.decision.hold is not None:
+            return self.without_hold.as_confirmed
         if self.entry is not Entry.UNCONFIRMED:
             return self
         steps = (step for step in self.steps if step.kind not in ENTRY_STEPS)
@@ -165,8 +172,9 @@ class DecisionFacts:
 
     @property
     def casting_ended(self) -> CastingEnd | None:
-        """Why the tie ended without a casting vote, if it has."""
-        return next((CASTING_ENDS[step.kind] for step in self.steps if step.kind in CASTING_ENDS), None)
+        """Why the tie ended without a casting vote, if it has. No one can give one after a correction."""
+        ends = (CASTING_ENDS[step.kind] for step in self.steps if step.kind in CASTING_ENDS)
+        return next(ends, None if self.decision.correction is None else CastingEnd.CORRECTED)
 
     @property
     def not_objecting(self) -> tuple[Statement, ...]:
@@ -320,8 +328,15 @@ def find_stopped_seats(
 
 
 def is_casting_vote_disowned(facts: DecisionFacts) -> bool:
-    """Return whether the casting vote came from an alternate whom the member did not send, or sent only to attend."""
+    """Return whether the casting vote came from an alternate whom the member did not send, or sent only to attend.
+
+    It is also disowned if a correction says that they were not there, or that someone else was in the chair.
+    """
     if facts.casting is None:
         return False
+    if facts.decision.correction is not None and (room := facts.room) is not None:
+        is_other_chair = room.presiding != facts.casting.seat and room.presiding not in facts.recused
+        if is_other_chair or room.there.get(facts.casting.seat) != facts.casting.person:
+            return True
     sending = latest(facts.sendings).get((facts.casting.seat, facts.casting.person))
     return sending is not None and (sending.sent is False or sending.attends)

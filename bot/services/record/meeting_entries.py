@@ -34,6 +34,13 @@ def is_waiting(tx: Transaction, entry: MeetingEntry) -> bool:
     return earlier is None or not earlier.has_approved_minutes
 
 
+def is_approval_waiting(tx: Transaction, meeting: Meeting) -> bool:
+    """Return whether a later meeting is said to have approved these minutes, and that is still to be confirmed."""
+    held = (later for later in tx.meetings(meeting.body, after=meeting.held_at) if later.held_at <= tx.now())
+    entries = filter(None, (find_entry(tx, later, meeting.id) for later in held))
+    return any(is_waiting(tx, entry) for entry in entries)
+
+
 def find_waiting_answer(tx: Transaction, decision: Decision) -> MeetingEntry | None:
     """Return a meeting's answer on ratification that is still to be confirmed. A refusal comes before any other."""
     if decision.outcome is None or not decision.outcome.waiting_for:

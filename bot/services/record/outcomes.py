@@ -31,7 +31,7 @@ UNDECIDED = frozenset({Result.INQUORATE, Result.NO_CONSENSUS, Result.REFERRED, R
 def ended(tx: Transaction, decision: Decision) -> Outcome | None:
     """Return a decision's announced outcome, recomputed if it awaited a ruling, confirmation or casting vote."""
     announced = decision.outcome
-    if announced is None or announced.waiting_for.isdisjoint(A_WORD):
+    if announced is None or (decision.hold is None and announced.waiting_for.isdisjoint(A_WORD)):
         return announced
     return outcome_now(tx, load_facts(tx, decision))
 
@@ -106,13 +106,13 @@ def list_later_votes(tx: Transaction, decision: Decision) -> tuple[Decision, ...
 
 def _find_result(tx: Transaction, decision: Decision, *, as_confirmed: bool = False) -> Result | None:
     facts = load_facts(tx, decision) if decision.state is DecisionState.CLOSED else None
-    outcome = None if facts is None else outcome_now(tx, facts.as_confirmed if as_confirmed else facts)
+    outcome = None if facts is None else outcome_now(tx, facts.as_confirmed if as_confirmed else facts.without_hold)
     return outcome.result if outcome else None
 
 
 def is_unconfirmed(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a result waits only for a second person's confirmation."""
-    outcome = ended(tx, decision)
+    """Return whether a result waits only for a second person to confirm how it was entered."""
+    outcome = ended(tx, replace(decision, hold=None))
     return outcome is not None and Waiting.CONFIRMATION in outcome.waiting_for
 
 
@@ -156,7 +156,7 @@ def led_to(tx: Transaction, item: AgendaItem) -> Result | None:
 
 
 def _list_outcomes(tx: Transaction, item: AgendaItem) -> list[Outcome | None]:
-    return [ended(tx, motion) for motion in list_motions(tx, item)]
+    return [ended(tx, replace(motion, hold=None)) for motion in list_motions(tx, item)]
 
 
 def list_motions(tx: Transaction, item: AgendaItem) -> list[Decision]:

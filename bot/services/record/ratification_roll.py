@@ -21,6 +21,7 @@ from storage.facts import MandateKind
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
+    from datetime import datetime
 
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
@@ -36,15 +37,17 @@ def asked_at(
     deputies: Iterable[tuple[str, str]] | None = None,
     *,
     recorded: MeetingVote | None = None,
+    until: datetime | None = None,
 ) -> MeetingAsked:
     """Return the meeting that is asked to ratify, as it is now or was when it closed, before anyone has answered.
 
     For a meeting that was not run in Quorate, `deputies` has each (seat, deputy) that is said to have attended.
     By default they are those on its attendance list. A deputy who counted in the `recorded` answer still counts.
+    With `until`, the attendance is that of an earlier moment.
     """
-    decision, held = facts.decision, _load_as_held(tx, meeting)
+    decision, held = facts.decision, load_as_held(tx, meeting, until)
     noted = held.sitting.began_at is not None
-    named = () if noted else _list_named_deputies(tx, held)
+    named = () if noted else list_named_deputies(tx, held)
     if not noted:
         claimed = tx.present_seats(meeting.id).items() if deputies is None else deputies
         seats = {person: seat for seat, person in claimed if (seat, person) in named}  # One seat for each person.
@@ -83,12 +86,12 @@ def _find_unconfirmed(
     )
 
 
-def _list_named_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[tuple[str, str], ...]:
+def list_named_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[tuple[str, str], ...]:
     mandates = (mandate for mandate in list_mandates(tx, meeting) if mandate.kind is MandateKind.ALTERNATE)
     return tuple(dict.fromkeys((mandate.seat, mandate.person) for mandate in mandates if meeting.in_time(mandate)))
 
 
-def _load_as_held(tx: Transaction, meeting: Meeting) -> MeetingFacts:
+def load_as_held(tx: Transaction, meeting: Meeting, moment: datetime | None = None) -> MeetingFacts:
     """Load a meeting with the terms and members of its day, leaving out alternates whom no member has confirmed."""
     facts = load_meeting(tx, meeting.id, lock=False)
     if facts is None:
@@ -98,7 +101,7 @@ def _load_as_held(tx: Transaction, meeting: Meeting) -> MeetingFacts:
     at = judged_as_of(meeting, until)
     body = replace(facts.body, terms=terms_on(tx, meeting.body, at))
     terms, unconfirmed = tx.terms(body.terms), unsent(tx, meeting.id)
-    present = tx.present_seats(meeting.id, until=sitting.closed_at) if begun else {}
+    present = tx.present_seats(meeting.id, until=moment or sitting.closed_at) if begun else {}
     return replace(
         facts,
         body=body,

@@ -39,7 +39,7 @@ from bot.services.record.facts import (
 )
 from bot.services.record.presence_denials import fallen
 from storage.canonical import canonical
-from storage.facts import OfferState, Said, StepKind
+from storage.facts import DecisionState, OfferState, Said, StepKind
 from storage.facts.around_meetings import Denies
 from storage.facts.stating import CONSENSUS_ANSWERS
 
@@ -115,7 +115,7 @@ def with_count(facts: DecisionFacts, terms: Terms, count: UnnamedCount | None) -
 
 def _find_unconfirmed(tx: Transaction, decision: Decision, nominations: tuple[Nomination, ...]) -> frozenset[str]:
     """Return the deputies whose address keeps them out. An address that is confirmed later changes no result."""
-    if decision.outcome is not None:
+    if decision.state is DecisionState.CLOSED:
         return frozenset(nomination.person for nomination in nominations if nomination.left_out)
     deputies = {nomination.person for nomination in nominations}
     return frozenset(person for person in deputies if is_unconfirmed_on(tx, decision, person))
@@ -134,7 +134,6 @@ def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
     seats = {elector.seat: elector.person for elector in facts.electorate}
     alternates, doubled = _find_acting(facts, ballots, at_close=at_close)
     casting, presiding = _find_casting_vote(facts, at_close=at_close)
-    steps = (step for step in facts.steps if not at_close or step.kind is StepKind.TO_CONFIRM)
     record = Record(
         decision_class=decision.judged_as,
         opened_as=decision.decision_class if decision.said_money else "",
@@ -169,10 +168,18 @@ def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
         edition=decision.edition,
         vote_called=facts.vote_called,
         casting_ended=None if at_close else facts.casting_ended,
-        entry=Entry.WITHOUT_NOTICE if room is not None and room.lacks_notice else get_entry(steps),
+        entry=_find_entry(facts, at_close=at_close),
         unnamed=facts.unnamed,
     )
     return exclude_lapsed(record, facts.lapses)
+
+
+def _find_entry(facts: DecisionFacts, *, at_close: bool) -> Entry | None:
+    """Return why the recorded votes give no result, if they don't. A correction's hold comes after the close."""
+    if facts.room is not None and facts.room.lacks_notice:
+        return Entry.WITHOUT_NOTICE
+    entry = get_entry(step for step in facts.steps if not at_close or step.kind is StepKind.TO_CONFIRM)
+    return Entry.UNCONFIRMED if entry is None and facts.decision.hold is not None and not at_close else entry
 
 
 def _find_deputising(room: Room, decision: Decision) -> frozenset[str]:

@@ -142,7 +142,7 @@ def _list_claims(tx: Transaction, decision: Decision, until: datetime | None) ->
     """
     if not _is_by(decision.closed_at, until) or not is_spending(tx, decision):
         return ()
-    outcome = outcome_now(tx, load_facts(tx, decision))
+    outcome = outcome_now(tx, load_facts(tx, decision).without_hold)
     if outcome is None or outcome.result not in (Result.CARRIED, Result.NOT_RATIFIED):
         return ()
     answer = ratified_since(tx, decision) if outcome.result is Result.NOT_RATIFIED else None
@@ -204,7 +204,7 @@ def _is_accounted_for(tx: Transaction, earlier: Decision, decision: Decision, un
     """Return whether `earlier` could be spent until `decision` replaced it, and no stop in between covers it."""
     if get_closing_order(earlier) >= get_closing_order(decision):
         return False
-    outcome = outcome_now(tx, load_facts(tx, earlier))
+    outcome = outcome_now(tx, load_facts(tx, earlier).without_hold)
     if outcome is None or outcome.result is not Result.CARRIED or Waiting.SIGNATURE in outcome.waiting_for:
         return False
     for replacement in list_replacements(tx, earlier):

@@ -124,6 +124,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("signed-disputed",),
     ),
     Told(
+        what="A correction to the minutes would change a result, and again when it is settled",
+        who="the channel and the signatories",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("result-corrected",),
+    ),
+    Told(
         what="Chair's action was taken",
         who="every member",
         when=AT_ONCE,
@@ -154,6 +161,7 @@ TABLE: tuple[Told, ...] = (
             *("confirmation-request", "ratification-prompt", "alternate-offer", "proxy-offer", "mandate-offer"),
             *("return-asked", "alternate-noted", "handover-asked", "activation-request", "proposal-made"),
             *("petition-due", "committed-request", "ratification-notice", "write-up-request"),
+            "correction-request",
             *("interest-suggestion", "stand-in-named", "stand-down-asked", "agenda-asked", "count-denied"),
         ),
     ),
@@ -229,11 +237,11 @@ TABLE: tuple[Told, ...] = (
         kinds=("close-request",),
     ),
     Told(
-        what="A meeting is over",
-        who="the channel, with a summary",
+        what="A meeting is over, or is reopened",
+        who="the channel, with a summary at the close",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
-        kinds=("meeting-over",),
+        kinds=("meeting-over", "meeting-reopened"),
     ),
     Told(
         what="A meeting is written up afterwards",
@@ -256,7 +264,7 @@ TABLE: tuple[Told, ...] = (
         weight=Weight.ASKS,
         kinds=(
             *("minutes-draft", "minutes-redrafted", "minutes-ready", "minutes-released", "minutes-correction"),
-            "action-given",
+            *("action-given", "correction-settled", "record-corrected"),
         ),
     ),
     Told(

@@ -81,6 +81,10 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "confirmation-request": (OWED, "confirmation"),
     "write-up-request": (OWED, "meeting"),
     **dict.fromkeys(("entry-refused", "write-up-refused"), (ACTED, "meeting")),
+    "correction-request": (OWED, "meeting"),
+    **dict.fromkeys(
+        ("correction-settled", "record-corrected", "result-corrected", "meeting-reopened"), (ACTED, "meeting")
+    ),
     "confirmation-prompt": (OWED, "going-on"),
     **dict.fromkeys(("confirmations-missing", "member-stops"), (TIME, "going-on")),
     **dict.fromkeys(("meeting-notice", "meeting-panel", "meeting-stood-down", "agenda"), (ACTED, "meeting")),

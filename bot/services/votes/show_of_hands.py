@@ -207,7 +207,7 @@ def store_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusa
         return hands
     decision = hands.decision
     batch = find_held_batch(tx, decision)
-    votes = [_store_vote(tx, decision, voter, choice, batch) for voter, choice in hands.votes.items()]
+    votes = [store_hand(tx, decision, voter, choice, batch) for voter, choice in hands.votes.items()]
     data = {"ballots": votes, "not_voting": list(hands.not_voting)}
     tx.log(decision.body, "slack:hands:recorded", data, decision=decision.id)
     refresh_card(tx, decision)
@@ -243,7 +243,7 @@ def build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Sh
     if (finding := finding or _check_terms(terms) or check_recorder(tx, meeting, decision)) is not None:
         return finding
     facts = load_facts(tx, decision)
-    hands = _group_voters(terms, facts, list_voters(tx, terms, facts))
+    hands = group_hands(terms, facts, list_voters(tx, terms, facts))
     if not hands:
         return Finding(code="hands-none", met=False, reading="state")
     if len(hands) > MAX_HANDS or sum(hand.is_proxy for hand in hands) > MAX_PROXIES:
@@ -301,6 +301,11 @@ def _list_present_voters(tx: Transaction, terms: Terms, facts: DecisionFacts) ->
             obstacle = check_proxy_vote(tx, proxy, decision, holder, by_hands=True)
             if obstacle is None and not has_objected(recorded, seat, holder):
                 yield Voter(seat=seat, person=holder, proxy=proxy.id)
+
+
+def group_hands(terms: Terms, facts: DecisionFacts, voters: Sequence[Voter]) -> tuple[Hand, ...]:
+    """Return the list for these voters, without any whose vote would not count."""
+    return _group_voters(terms, facts, _keep_countable(terms, facts, voters))
 
 
 def _keep_countable(terms: Terms, facts: DecisionFacts, voters: Sequence[Voter]) -> list[Voter]:
@@ -383,9 +388,21 @@ def _build_vote(
     )
 
 
-def _store_vote(tx: Transaction, decision: Decision, voter: Voter, choice: Choice, batch: Batch | None) -> str:
-    """Store one vote, retire the request for it, and return its reference."""
-    vote = _build_vote(decision, voter, choice, tx.new_ballot_ref(), tx.now())
+def store_hand(
+    tx: Transaction,
+    decision: Decision,
+    voter: Voter,
+    choice: Choice,
+    batch: Batch | None = None,
+    *,
+    at: datetime | None = None,
+    recorded_by: str = "",
+) -> str:
+    """Store one vote, retire the request for it, and return its reference.
+
+    A correction gives `at`, which is before the close, and its author.
+    """
+    vote = _build_vote(decision, voter, choice, tx.new_ballot_ref(), at or tx.now())
     if isinstance(vote, ProxyVote):
         tx.add_proxy_vote(vote)
         refresh_holder_receipt(tx, decision, voter.seat, voter.person)
@@ -400,10 +417,10 @@ def _store_vote(tx: Transaction, decision: Decision, voter: Voter, choice: Choic
         ballot=vote.id,
         seat=voter.seat,
         person=voter.person,
-        recorded_by=tx.act.person,
+        recorded_by=recorded_by or tx.act.person,
         received=ReceivedBy.SHOW_OF_HANDS,
         evidence="",
-        at=vote.cast_at,
+        at=tx.now() if at else vote.cast_at,
         proxy=voter.proxy or None,
     )
     store_recorded_vote(tx, decision, recorded, choice, voter.capacity, batch=batch)

@@ -519,6 +519,7 @@ item-voted = drwy bleidlais
 ## Disputed results
 
 result-in-dispute = Dan anghydfod (cyhoeddwyd: “{ $result }”)
+result-in-dispute-unconfirmed = Dan anghydfod, ac i’w gadarnhau
 result-overtaken = Wedi’i ailagor (cyhoeddwyd: “{ $result }”)
 votes-objected = { $count ->
     [one] Mae { $seats } wedi gwrthwynebu’r bleidlais a gofnodwyd ar ran yr aelod.

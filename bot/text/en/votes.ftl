@@ -553,6 +553,7 @@ item-voted = by a vote
 ## Disputed results
 
 result-in-dispute = Disputed (announced as “{ $result }”)
+result-in-dispute-unconfirmed = Disputed, and to be confirmed
 result-overtaken = Reopened (announced as “{ $result }”)
 votes-objected = { $count ->
     [one] { $seats } says the vote recorded for them is incorrect.

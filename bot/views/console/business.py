@@ -238,15 +238,16 @@ def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
     lines = [corrected if item.minutes_sent else words.say("console-minutes-unsent")]
     lines = [words.say("minutes-before")] if item.minutes_of is not None and item.minutes_of.earlier else lines
     lines += [words.say("approve-minutes-open", count=item.open_corrections)] if item.open_corrections else []
+    lines += [strong(words.say("console-doubts", count=console.doubts))] if console.doubts else []
     is_own = item.minutes_of is not None and not item.minutes_of.earlier
     answers = ("approved" if item.minutes_sent else "send", *(["outside"] if is_own else []), "deferred")
     choices = list_choices("console-minutes", answers, words)
     outcome = form.picked(Field(name="minutes", label=words.say("settle-outcome")), choices)
     blocks = [section(*lines), outcome, *_render_open_actions(console, words)]
     read = button("minutes.show", words.say("console-read-minutes"), item.item.decision)
-    return Middle(
-        blocks=blocks, submit="console-record-outcome" if item.minutes_sent else "console-continue", buttons=[read]
-    )
+    settle = [button("correct.settle", words.say("title-settle-doubt"), item.item.decision)] if console.doubts else []
+    submit = "console-record-outcome" if item.minutes_sent else "console-continue"
+    return Middle(blocks=blocks, submit=submit, buttons=[*settle, read])
 
 
 def _render_open_actions(console: Console, words: Words) -> list[Block]:

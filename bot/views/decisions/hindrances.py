@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeGuard
 
-from bot.rules.facts.findings import Result
+from bot.rules.facts.findings import Result, Waiting
 from bot.text import Words, holder_of, own
 from bot.views.decisions.titles import by_names
 
@@ -67,6 +67,8 @@ def in_few_words(outcome: Outcome, dispute: Dispute | None, words: Words) -> str
 
 
 def _describe_disputed(outcome: Outcome, dispute: Dispute, words: Words) -> str:
+    if Waiting.CONFIRMATION in outcome.waiting_for and not dispute.overtaken:
+        return words.say("result-in-dispute-unconfirmed")
     how = "result-overtaken" if dispute.overtaken else "result-in-dispute"
     is_undetermined = outcome.result is Result.UNDETERMINED
     return words.say(how, result=words.heading(outcome) if is_undetermined else words.say(f"result-{outcome.result}"))

@@ -165,6 +165,8 @@ class NextSteps:
 
     def _describe_confirmation(self) -> str:
         brief, words = self.brief, self.words
+        if brief.hold is not None:
+            return words.say(f"step-confirm-{brief.hold}")
         if not brief.confirmers:
             return words.say("step-confirm-entry-none")
         who = by_names(brief, brief.confirmers, words, of_choices=True)

@@ -48,6 +48,7 @@ def correction(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     buttons = [button("minutes.show", words.say("title-minutes"), brief.meeting.id)]
     if answer is None and brief.sitting.minutes != "approved" and (brief.reader is None or brief.reader.may_run):
         value = f"{brief.meeting.id} {request.id}"
+        buttons.append(button("correct.open", words.say("button-correct-minutes"), brief.meeting.id))
         buttons.insert(0, primary(button("correction.answer", words.say("button-answer-correction"), value)))
     headline = words.say("headline-correction")
     return render_message(brief, words, headline, lines, buttons, quoted=_quote_correction(request))

@@ -58,7 +58,7 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     row: list[Block] = []
     closed = brief.sitting.state == "closed"
     if reader is not None and closed and not brief.sitting.has_approved_minutes:
-        row += [minutes_button("notes", brief.meeting.id, words)] if reader.may_run else []
+        row += [correct_button(brief, words)] if reader.may_run else []
         if reader.may_run and state == "none":
             row.append(minutes_button("send", brief.meeting.id, words))
             blocks += [context(warning) for warning in untranslated(brief, words)]
@@ -82,6 +82,10 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     )
 
 
+def correct_button(brief: MeetingBrief, words: Words) -> Block:
+    return button("correct.open", words.say("button-correct-minutes"), brief.meeting.id)
+
+
 def _explain_absence(brief: MeetingBrief, words: Words) -> list[str]:
     """Say that the minutes are still being written, or where imported minutes can be read."""
     if not brief.meeting.earlier:
@@ -101,9 +105,9 @@ def ready(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     lines, buttons = [], [button("minutes.show", words.say("title-minutes"), meeting)]
     if state == "none":
         lines += untranslated(brief, words)
-        buttons += [minutes_button("notes", meeting, words), primary(minutes_button("send", meeting, words))]
+        buttons += [correct_button(brief, words), primary(minutes_button("send", meeting, words))]
     elif state == "draft":
-        buttons.append(minutes_button("notes", meeting, words))
+        buttons.append(correct_button(brief, words))
     if brief.around.copying is not None and brief.around.copying.missing:
         lines += copying_lines(brief, words)[:1]
         buttons.append(copy_button(brief, words))

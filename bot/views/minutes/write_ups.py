@@ -9,6 +9,7 @@ from bot.text import holder_of, own, person, strong
 from bot.views.components.blocks import TEXT_IN_MESSAGE, Block, Message, button, section, weight
 from bot.views.decisions.hindrances import ended_as
 from bot.views.decisions.layout import MAX_NAME, compose, join_facts
+from bot.views.meetings.meeting import render_message
 from bot.views.minutes.drafted import render_summary
 
 if TYPE_CHECKING:
@@ -24,6 +25,7 @@ ROOM_FOR_ROWS = TEXT_IN_MESSAGE - 1000
 OBJECTIONS = {
     "vote": "recorded-objected",
     "withdrawn": "recorded-stands-again",
+    "overruled": "recorded-overruled",
     "absent": "counted-said-absent",
     "corrected": "counted-said-corrected",
     "agreeing": "counted-said-agreeing",
@@ -40,7 +42,7 @@ def render_receipt(brief: MeetingBrief, _data: Data, words: Words) -> Message | 
     motions = {put.decision.id: put for item in brief.items for put in item.put}
     entries = [entry for entry in brief.own_entries if entry.decision in motions]
     if not entries:
-        return None
+        return render_message(brief, words, words.say("correct-receipt-over")) if brief.is_corrected else None
     groups = [(motions[ident], list(group)) for ident, group in groupby(entries, key=lambda entry: entry.decision)]
     rows = [_render_row(brief, put, group, words) for put, group in groups]
     if sum(map(weight, rows)) > ROOM_FOR_ROWS:  # A row that was cut off could not be objected to.

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.papers import Para
@@ -20,6 +22,7 @@ if TYPE_CHECKING:
     from bot.services.people.stays import Stay
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
+    from bot.views.papers.minute_order import Moment
 
 MAX_IN_A_LINE = 7
 
@@ -138,12 +141,17 @@ def _add_details(name: str, details: Sequence[str], words: Words) -> str:
 
 def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> list[str]:
     """Say from which item someone was present, which items they missed, and when they left."""
-    since, until, moments = stays[0].since, stays[-1].until, list_moments(brief)
+    moments = list_moments(brief)
+    if moments != sorted(moments):
+        stays, moments = _follow_corrected_order(stays, moments)
+    since, until, is_timed = stays[0].since, stays[-1].until, not stays[-1].is_corrected
     details = []
     if since is not None and any(moment.at < since and not moment.is_vote_open for moment in moments):
         first = next((moment.number for moment in moments if moment.at >= since), None)
         details.append(
-            words.say("minute-from-item", number=first) if first else _say_with_time("minute-from", since, brief, words)
+            words.say("minute-from-item", number=first)
+            if first
+            else _say_with_time("minute-from", since if is_timed else None, brief, words)
         )
     between = [
         moment for moment in moments if (since is None or since <= moment.at) and (until is None or moment.at <= until)
@@ -157,15 +165,26 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
             number = between[-1].number
             goes_on = next((moment.number for moment in moments if moment.at > until), None) == number
             key = f"{key}-during" if goes_on else f"{key}-after"
-            details.append(_say_with_time(key, until, brief, words, number=number))
+            details.append(_say_with_time(key, until if is_timed else None, brief, words, number=number))
         else:
-            details.append(_say_with_time(key, until, brief, words))
+            details.append(_say_with_time(key, until if is_timed else None, brief, words))
     return details
 
 
-def _say_with_time(key: str, entered_at: datetime, brief: MeetingBrief, words: Words, **facts: int) -> str:
+def _follow_corrected_order(stays: Sequence[Stay], moments: Sequence[Moment]) -> tuple[list[Stay], list[Moment]]:
+    """Renumber the times so that they follow the order of business, with the person at the same items as before."""
+    start, attended = min(moment.at for moment in moments), []
+    renumbered = [replace(moment, at=start + timedelta(minutes=index)) for index, moment in enumerate(moments)]
+    for old, new in zip(moments, renumbered, strict=True):
+        if any(stay.covers(old.at) for stay in stays):
+            until = None if new is renumbered[-1] else new.at
+            attended.append(replace(stays[-1], since=new.at, until=until, is_corrected=True))
+    return (attended, renumbered) if attended else (list(stays), sorted(moments))
+
+
+def _say_with_time(key: str, entered_at: datetime | None, brief: MeetingBrief, words: Words, **facts: int) -> str:
     """Give the time of an arrival or departure only if it was entered as it happened."""
-    if was_during(brief.meeting, brief.sitting, entered_at):
+    if entered_at is not None and was_during(brief.meeting, brief.sitting, entered_at):
         return words.say(key, time=words.clock(entered_at, brief.meeting.zone), **facts)
     return words.say(f"{key}.untimed", **facts)
 

@@ -5,8 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.services.people.item_times import list_item_times
+
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Sequence
     from datetime import datetime
 
     from bot.services.read_models.items import ItemBrief
@@ -23,22 +25,20 @@ class Moment:
 
 
 def list_moments(brief: MeetingBrief) -> list[Moment]:
-    """List when each motion was put and decided, and when each other item was finished, earliest first."""
+    """List when each motion was put and decided, and when each other item was finished, in the order of business."""
     began = brief.sitting.began_at or brief.meeting.held_at
-    return sorted(moment for number, entry in brief.agenda for moment in _list_item_moments(number, entry, began))
-
-
-def _list_item_moments(number: int, entry: ItemBrief, began: datetime) -> Iterator[Moment]:
-    """An item with a motion goes by its votes, because it may not be marked as finished until the meeting closes."""
-    motions = [put.decision for put in entry.put]
-    for motion in motions:
-        yield Moment(motion.opened_at, number, is_vote_open=True)
-        if motion.closed_at is not None:
-            yield Moment(motion.closed_at, number)
-    finished = (entry.item.first_settled_at, None if motions else entry.item.settled_at)
-    first = next((at for at in finished if at is not None and at >= began), None)
-    if first is not None and all(first < motion.opened_at for motion in motions):
-        yield Moment(first, number)
+    moments = sorted(
+        Moment(at, number, is_vote_open)
+        for number, entry in brief.agenda
+        for at, is_vote_open in list_item_times(entry.item, [put.decision for put in entry.put], began)
+    )
+    numbers = {entry.item.id: number for number, entry in brief.agenda}
+    corrected = [numbers[item] for item in (brief.sitting.taken_order or "").split() if item in numbers]
+    # The items that a corrected order lists change places among themselves.
+    in_order = iter(
+        sorted((row for row in moments if row.number in corrected), key=lambda row: corrected.index(row.number))
+    )
+    return [next(in_order) if moment.number in corrected else moment for moment in moments]
 
 
 def sort_as_taken(items: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief) -> list[tuple[int, ItemBrief]]:

@@ -102,7 +102,12 @@ def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> 
             brief, words, lines, *([] if vote.proxy or not request else [buttons.voting(brief, words)])
         )
     if vote.withdrawn_at is not None:
-        return render_notice(brief, words, [words.say("recorded-stands-again")], buttons.explain(brief, words))
+        return render_notice(
+            brief,
+            words,
+            [words.say("recorded-overruled" if vote.overruled_by else "recorded-stands-again")],
+            buttons.explain(brief, words),
+        )
     rows = (
         [actions("object", stand_by(brief, words, vote.ballot if vote.by_show_of_hands else ""))]
         if withdrawable(brief, vote)

@@ -155,7 +155,8 @@ def objection(brief: DecisionBrief, words: Words) -> Block:
     fields = _ask_which_vote(brief, votes, words)
     if any(vote.by_show_of_hands for vote in votes):
         absent = ("absent", words.say("not-so-absent"), words.say("not-so-whole-meeting"))
-        fields.append(form.ticked(question("absent", "object-attendance", words, optional=True), [absent]))
+        claims = [(claim, words.say(f"object-claim-{claim}"), "") for claim in (*CHOICES, "none")]
+        fields.append(form.picked(question("claim", "object-claim", words), [*claims, absent]))
     return _render_form(brief, words, ("vote.object", "object"), intro, [*fields, reason])
 
 

@@ -1,0 +1,54 @@
+"""Follows corrections to a meeting's record, and checks that each had the word of everyone whom it needed."""
+
+from __future__ import annotations
+
+from typing import Any
+
+RECOUNTED, STRUCK_OUT = "slack:decision:recounted", "slack:decision:struck-out"
+
+
+class Corrections:
+    """The set of corrections that was applied last. Its changes are logged with it, at the same moment."""
+
+    def __init__(self) -> None:
+        self.author_of: dict[str, str] = {}
+        self.agreed: dict[tuple[str, ...], set[str]] = {}
+        self.applied: Any = None
+        self.settled: Any = None
+        self.authors: set[str] = set()
+        self.agreeing: set[str] = set()
+        self.by_meeting = False
+
+    def add(self, said: Any) -> None:
+        kind, data, person = said["type"], said["data"], said["actor"]["user"]
+        if kind == "slack:correction:entered":
+            self.author_of[data["correction"]] = person
+        elif kind == "slack:correction:agreed":
+            self.agreed.setdefault(tuple(data["corrections"]), set()).add(person)
+        elif kind == "slack:correction:opposed":
+            self.agreed.get(tuple(data["corrections"]), set()).discard(person)
+        elif kind == "slack:record:settled":
+            is_carried = data["accepted"] and data["voters"] < 2 * data["votes"] <= 2 * data["voters"]
+            self.settled = (said["at"], data["meeting"], data["by_meeting"]) if is_carried else None
+        elif kind == "slack:correction:applied":
+            self.applied = said["at"], person
+            self.authors = {self.author_of.pop(name) for name in data["corrections"]}
+            self.agreeing = self.agreed.pop(tuple(data["corrections"]), set())
+            self.by_meeting = self.settled == (said["at"], data["meeting"], data["by_meeting"])
+
+    def covers(self, said: Any) -> bool:
+        """Return whether an entry is part of applying a correction."""
+        return bool(self.applied == (said["at"], said["actor"]["user"]))
+
+    def check(self, *, changes_result: bool, set_aside: set[str], changes_own_votes: bool) -> list[str]:
+        """Return what is wrong with one decision's recount. `set_aside` has those whose own votes it drops."""
+        problems = {
+            "its result or cost was corrected without a second person's word": (
+                changes_result and not (self.by_meeting or self.agreeing - self.authors)
+            ),
+            "a member's own vote was set aside without their agreement or a meeting's": (
+                not self.by_meeting and not set_aside <= self.agreeing | self.authors
+            ),
+            "what members voted on personally was changed afterwards": changes_own_votes,
+        }
+        return [problem for problem, applies in problems.items() if applies]

@@ -1,0 +1,239 @@
+"""Apply a set of corrections to a closed meeting, count everything there again, and say what that did."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Result, Waiting
+from bot.rules.facts.record import Choice
+from bot.services.agenda.items import AFTER_A_VOTE
+from bot.services.agenda.order import is_listed
+from bot.services.corrections.business import Edits, Recount, find_standing, list_closed_motions
+from bot.services.corrections.interests import correct_interest
+from bot.services.corrections.motions import is_reworded, recount_motion, take_poll
+from bot.services.corrections.ratifications import list_questions, recount_ratification
+from bot.services.corrections.timeline import correct_attendance, correct_chair, find_chair, load_timeline
+from bot.services.matters.interests import has_interest
+from bot.services.people.confidence import decision_told
+from bot.services.record.disputes import changes_result
+from bot.services.record.outcomes import list_motions
+from bot.services.record.ratification_roll import load_as_held
+from bot.services.record.rules_input import load_facts
+from bot.services.record.spending import is_spending
+from storage.facts import DecisionState, ItemState
+from storage.facts.around_meetings import Denies
+from storage.facts.record_corrections import (
+    AttendanceChange,
+    ChairChange,
+    CorrectionState,
+    Effect,
+    InterestChange,
+    ItemChange,
+    OrderChange,
+    Preview,
+    ResultChange,
+    VotesChange,
+    WordingChange,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Sequence
+
+    from bot.services.corrections.timeline import Timeline
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Decision, Meeting
+    from storage.facts.around_meetings import Denial
+    from storage.facts.record_corrections import RecordCorrection, Standing
+    from storage.transaction import Transaction
+
+_ITEM_STATES = {**AFTER_A_VOTE, **dict.fromkeys((Result.INQUORATE, Result.NO_CONSENSUS), ItemState.DEFERRED)}
+
+
+def preview_corrections(tx: Transaction, meeting: Meeting, corrections: Sequence[RecordCorrection]) -> Preview:
+    """Return what these stored corrections would do, by applying them in a transaction that is rolled back."""
+    if not corrections:
+        return Preview()
+    with tx.rehearse() as trial:
+        return apply_corrections(trial, meeting, corrections)
+
+
+def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[RecordCorrection]) -> Preview:
+    """Change the record, and store each new result. The caller has locked the meeting, and tells people."""
+    meeting, last = load_as_held(tx, held), corrections[-1].id
+    motions, questions = list_closed_motions(tx, held.id), list_questions(tx, meeting)
+    decisions = [*motions, *(question.decision for question in questions)]
+    for ident in sorted(decision.id for decision in decisions):
+        tx.lock_decision(ident, exclusive=True)
+    before = {decision.id: find_standing(tx, decision.id) for decision in decisions}
+    polls = {motion.id: take_poll(tx, motion, last) for motion in motions}
+    tx.update_record_correction(last, state=CorrectionState.APPLYING)
+    edits: defaultdict[str, Edits] = defaultdict(lambda: Edits(author=corrections[-1].author))
+    timeline = load_timeline(tx, meeting)
+    for correction in corrections:
+        _apply_change(tx, meeting, timeline, correction, edits)
+    moved = {c.change.person for c in corrections if isinstance(c.change, AttendanceChange | InterestChange)}
+    recounts = {motion.id: recount_motion(tx, motion, polls[motion.id], edits[motion.id], moved) for motion in motions}
+    for old, new in zip(questions, list_questions(tx, load_as_held(tx, held)), strict=True):
+        recounts[old.decision.id] = recount_ratification(tx, old, new, edits[old.decision.id], last)
+    for correction in corrections:
+        tx.update_record_correction(correction.id, state=CorrectionState.APPLIED)
+    changed = [decision for decision in decisions if recounts[decision.id].is_changed]
+    for decision in changed:
+        _settle_denials(tx, held.id, decision.id, last)
+        _update_item(tx, decision)
+    effects = tuple(_describe_effect(tx, old, before[old.id], recounts[old.id]) for old in changed)
+    authors = {correction.author for correction in corrections}
+    return Preview(
+        effects=effects,
+        missing=tuple(vote for recount in recounts.values() for vote in recount.missing),
+        unchaired=_list_unchaired(tx, held.id, changed),
+        set_aside=tuple(sorted({person for recount in recounts.values() for person in recount.set_aside})),
+        later=_list_later(tx, changed, effects, before.keys()),
+        needs_second_person=any(_needs_second_person(tx, effect, authors) for effect in effects),
+    )
+
+
+def _apply_change(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, correction: RecordCorrection, edits: dict[str, Edits]
+) -> None:
+    """Make a change to the meeting, or add one about a decision to `edits`."""
+    change = correction.change
+    match change:
+        case AttendanceChange():
+            correct_attendance(tx, meeting, timeline, change, correction)
+        case ChairChange():
+            correct_chair(tx, meeting, timeline, change, correction)
+        case InterestChange():
+            correct_interest(tx, meeting, timeline, change, correction)
+        case ItemChange():
+            tx.update_item(change.item, state=change.state)
+        case OrderChange():
+            order = [item for item in list_taken_order(tx, meeting) if item != change.item]
+            order.insert(order.index(change.after) + 1 if change.after in order else 0, change.item)
+            tx.update_sitting(meeting.meeting.id, taken_order=" ".join(order))
+        case WordingChange():
+            edits[change.decision].wording = change
+        case ResultChange():
+            edits[change.decision].how, edits[change.decision].numbers = change.how, change.numbers
+    for vote in change.votes if isinstance(change, ResultChange | VotesChange) else ():
+        edits[vote.decision].votes[vote.seat], edits[vote.decision].author = vote.choice, correction.author
+
+
+def list_taken_order(tx: Transaction, meeting: MeetingFacts) -> list[str]:
+    """Return the IDs of the items that a meeting took, in the order in which it took them."""
+    sitting, taken = tx.sitting(meeting.meeting.id), load_timeline(tx, meeting).items
+    listed = {item.id for item in tx.items(meeting.meeting.id) if is_listed(item)}
+    corrected = (sitting.taken_order or "").split() if sitting else []
+    return [item for item in dict.fromkeys((*corrected, *taken)) if item in listed]
+
+
+def _settle_denials(tx: Transaction, meeting: str, ident: str, correction: str) -> None:
+    """End each objection that the record now agrees with."""
+    decision = tx.decision(ident)
+    for denial in tx.denials(ident) if decision else ():
+        if decision and denial.meeting == meeting and _is_met(tx, decision, denial):
+            tx.add_denial(replace(denial, id=tx.new_id(), words="", at=tx.now(), settled_by=correction))
+
+
+def _is_met(tx: Transaction, decision: Decision, denial: Denial) -> bool:
+    facts = load_facts(tx, decision)
+    if facts.room is not None and facts.room.meeting == denial.meeting:
+        is_present = facts.room.there.get(denial.seat) == denial.person
+        ballot = facts.answered.get(denial.seat)
+        is_opposed = not facts.room.agreed and (ballot is None or ballot.choice is not Choice.FOR)
+    elif facts.ratification is not None and (vote := facts.ratification.vote) is not None:
+        is_present, is_opposed = (
+            denial.seat in vote.present,
+            vote.voted and denial.seat in (*vote.against, *vote.abstained),
+        )
+    else:
+        return True
+    if denial.said is Denies.AGREEING:
+        return is_present and is_opposed
+    return not is_present or decision.state is DecisionState.WITHDRAWN
+
+
+def _update_item(tx: Transaction, earlier: Decision) -> None:
+    """Defer or refer an item whose last motion now calls for that, or finish one whose motion no longer does."""
+    tabled = tx.tabled(earlier.id)
+    item = tx.item(tabled.item) if tabled else None
+    closed = [motion for motion in list_motions(tx, item) if motion.outcome or motion.id == earlier.id] if item else []
+    if item is None or earlier.outcome is None or closed[-1].id != earlier.id:
+        return
+    state = _ITEM_STATES.get(closed[-1].outcome.result) if closed[-1].outcome else None
+    if state is not None or item.state is _ITEM_STATES.get(earlier.outcome.result):
+        tx.update_item(item.id, state=state or ItemState.DONE)
+
+
+def _describe_effect(tx: Transaction, earlier: Decision, before: Standing, recount: Recount) -> Effect:
+    decision, after = tx.decision(earlier.id) or earlier, find_standing(tx, earlier.id)
+    announced = [version.outcome and version.outcome.result for version in (earlier, decision)]
+    is_different = (
+        announced[0] != announced[1]
+        or _get_result(before) is not _get_result(after)
+        or (before.pence, before.is_disputed) != (after.pence, after.is_disputed)
+        or earlier.decision_class != decision.decision_class
+        or changes_result(_ignore_signature(before).outcome, _ignore_signature(after).outcome)
+    )
+    return Effect(
+        decision=earlier.id,
+        before=before,
+        after=after,
+        changes_result=is_different,
+        earlier_text=str(earlier.text) if is_reworded(earlier, decision) else None,
+        is_secret=bool(recount.set_aside) and tx.terms_on(decision).ballots.shown == "never",
+    )
+
+
+def _ignore_signature(standing: Standing) -> Standing:
+    """New wording needs a new signature, which is a second person's word already."""
+    outcome = standing.outcome
+    return replace(
+        standing, outcome=outcome and replace(outcome, waiting_for=outcome.waiting_for - {Waiting.SIGNATURE})
+    )
+
+
+def _needs_second_person(tx: Transaction, effect: Effect, authors: set[str]) -> bool:
+    """A result that its author may not see always needs one, because otherwise the wait would reveal it."""
+    decision, outcome = tx.decision(effect.decision), effect.after.outcome
+    if decision is None or effect.changes_result or effect.is_secret:
+        return True
+    if any(
+        has_interest(tx, decision.matter, who) or decision_told(tx, decision, who) is not decision for who in authors
+    ):
+        return True
+    is_unsigned = (
+        outcome is not None and outcome.result is Result.CARRIED and Waiting.SIGNATURE not in outcome.waiting_for
+    )
+    return effect.earlier_text is not None and is_unsigned and is_spending(tx, decision)
+
+
+def _list_unchaired(tx: Transaction, meeting: str, changed: Sequence[Decision]) -> tuple[str, ...]:
+    motions = ((tx.tabled(earlier.id), tx.decision(earlier.id)) for earlier in changed)
+    items = (
+        tabled.item
+        for tabled, motion in motions
+        if tabled and motion and motion.closed_at and find_chair(tx, meeting, tabled.item, motion.closed_at) is None
+    )
+    return tuple(dict.fromkeys(items))
+
+
+def _list_later(
+    tx: Transaction, changed: Sequence[Decision], effects: Sequence[Effect], recounted: Collection[str]
+) -> tuple[str, ...]:
+    """Return the decisions that were taken, or are being taken, on the matter of a result that has been reversed."""
+    later = (
+        other.id
+        for earlier, effect in zip(changed, effects, strict=True)
+        if _get_result(effect.before) is not _get_result(effect.after)
+        for other in tx.matter_decisions(earlier.matter)
+        if other.opened_at > earlier.opened_at and other.id not in recounted
+        if other.state is not DecisionState.WITHDRAWN
+    )
+    return tuple(dict.fromkeys(later))
+
+
+def _get_result(standing: Standing) -> Result | None:
+    return standing.outcome.result if standing.outcome else None

@@ -1,0 +1,138 @@
+"""Check a change against a meeting's record before it becomes a draft."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.meetings import may_take_chair
+from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Ruling
+from bot.rules.terms.interests import KINDS
+from bot.services.common.fields import REASON_LIMIT, check_words
+from bot.services.corrections.applying import list_taken_order
+from bot.services.corrections.interests import find_seat, list_declared
+from bot.services.corrections.options import list_attendance, list_business, list_open_items
+from bot.services.corrections.timeline import load_timeline
+from bot.services.people.confidence import is_item_hidden
+from bot.services.people.stays import ARRIVED
+from storage.facts import ItemKind, ItemState
+from storage.facts.record_corrections import (
+    AttendanceChange,
+    ChairChange,
+    HowDecided,
+    InterestChange,
+    ItemChange,
+    OrderChange,
+    ResultChange,
+)
+
+if TYPE_CHECKING:
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts.record_corrections import Change
+    from storage.transaction import Transaction
+
+UNCHANGED = "correction-unchanged"
+"""The code of the finding that the record says this already."""
+_Errors = dict[str, Finding]
+
+
+def check_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> _Errors:
+    """Return the errors by form field. Wording and missing votes have commands of their own, and are refused here."""
+    match change:
+        case AttendanceChange():
+            return _check_attendance(tx, meeting, change)
+        case ChairChange():
+            return _check_chair(tx, meeting, change)
+        case InterestChange():
+            return _check_interest(tx, meeting, change)
+        case ResultChange():
+            return _check_result(tx, meeting, change)
+        case ItemChange():
+            return _check_item(tx, meeting, change)
+        case OrderChange():
+            return _check_order(tx, meeting, change)
+    return _error("what", "correction-not-listed")
+
+
+def _error(field: str, code: str) -> _Errors:
+    return {field: Finding(code=code, met=False, reading="entry")}
+
+
+def _check_attendance(tx: Transaction, meeting: MeetingFacts, change: AttendanceChange) -> _Errors:
+    items = load_timeline(tx, meeting).items
+    listed = {(row.seat, row.person): row for row in list_attendance(tx, meeting)}
+    current = listed.get((change.seat, change.person))
+    is_new_guest = not change.seat and change.state is change.state.ATTENDING and tx.person(change.person) is None
+    if current is None and is_new_guest:
+        error = check_words(change.person, name="name", limit=100)
+        return {"guest": error} if error else {}
+    if current is None or (change.state in ARRIVED and change.state is not current.arrives_as):
+        return _error("person", "correction-not-listed")
+    if not set(change.missed) < set(items) or (change.missed and change.state not in ARRIVED):
+        return _error("missed", "correction-missed")
+    return (
+        _error("state", UNCHANGED) if (change.state, set(change.missed)) == (current.state, set(current.missed)) else {}
+    )
+
+
+def _check_chair(tx: Transaction, meeting: MeetingFacts, change: ChairChange) -> _Errors:
+    is_listed = set(change.items) <= set(load_timeline(tx, meeting).items)
+    if not is_listed or meeting.holders.get(change.seat) is None or not may_take_chair(meeting.terms, change.seat):
+        return _error("seat", "correction-not-listed")
+    chairs = {entry.seat for entry in tx.chairings(meeting.meeting.id)} | {meeting.sitting.presiding}
+    return _error("seat", UNCHANGED) if not change.items and chairs == {change.seat} else {}
+
+
+def _check_interest(tx: Transaction, meeting: MeetingFacts, change: InterestChange) -> _Errors:
+    item = tx.item(change.item) if change.item in load_timeline(tx, meeting).items else None
+    if (
+        item is None
+        or item.kind not in (ItemKind.MATTER, ItemKind.RATIFICATION)
+        or is_item_hidden(tx, item.id, tx.act.person)
+    ):
+        return _error("item", "correction-not-listed")
+    if not find_seat(tx, meeting, change.person) or change.ruling is Ruling.SEND_ALTERNATE:
+        return _error("member", "correction-not-listed")
+    entries = list_declared(tx, item, change.person)
+    own = {entry.id for entry in entries}
+    if (change.ruling is None or change.nature) and any(entry.interest not in {None, *own} for entry in entries):
+        return _error("ruling" if change.ruling is None else "nature", "correction-earlier-interest")
+    if change.ruling is None:
+        return {} if entries else _error("ruling", UNCHANGED)
+    if entries and not change.nature:
+        return {}
+    error = check_words(change.nature, name="nature", limit=REASON_LIMIT)
+    return {"nature": error} if error else {} if change.interest_kind in KINDS else _error("kind", "correction-kind")
+
+
+def _check_result(tx: Transaction, meeting: MeetingFacts, change: ResultChange) -> _Errors:
+    business = next(
+        (row for row in list_business(tx, meeting, tx.act.person) if row.decision.id == change.decision), None
+    )
+    if business is None or change.how not in business.ways:
+        return _error("how", "correction-not-listed")
+    seats = {voter.seat for hand in business.hands for voter in hand.voters}
+    if any(vote.decision != change.decision or vote.seat not in seats for vote in change.votes):
+        return _error("how", "hands-changed")
+    if change.how is not HowDecided.COUNTED:
+        return _error("how", UNCHANGED) if change.how is business.how else {}
+    if change.numbers is not None:
+        if not business.takes_numbers or min(change.numbers) < 0 or not any(change.numbers):
+            return _error("for", "correction-numbers")
+        return _error("for", UNCHANGED) if change.numbers == business.numbers else {}
+    is_same = all(business.choices.get(vote.seat) is vote.choice for vote in change.votes)
+    return _error("how", UNCHANGED) if is_same and business.how is change.how and business.numbers is None else {}
+
+
+def _check_item(tx: Transaction, meeting: MeetingFacts, change: ItemChange) -> _Errors:
+    item = next((item for item in list_open_items(tx, meeting, tx.act.person) if item.id == change.item), None)
+    if item is None or change.state not in (ItemState.DONE, ItemState.DEFERRED):
+        return _error("item", "correction-not-listed")
+    return _error("state", UNCHANGED) if item.state is change.state else {}
+
+
+def _check_order(tx: Transaction, meeting: MeetingFacts, change: OrderChange) -> _Errors:
+    order = ["", *list_taken_order(tx, meeting)]
+    if change.item not in order[1:] or change.after not in order or change.after == change.item:
+        return _error("after", "correction-not-listed")
+    return _error("after", UNCHANGED) if order[order.index(change.item) - 1] == change.after else {}

@@ -1,0 +1,116 @@
+"""Correct an interest, and the ruling on it, as they were given in the room."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Ruling
+from bot.services.corrections.timeline import find_chair, list_history
+from bot.services.matters.interests import get_interest_id
+from bot.services.record.outcomes import list_motions
+from storage.facts import Conflict, ItemConflict
+from storage.facts.interests import InError, MatterRuling
+
+if TYPE_CHECKING:
+    from datetime import datetime
+
+    from bot.services.corrections.timeline import Timeline
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem, Decision
+    from storage.facts.record_corrections import InterestChange, RecordCorrection
+    from storage.transaction import Transaction
+
+
+def list_declared(tx: Transaction, item: AgendaItem, person: str) -> list[Conflict | ItemConflict]:
+    """Return a person's entries on an item and its motions, apart from any that were withdrawn."""
+    on_motions = (entry for motion in list_motions(tx, item) for entry in tx.conflicts(motion.id))
+    entries: list[Conflict | ItemConflict] = [*tx.item_conflicts(item.meeting, item.id), *on_motions]
+    return [entry for entry in entries if entry.declared_by == person and entry.in_error is not InError.AGREED]
+
+
+def find_seat(tx: Transaction, meeting: MeetingFacts, person: str) -> str:
+    """Return the seat that a person held or acted in at a meeting, or ""."""
+    acted = (entry.seat for entry in list_history(tx, meeting.meeting.id) if entry.person == person)
+    return next((seat for seat in (*meeting.seats_of(person), *acted) if seat in meeting.terms.seat_ids), "")
+
+
+def correct_interest(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: InterestChange, correction: RecordCorrection
+) -> None:
+    """Give the item and its motions this interest and ruling from their start. New words replace the old entry."""
+    item = tx.item(change.item)
+    if item is None:
+        raise LookupError(change.item)
+    at, entries = timeline.find_start(item.id), list_declared(tx, item, change.person)
+    chair = None if meeting.terms.conflicts.members_decide else find_chair(tx, item.meeting, item.id, at)
+    ruler = chair or change.person
+    if change.ruling is None or change.nature:
+        _rule(tx, meeting, item, entries, None, by=ruler, at=at)
+        entries = [] if change.ruling is None else [_add_to_item(tx, meeting, item, change, at)]
+    for motion in list_motions(tx, item) if entries and change.ruling else ():
+        if not any(isinstance(entry, Conflict) and entry.decision == motion.id for entry in entries):
+            entries.append(_add_to_motion(tx, meeting, motion, entries[0], at))
+    _rule(tx, meeting, item, entries, change.ruling, by=ruler, at=at)
+    data = {"item": item.id, "correction": correction.id, "person": change.person, "ruling": change.ruling}
+    tx.log(item.body, "slack:item-conflict:corrected", {**data, "nature": change.nature and tx.text(change.nature)})
+
+
+def _add_to_item(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, change: InterestChange, at: datetime
+) -> ItemConflict:
+    entry = ItemConflict(
+        team=tx.team,
+        id=tx.new_id(),
+        body=item.body,
+        meeting=item.meeting,
+        item=item.id,
+        seat=find_seat(tx, meeting, change.person),
+        declared_by=change.person,
+        kind=change.interest_kind,
+        nature=change.nature,
+        declared_at=at,
+    )
+    tx.add_item_conflict(entry)
+    return entry
+
+
+def _add_to_motion(
+    tx: Transaction, meeting: MeetingFacts, motion: Decision, source: Conflict | ItemConflict, at: datetime
+) -> Conflict:
+    entry = Conflict(
+        team=tx.team,
+        id=tx.new_id(),
+        decision=motion.id,
+        seat=source.seat,
+        declared_by=source.declared_by,
+        kind=source.kind,
+        nature=source.nature,
+        declared_at=min(at, source.declared_at),
+        bars_seat=meeting.holders.get(source.seat) == source.declared_by,
+        raised_by=source.raised_by,
+        interest=get_interest_id(source),
+    )
+    tx.add_conflict(entry)
+    return entry
+
+
+def _rule(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    item: AgendaItem,
+    entries: list[Conflict | ItemConflict],
+    ruling: Ruling | None,
+    *,
+    by: str,
+    at: datetime,
+) -> None:
+    """Store a ruling or, with None, that the interest was recorded in error. One given since still applies later."""
+    given = ruling or Ruling.TAKE_PART
+    for entry in entries:
+        (tx.rule_conflict if isinstance(entry, Conflict) else tx.rule_item_conflict)(entry.id, given, by, at)
+        tx.mark_in_error(entry, None if ruling else InError.AGREED)
+    closed = meeting.sitting.closed_at or at
+    ruled_since = {later.interest for later in tx.matter_rulings(item.matter) if later.ruled_at > closed}
+    for interest in sorted({get_interest_id(entry) for entry in entries} - (ruled_since if ruling else set())):
+        about = {"team": tx.team, "id": tx.new_id(), "body": item.body, "matter": item.matter}
+        tx.add_matter_ruling(MatterRuling(**about, interest=interest, ruling=given, ruled_by=by, ruled_at=at))

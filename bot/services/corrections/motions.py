@@ -1,0 +1,209 @@
+"""Bring one motion's votes into line with the corrected record, and count it again."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Any
+
+from bot.rules.engine.decide import decide
+from bot.rules.facts.record import UnnamedCount
+from bot.services.alternates.at_meetings import let_act
+from bot.services.corrections.business import Recount, list_hands, list_own_votes, list_voters, map_choices
+from bot.services.decisions.closing import RECOUNTED, STRUCK_OUT, describe_result
+from bot.services.decisions.funding import store_funding
+from bot.services.people.at_meeting import JUST_AFTER
+from bot.services.record.facts import is_casting_vote_disowned
+from bot.services.record.frozen import text_digest
+from bot.services.record.rules_input import build_record, load_facts, serialize_record
+from bot.services.record.unnamed_counts import store_count
+from bot.services.votes.show_of_hands import store_hand
+from storage.facts import DecisionState, ProxyVote
+from storage.facts.record_corrections import HowDecided, MissingVote
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from bot.services.corrections.business import Edits
+    from bot.services.record.facts import DecisionFacts
+    from bot.services.votes.show_of_hands import Hand
+    from storage.facts import CastBallotFact, Decision
+    from storage.transaction import Transaction
+
+CORRECTED = "corrected"
+"""The reason that is stored with a vote that a correction ended."""
+_Voter = tuple[str, str]
+"""A seat, and the person who votes in it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Poll:
+    """A motion's facts, with who could vote on it and who would be listed for its show of hands."""
+
+    facts: DecisionFacts
+    able: frozenset[_Voter]
+    hands: tuple[Hand, ...]
+
+    @property
+    def listed(self) -> frozenset[_Voter]:
+        return frozenset((voter.seat, voter.person) for hand in self.hands for voter in hand.voters)
+
+
+def take_poll(tx: Transaction, motion: Decision, correction: str) -> Poll:
+    """Load a motion as a correction counts it, which is without regard to the result that was announced."""
+    facts = load_facts(tx, replace(motion, outcome=None, hold=None, correction=correction))
+    able, _ = list_voters(tx.terms_on(motion), facts, set())
+    return Poll(facts=facts, able=frozenset((voter.seat, voter.person) for voter in able), hands=list_hands(tx, facts))
+
+
+def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits, moved: Collection[str]) -> Recount:
+    """Store the motion's new result if anything that it rests on has changed.
+
+    `moved` has the people whose attendance or interests were corrected.
+    """
+    correction = before.facts.decision.correction or ""
+    if edits.how is HowDecided.NOT_PUT:
+        return _strike_out(tx, before, correction)
+    motion = _apply_edits(stored, edits, before)
+    after = take_poll(tx, motion, correction)
+    if _admit_deputies(tx, before, after):
+        after = take_poll(tx, motion, correction)
+    set_aside = _end_lost_votes(tx, before, after, edits, moved)
+    missing = _record_votes(tx, before, take_poll(tx, motion, correction) if set_aside else after, edits)
+    facts = load_facts(tx, after.facts.decision)
+    casting = facts.casting
+    if casting is not None and is_casting_vote_disowned(facts) and not is_casting_vote_disowned(before.facts):
+        set_aside.add(casting.person)
+    is_changed = motion != stored or _summarise(facts) != _summarise(before.facts)
+    if is_changed:
+        _store_result(tx, stored, facts, edits)
+    return Recount(is_changed=is_changed, missing=missing, set_aside=frozenset(set_aside))
+
+
+def _summarise(facts: DecisionFacts) -> object:
+    return build_record(facts, at_close=True), facts.live_votes, facts.room and facts.room.there
+
+
+def _apply_edits(motion: Decision, edits: Edits, before: Poll) -> Decision:
+    was_agreed = before.facts.room is not None and before.facts.room.agreed
+    if edits.how is not None and (edits.how is HowDecided.AGREED) is not was_agreed:
+        motion = replace(motion, agreed=not was_agreed)
+    if (new := edits.wording) is not None:
+        # Unchanged words keep their translations.
+        title, text = (
+            old if old == typed else typed for old, typed in ((motion.title, new.title), (motion.text, new.text))
+        )
+        motion = replace(
+            motion, title=title, text=text, decision_class=new.decision_class, amount_pence=new.amount_pence
+        )
+    return motion
+
+
+def _admit_deputies(tx: Transaction, before: Poll, after: Poll) -> bool:
+    """Give the seat's vote to each deputy whom the correction adds. Return whether there are any."""
+    room, motion = after.facts.room, after.facts.decision
+    earlier = before.facts.room.there if before.facts.room else {}
+    added = (
+        {seat: room.there[seat] for seat in sorted(room.sent) if earlier.get(seat) != room.there[seat]} if room else {}
+    )
+    for seat, person in added.items():
+        let_act(tx, motion, seat, person, motion.opened_at)
+    return bool(added)
+
+
+def _end_lost_votes(tx: Transaction, before: Poll, after: Poll, edits: Edits, moved: Collection[str]) -> set[str]:
+    """End the votes of those who can no longer vote, and hands that are replaced. Return whose own votes ended."""
+    facts, set_aside = after.facts, set()
+    own = list_own_votes(tx, facts)
+    has_no_hands = edits.numbers is not None or (facts.room is not None and facts.room.agreed)
+    votes: list[CastBallotFact | ProxyVote] = [*facts.ballots, *facts.proxy_votes]
+    for vote in votes:
+        voter = vote.seat, vote.cast_by
+        could, can = (before.able, after.able) if vote.id in own else (before.listed, after.listed)
+        is_lost = voter not in can and (voter in could or vote.cast_by in moved)
+        is_replaced = vote.id not in own and (
+            has_no_hands or edits.votes.get(vote.seat, vote.choice) is not vote.choice
+        )
+        if not (is_lost or is_replaced):
+            continue
+        set_aside |= {vote.cast_by} if vote.id in own else set()
+        if isinstance(vote, ProxyVote):
+            tx.end_proxy_votes(vote.proxy, CORRECTED)
+        else:
+            tx.void_ballots(vote.decision, vote.seat, CORRECTED)
+    return set_aside
+
+
+def _record_votes(tx: Transaction, before: Poll, after: Poll, edits: Edits) -> tuple[MissingVote, ...]:
+    """Store the corrected hands or numbers. Return the new voters whose hands have not been given."""
+    motion, room = after.facts.decision, after.facts.room
+    is_agreed, count = room is None or room.agreed, after.facts.unnamed
+    if edits.numbers is not None:
+        count = UnnamedCount(votes_for=edits.numbers[0], votes_against=edits.numbers[1], abstentions=edits.numbers[2])
+    elif is_agreed or edits.votes:
+        count = None
+    if count != after.facts.unnamed:
+        store_count(tx, motion, count)
+    if is_agreed or count is not None:
+        return ()
+    cast, missing = map_choices(load_facts(tx, motion)), []
+    at = min(motion.opened_at, (motion.closed_at or motion.opened_at) - JUST_AFTER)
+    for hand in after.hands:
+        for voter in (voter for voter in hand.voters if (voter.seat, voter.person) not in cast):
+            if (choice := edits.votes.get(voter.seat)) is not None:
+                store_hand(tx, motion, voter, choice, at=at, recorded_by=edits.author)
+            elif voter.seat not in edits.votes and (voter.seat, voter.person) not in before.listed:
+                missing.append(
+                    MissingVote(decision=motion.id, seat=voter.seat, person=voter.person, is_proxy=bool(voter.proxy))
+                )
+    return tuple(missing)
+
+
+def _store_result(tx: Transaction, stored: Decision, facts: DecisionFacts, edits: Edits) -> None:
+    motion, record = facts.decision, build_record(facts, at_close=True)
+    outcome = decide(tx.terms_on(motion), record, at=motion.closed_at)
+    changes: dict[str, Any] = {"outcome": outcome, "correction": motion.correction, "agreed": motion.agreed}
+    data = describe_result(facts, outcome)
+    if not tx.is_rehearsal:  # A preview's log is discarded, and this is a fifth of its work.
+        data |= {"record": tx.text(serialize_record(record))}
+    if is_reworded(stored, motion):
+        changes |= _reword(tx, motion)
+        words = {"title": tx.text(motion.title), "text": tx.text(motion.text), "text_sha": changes["text_sha"]}
+        data |= {**words, "class": motion.decision_class, "amount_pence": motion.amount_pence}
+    tx.update_decision(motion.id, **changes)
+    tx.log(motion.body, RECOUNTED, {**data, "correction": motion.correction}, decision=motion.id)
+    if edits.wording is not None and edits.wording.budget and tx.funding(motion) is None:
+        store_funding(tx, motion, edits.wording.budget, project="")
+
+
+def is_reworded(before: Decision, after: Decision) -> bool:
+    """Return whether the words, type or cost differ, so that a signature would no longer be for this motion."""
+    return any(
+        getattr(before, name) != getattr(after, name) for name in ("title", "text", "decision_class", "amount_pence")
+    )
+
+
+def _reword(tx: Transaction, motion: Decision) -> dict[str, Any]:
+    """Void the signatory's answer, and return the changes that give a motion its new words and cost."""
+    if (signature := tx.signature(motion.id)) is not None:
+        tx.add_signature(replace(signature, signed=False, reason="", at=tx.now(), voided_by=motion.correction))
+    kept = {name: ids for name, ids in (motion.translated or {}).items() if hasattr(getattr(motion, name), "elsewhere")}
+    return {
+        "title": str(motion.title),
+        "text": str(motion.text),
+        "translated": kept or None,
+        "decision_class": motion.decision_class,
+        "amount_pence": motion.amount_pence,
+        "text_sha": text_digest(motion),
+        "veto_until": None,
+        "unopposed_at": None,
+    }
+
+
+def _strike_out(tx: Transaction, before: Poll, correction: str) -> Recount:
+    """Take a motion that was never put out of the record. The form offers this only if no one voted personally."""
+    motion = before.facts.decision
+    for ballot in before.facts.ballots:
+        tx.void_ballots(motion.id, ballot.seat, CORRECTED)
+    tx.update_decision(motion.id, state=DecisionState.WITHDRAWN, outcome=None, closed_at=None, correction=correction)
+    tx.log(motion.body, STRUCK_OUT, {"ref": motion.ref, "correction": correction}, decision=motion.id)
+    return Recount(is_changed=True)

@@ -1,0 +1,202 @@
+"""Hold the results that a waiting correction would change, and tell people at each stage."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Result, Waiting
+from bot.services.agenda.coming import update_agendas
+from bot.services.common.messages import announce, notify, refresh_card, send_confidential_copies
+from bot.services.corrections.confirmers import list_confirmers, list_held
+from bot.services.corrections.timeline import list_history
+from bot.services.decisions.casting_vote import ask_to_confirm
+from bot.services.decisions.matter_interests import apply_interests
+from bot.services.decisions.presence_counted import tell_counted
+from bot.services.decisions.ratification import redraw_requests as redraw_decision_requests
+from bot.services.decisions.reopening import redraw_earlier
+from bot.services.decisions.signature import REQUEST as SIGNATURE_REQUEST
+from bot.services.decisions.signature import ask_signatories, signatories
+from bot.services.minutes.corrections import list_as_accepted
+from bot.services.people.at_meeting import load_meeting, refresh_panel, tell_at
+from bot.services.people.presiding import presider
+from bot.services.people.seats import signing_under
+from bot.services.record.disputes import is_stopped, waits_for
+from bot.services.record.outcomes import outcome_now
+from bot.services.record.rules_input import load_facts
+from bot.services.record.spending import is_spending
+from storage.facts import DecisionState
+from storage.facts.record_corrections import AttendanceChange, ChairChange, CorrectionState, Hold, InterestChange
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from bot.services.minutes.stored import StoreCopies
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Decision
+    from storage.facts.record_corrections import Effect, Preview, RecordCorrection
+    from storage.transaction import Transaction
+
+REQUEST, ANSWER, PERSONAL, RESULT = "correction-request", "correction-settled", "record-corrected", "result-corrected"
+ABOUT_CORRECTIONS = frozenset({REQUEST, ANSWER, PERSONAL})
+"""The kinds of message that list corrections."""
+
+
+def update_holds(tx: Transaction, before: Preview, after: Preview) -> None:
+    """Hold each result that the waiting corrections would change, and release those that they no longer would."""
+    was_held, held = set(list_held(before)), set(list_held(after))
+    for ident in sorted(was_held ^ held):
+        if (decision := set_hold(tx, ident, Hold.CORRECTION if ident in held else None)) is not None:
+            tell_result(tx, decision, "held" if ident in held else "stands")
+
+
+def set_hold(tx: Transaction, ident: str, hold: Hold | None, *, ending: Hold = Hold.CORRECTION) -> Decision | None:
+    """Put a hold on a decision or, with None, end the hold `ending`. Return the decision if that changed it."""
+    decision = tx.lock_decision(ident, exclusive=True)
+    if decision is None or decision.hold is hold or decision.hold not in (None, ending):
+        return None
+    tx.update_decision(ident, hold=hold)
+    tx.log(decision.body, "slack:decision:held" if hold else "slack:decision:released", {"why": hold}, decision=ident)
+    return tx.decision(ident)
+
+
+def tell_result(tx: Transaction, decision: Decision, stage: str, effect: Effect | None = None) -> None:
+    """Tell the channel and the signatories that a result is held, stands or is corrected, and refresh its messages."""
+    terms, was = tx.terms_on(decision), effect.before if effect else None
+    has_cost = is_spending(tx, decision) or bool(was and was.pence)
+    data = {"stage": stage, "was": was.outcome.result.value if was and was.outcome else "", "is_spending": has_cost}
+    about = f"{decision.id}:{tx.new_id()}"
+    announce(tx, RESULT, decision, data, about=about)
+    signature = tx.signature(decision.id)
+    if terms.signature is not None and has_cost:
+        for person in sorted({*signing_under(tx, decision.body, terms), *([signature.person] if signature else [])}):
+            notify(tx, RESULT, decision, person, about, data=data)
+    refresh(tx, decision)
+
+
+def is_held_up(tx: Transaction, decision: Decision) -> bool:
+    return is_stopped(tx, load_facts(tx, decision))
+
+
+def refresh(tx: Transaction, decision: Decision) -> None:
+    """Render again whatever shows a decision, and request what it now needs."""
+    facts, terms = load_facts(tx, decision), tx.terms_on(decision)
+    tx.redraw_status(decision.id)
+    tx.redraw(key=f"result:{decision.id}")
+    for vote in tx.recorded_votes(decision.id):
+        tx.redraw(key=f"recorded-receipt:{decision.id}:{vote.ballot}:{vote.person}")
+    refresh_card(tx, decision)
+    send_confidential_copies(tx, decision)
+    redraw_earlier(tx, decision)
+    redraw_decision_requests(tx, decision)
+    for person in signing_under(tx, decision.body, terms):
+        for correction in _list_corrections(tx, decision):
+            tx.redraw(key=f"{SIGNATURE_REQUEST}:{decision.id}:{correction}:{person}")
+    ask_signatories(tx, facts)
+    if decision.hold is None:
+        ask_to_confirm(tx, decision, terms, outcome_now(tx, facts))
+
+
+def _list_corrections(tx: Transaction, decision: Decision) -> list[str]:
+    tabled = tx.tabled(decision.id) if decision.correction else None
+    return [row.id for row in tx.record_corrections(tabled.meeting, CorrectionState.APPLIED)] if tabled else []
+
+
+def ask(
+    tx: Transaction, meeting: MeetingFacts, waiting: Sequence[RecordCorrection], preview: Preview, shown: str
+) -> None:
+    """Send the request to each person whose word the waiting corrections need."""
+    authors = {correction.author for correction in waiting}
+    names = " ".join(correction.id for correction in waiting)
+    redraw_requests(tx, meeting, shown)
+    for person in dict.fromkeys((*list_confirmers(tx, meeting.meeting, waiting, preview), *preview.set_aside)):
+        if person not in authors:
+            tell_at(tx, REQUEST, meeting, person, f"{meeting.meeting.id}:{shown}", shown=shown, corrections=names)
+
+
+def redraw_requests(tx: Transaction, meeting: MeetingFacts, shown: str) -> None:
+    with tx.batch_redraws(""):
+        for person in {entry.person for entry in list_history(tx, meeting.meeting.id)}:
+            tx.redraw(key=f"{REQUEST}:{meeting.meeting.id}:{shown}:{person}")
+
+
+def tell_authors(tx: Transaction, meeting: MeetingFacts, corrections: Sequence[RecordCorrection], answer: str) -> None:
+    for author in sorted({correction.author for correction in corrections} - {tx.act.person}):
+        names = " ".join(correction.id for correction in corrections if correction.author == author)
+        tell_at(tx, ANSWER, meeting, author, tx.new_id(), answer=answer, by=tx.act.person, corrections=names)
+
+
+def announce_applied(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    corrections: Sequence[RecordCorrection],
+    preview: Preview,
+    *,
+    before: Preview,
+    store_copies: StoreCopies | None,
+) -> None:
+    """Release what was held, announce each changed result, tell the people named, and send out the new draft."""
+    was_held = set(list_held(before))
+    for ident in sorted(was_held):
+        set_hold(tx, ident, None)
+    for effect in preview.effects:
+        _follow_effect(tx, effect, was_held=effect.decision in was_held)
+    for ident in sorted(was_held - {effect.decision for effect in preview.effects}):
+        if (decision := tx.decision(ident)) is not None:
+            tell_result(tx, decision, "stands")
+    for ident in preview.later:
+        _stop_later(tx, ident)
+    _tell_named(tx, meeting, corrections)
+    tell_authors(tx, meeting, corrections, "confirmed")
+    update_agendas(tx, meeting.body.id)
+    if (current := load_meeting(tx, meeting.meeting.id)) is not None:
+        refresh_panel(tx, current)
+        tx.redraw(key=f"meeting-over:{meeting.meeting.id}")
+        list_as_accepted(tx, current, [(row.author, row.reason) for row in corrections], store_copies)
+
+
+def _follow_effect(tx: Transaction, effect: Effect, *, was_held: bool) -> None:
+    decision = tx.decision(effect.decision)
+    if decision is None:
+        return
+    facts = load_facts(tx, decision)
+    if effect.changes_result or effect.earlier_text is not None:
+        tell_result(tx, decision, "corrected", effect)
+    elif was_held:
+        tell_result(tx, decision, "stands")
+    else:
+        refresh(tx, decision)
+    waits = waits_for(tx, facts)
+    if Waiting.MEMBER in waits:
+        tell_counted(tx, decision.id)
+    is_news = effect.changes_result or effect.earlier_text is not None
+    for person in signatories(tx, tx.terms_on(decision), facts) if is_news and Waiting.SIGNATURE in waits else ():
+        if tx.posted_at(f"{SIGNATURE_REQUEST}:{decision.id}:{person}") is not None:  # It is far back in their messages.
+            notify(tx, SIGNATURE_REQUEST, decision, person, f"{decision.id}:{decision.correction}")
+
+
+def _stop_later(tx: Transaction, ident: str) -> None:
+    """Tell the Chair of a decision that followed from a changed result, and stop its spending."""
+    decision = tx.decision(ident)
+    if decision is None:
+        return
+    outcome = outcome_now(tx, load_facts(tx, decision).as_confirmed)
+    is_spent = decision.state is DecisionState.CLOSED and outcome is not None and outcome.result is Result.CARRIED
+    if is_spent and is_spending(tx, decision) and (held := set_hold(tx, ident, Hold.RELIED)) is not None:
+        tell_result(tx, held, "relied")
+    if (chair := presider(tx, decision, tx.terms_on(decision))) is not None:
+        notify(tx, RESULT, decision, chair.person, f"{ident}:{tx.new_id()}", data={"stage": "relied"})
+
+
+def _tell_named(tx: Transaction, meeting: MeetingFacts, corrections: Sequence[RecordCorrection]) -> None:
+    """Tell each person whose attendance, interest or place in the chair was corrected. Hands have receipts."""
+    named: dict[str, list[str]] = {}
+    for correction in corrections:
+        change = correction.change
+        person = change.person if isinstance(change, AttendanceChange | InterestChange) else None
+        person = meeting.holders.get(change.seat) if isinstance(change, ChairChange) else person
+        if isinstance(change, InterestChange) and (item := tx.item(change.item)) is not None:
+            apply_interests(tx, item.matter)
+        if person and person not in (correction.author, tx.act.person) and tx.person(person) is not None:
+            named.setdefault(person, []).append(correction.id)
+    for person, names in sorted(named.items()):
+        tell_at(tx, PERSONAL, meeting, person, names[-1], corrections=" ".join(names))

@@ -1,0 +1,123 @@
+"""Members' objections to a meeting's record, as requests for corrections."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Choice
+from bot.services.common.refusals import refuse_unknown
+from bot.services.corrections.drafts import load_for_correction, store_draft
+from bot.services.corrections.options import list_attendance
+from bot.services.corrections.timeline import list_history
+from bot.services.decisions.meeting_denials import list_business
+from bot.services.people.confidence import decision_told
+from bot.services.people.stays import NOT_THERE
+from bot.services.record.disputes import dispute_of
+from bot.services.record.presence_denials import denials
+from bot.services.record.rules_input import load_facts
+from storage.facts import PresenceState
+from storage.facts.around_meetings import Denies
+from storage.facts.record_corrections import AttendanceChange, SeatVote, VotesChange
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from bot.services.common.fields import FieldErrors
+    from bot.services.corrections.drafts import Drafted
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.facts import DecisionFacts
+    from storage.facts import Act
+    from storage.facts.around_meetings import Denial
+    from storage.facts.record_corrections import Change
+    from storage.transaction import Transaction
+
+ABSENT, PRESENT, DISAGREED = "absent", "present", "disagreed"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Objection:
+    """What one person says was true. `decision` is empty if it is about their attendance.
+
+    `claim` is one of the three names above, a `Choice`, "none" if they did not vote, or empty if they did not say.
+    """
+
+    person: str
+    seat: str
+    decision: str
+    claim: str
+    change: Change | None = None
+    """The correction that it asks for, if the objection alone says what that is."""
+    is_decisive: bool = False
+    """A result is disputed because of it."""
+
+    @property
+    def key(self) -> str:
+        return f"{self.decision}:{self.seat}"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AcceptObjection:
+    act: Act
+    meeting: str
+    key: str
+
+
+def list_objections(tx: Transaction, meeting: MeetingFacts, reader: str) -> list[Objection]:
+    """List the objections that stand, apart from those about decisions that a person may not read."""
+    objections: dict[str, Objection] = {}
+    for decision in filter(None, map(tx.decision, list_business(tx, meeting.meeting.id))):
+        if not tx.denials(decision.id) and not any(vote.disowned for vote in tx.recorded_votes(decision.id)):
+            continue
+        facts = load_facts(tx, decision)
+        dispute = dispute_of(tx, facts)
+        is_decisive = dispute is not None and dispute.stops_action and not dispute.again
+        for objection in _list_own(tx, meeting, facts) if dispute is not None else ():
+            if not objection.decision or decision_told(tx, decision, reader) is decision:
+                earlier = objections.get(objection.key, objection)
+                objections[objection.key] = replace(earlier, is_decisive=earlier.is_decisive or is_decisive)
+    return list(objections.values())
+
+
+def _list_own(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts) -> Iterator[Objection]:
+    decision = facts.decision.id
+    own = [denial for denial in denials(tx, decision) if denial.meeting == meeting.meeting.id]
+    yield from (_describe_denial(tx, meeting, facts, denial) for denial in own)
+    absent = {denial.person for denial in own if denial.said is Denies.ABSENT}
+    for vote in tx.recorded_votes(decision) if facts.room is not None else ():
+        if vote.disowned and vote.by_show_of_hands and vote.ballot in facts.live_votes and vote.person not in absent:
+            choice = Choice(vote.claim) if vote.claim and vote.claim in set(Choice) else None
+            change = VotesChange(votes=(SeatVote(decision=decision, seat=vote.seat, choice=choice),))
+            objection = Objection(person=vote.person, seat=vote.seat, decision=decision, claim=vote.claim or "")
+            yield replace(objection, change=change) if vote.claim else objection
+
+
+def _describe_denial(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts, denial: Denial) -> Objection:
+    objection = Objection(person=denial.person, seat=denial.seat, decision="", claim=ABSENT)
+    own = (row for row in list_attendance(tx, meeting) if (row.seat, row.person) == (denial.seat, denial.person))
+    listed = next(own, None)
+    attendance = AttendanceChange(seat=denial.seat, person=denial.person, state=PresenceState.EXPECTED)
+    if denial.said is Denies.ABSENT:
+        replies = [entry.state for entry in list_history(tx, denial.meeting) if entry.person == denial.person]
+        last = next((state for state in reversed(replies) if state in NOT_THERE), PresenceState.EXPECTED)
+        return replace(objection, change=replace(attendance, state=last))
+    vote = facts.ratification.vote if facts.ratification else None
+    counted = facts.room.there.keys() if facts.room is not None else vote.present if vote else ()
+    if listed is not None and denial.seat not in counted:
+        return replace(objection, claim=PRESENT, change=replace(attendance, state=listed.arrives_as))
+    objection = replace(objection, decision=denial.decision, claim=DISAGREED)
+    if facts.room is None or facts.room.agreed or facts.unnamed is not None:
+        return objection  # It does not say how the others voted.
+    against = SeatVote(decision=denial.decision, seat=denial.seat, choice=Choice.AGAINST)
+    return replace(objection, claim=Choice.AGAINST, change=VotesChange(votes=(against,)))
+
+
+def accept_objection(tx: Transaction, command: AcceptObjection) -> Drafted | Refusal | FieldErrors:
+    """Draft the correction that an objection asks for."""
+    meeting = load_for_correction(tx, command.meeting)
+    if isinstance(meeting, Refusal):
+        return meeting
+    listed = (row.change for row in list_objections(tx, meeting, tx.act.person) if row.key == command.key)
+    change = next(listed, None)
+    return refuse_unknown("no-such-offer") if change is None else store_draft(tx, meeting, change, {})

@@ -1,0 +1,143 @@
+"""What can be corrected at a meeting, and what its record says now. The forms offer this, and the checks accept it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from bot.services.agenda.order import is_listed
+from bot.services.corrections.business import list_closed_motions, list_hands, list_own_votes
+from bot.services.corrections.ratifications import find_how, list_questions
+from bot.services.corrections.timeline import list_entries, list_history, load_timeline
+from bot.services.meetings.ratification import is_awaiting_ratification
+from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.stays import ARRIVED
+from bot.services.record.disputes import disputed
+from bot.services.record.outcomes import list_motions
+from bot.services.record.ratification_roll import list_named_deputies
+from bot.services.record.rules_input import load_facts
+from storage.facts import ItemKind, PresenceState
+from storage.facts.record_corrections import HowDecided
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.rules.facts.record import Choice
+    from bot.services.corrections.ratifications import Question
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.votes.show_of_hands import Hand
+    from storage.facts import AgendaItem, Decision
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Attender:
+    """Someone who was, or could have been, at a meeting. `missed` lists the items that they were away for."""
+
+    seat: str
+    person: str
+    arrives_as: PresenceState
+    state: PresenceState
+    missed: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Business:
+    """A motion or a ratification: how it is recorded, and the `ways` in which it can be said to have been decided."""
+
+    decision: Decision
+    how: HowDecided
+    ways: tuple[HowDecided, ...]
+    hands: tuple[Hand, ...]
+    choices: Mapping[str, Choice | None] = field(default_factory=dict)
+    """The recorded choice of each seat in `hands`."""
+    numbers: tuple[int, int, int] | None = None
+    is_motion: bool = False
+    has_own_votes: bool = False
+    """Members voted personally, so the wording and cost are fixed."""
+
+    @property
+    def takes_numbers(self) -> bool:
+        return self.is_motion and not self.has_own_votes
+
+
+def list_attendance(tx: Transaction, meeting: MeetingFacts) -> list[Attender]:
+    """List the members of the day, their named deputies, the attendees, and anyone else on the attendance list."""
+    timeline, holders = load_timeline(tx, meeting), meeting.holders
+    people = [
+        *((seat.id, person) for seat in meeting.terms.seats if (person := holders.get(seat.id))),
+        *list_named_deputies(tx, meeting),
+        *tx.attendees(meeting.body.id).items(),
+        *((entry.seat, entry.person) for entry in list_history(tx, meeting.meeting.id) if entry.state in ARRIVED),
+    ]
+    attenders = []
+    for seat, person in dict.fromkeys(people):
+        in_seat = PresenceState.PRESENT if holders.get(seat) == person else PresenceState.ACTING
+        arrives_as = in_seat if seat in holders else PresenceState.ATTENDING
+        entries = list_entries(tx, meeting.meeting.id, seat or person)
+        attended = {item for item, entry in timeline.map_occupants(entries).items() if entry.person == person}
+        own = [entry.state for entry in entries if entry.person == person]
+        away = PresenceState.APOLOGIES if own[-1:] == [PresenceState.APOLOGIES] else PresenceState.EXPECTED
+        missed = tuple(item for item in timeline.items if attended and item not in attended)
+        state = arrives_as if attended else away
+        attenders.append(Attender(seat=seat, person=person, arrives_as=arrives_as, state=state, missed=missed))
+    return attenders
+
+
+def list_business(tx: Transaction, meeting: MeetingFacts, reader: str) -> list[Business]:
+    """List the motions and ratifications that a person may read."""
+    questions = [question for question in list_questions(tx, meeting) if _can_be_answered(tx, question)]
+    return [
+        *(_describe_question(row) for row in questions if decision_told(tx, row.decision, reader) is row.decision),
+        *(
+            _describe_motion(tx, motion)
+            for motion in list_closed_motions(tx, meeting.meeting.id)
+            if decision_told(tx, motion, reader) is motion
+        ),
+    ]
+
+
+def _can_be_answered(tx: Transaction, question: Question) -> bool:
+    if question.answer is not None:
+        return True
+    facts = load_facts(tx, question.decision)
+    return is_awaiting_ratification(tx, facts) and disputed(tx, facts, "ratification") is None
+
+
+def _describe_question(question: Question) -> Business:
+    how = find_how(question.answer)
+    choices = question.choices if how is HowDecided.COUNTED else {}
+    return Business(decision=question.decision, how=how, ways=tuple(HowDecided), hands=question.hands, choices=choices)
+
+
+def _describe_motion(tx: Transaction, motion: Decision) -> Business:
+    facts, terms = load_facts(tx, motion), tx.terms_on(motion)
+    own = list_own_votes(tx, facts)
+    has_own_votes = bool(own)
+    hands = list_hands(tx, facts)
+    ways = {
+        HowDecided.AGREED: terms.consensus is not None and not has_own_votes,
+        HowDecided.COUNTED: bool(hands),
+        HowDecided.NOT_PUT: not has_own_votes,
+    }
+    votes = (vote for cast in (facts.proxy_votes, facts.ballots) for vote in cast if vote.id not in own)
+    return Business(
+        decision=motion,
+        how=HowDecided.AGREED if facts.room is not None and facts.room.agreed else HowDecided.COUNTED,
+        ways=tuple(way for way, is_possible in ways.items() if is_possible),
+        hands=hands,
+        choices={vote.seat: vote.choice for vote in votes},
+        numbers=facts.unnamed.figures if facts.unnamed else None,
+        is_motion=True,
+        has_own_votes=has_own_votes,
+    )
+
+
+def list_open_items(tx: Transaction, meeting: MeetingFacts, reader: str) -> list[AgendaItem]:
+    """List the items whose outcome no motion fixes, and that a person may read."""
+    return [
+        item
+        for item in tx.items(meeting.meeting.id)
+        if item.kind is ItemKind.MATTER and is_listed(item) and not is_item_hidden(tx, item.id, reader)
+        if not any(motion.outcome for motion in list_motions(tx, item))
+    ]

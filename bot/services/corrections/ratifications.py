@@ -1,0 +1,175 @@
+"""Bring a meeting's answer on a ratification into line with the corrected record."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Any
+
+from bot.rules.facts.record import Choice
+from bot.services.corrections.business import Recount
+from bot.services.meetings.ratification_hands import list_hands
+from bot.services.record.ratification_roll import asked_at, cast_free_proxies
+from bot.services.record.ratification_votes import judged_there, on_record
+from bot.services.record.rules_input import load_facts
+from storage.facts import ItemKind, ItemState, Ratification
+from storage.facts.record_corrections import HowDecided, MissingVote
+
+if TYPE_CHECKING:
+    from datetime import datetime
+
+    from bot.rules.facts.record import MeetingVote
+    from bot.services.corrections.business import Edits
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.ratification_votes import MeetingAsked
+    from bot.services.votes.show_of_hands import Hand
+    from storage.facts import AgendaItem, Decision
+    from storage.transaction import Transaction
+
+VOIDED = "slack:ratification:voided"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Question:
+    """A ratification that was on a meeting's agenda. `answer` is None if it was not reached."""
+
+    decision: Decision
+    item: AgendaItem | None
+    answer: Ratification | None
+    at: datetime
+    asked: MeetingAsked
+
+    @property
+    def hands(self) -> tuple[Hand, ...]:
+        return list_hands(self.decision.id, self.asked).hands
+
+    @property
+    def choices(self) -> dict[str, Choice | None]:
+        """How each seat and each free proxy voted, or would be counted as voting."""
+        vote = self.answer.vote if self.answer is not None else None
+        if vote is None:
+            return {}
+        own = {seat: None if seat in vote.not_voting else vote.get_choice(seat) for seat in vote.counted}
+        return {proxy.grantor: proxy.instruction for proxy in vote.proxies} | own
+
+
+def list_questions(tx: Transaction, meeting: MeetingFacts) -> list[Question]:
+    """Return the ratifications that a meeting answered or left, apart from any that another meeting has answered."""
+    ident, closed = meeting.meeting.id, meeting.sitting.closed_at or tx.now()
+    items = {
+        item.decision: item
+        for item in tx.items(ident)
+        if item.kind is ItemKind.RATIFICATION and item.state is not ItemState.NOT_TAKEN
+    }
+    questions = []
+    for name in dict.fromkeys((*items, *(answer.decision for answer in tx.answered_by(ident)))):
+        decision, answers, item = tx.decision(name), tx.meeting_answers(name), items.get(name)
+        answer = answers[-1] if answers else None
+        if decision is None or (
+            answer is not None and (answer.meeting != ident or answer.vote is None or answer.waits)
+        ):
+            continue
+        at = answer.at if answer else (item and item.settled_at) or closed
+        asked = asked_at(tx, load_facts(tx, decision), meeting.meeting, until=min(at, closed))
+        questions.append(Question(decision=decision, item=item, answer=answer, at=at, asked=asked))
+    return questions
+
+
+def recount_ratification(tx: Transaction, before: Question, after: Question, edits: Edits, correction: str) -> Recount:
+    """Store a new answer if the corrected record gives one. An answer that the meeting could not give is void."""
+    earlier = before.answer
+    how = edits.how or find_how(earlier)
+    if how is HowDecided.NOT_PUT:
+        return _store_answer(tx, before, None, correction)
+    start = earlier.vote if earlier is not None and earlier.vote is not None else before.asked.vote
+    known = before.choices if how is HowDecided.COUNTED and find_how(earlier) is how else {}
+    choices = known | edits.votes if how is HowDecided.COUNTED else {}
+    vote = _enter_votes(_follow_roll(start, before.asked.vote, after.asked.vote), after, how, choices)
+    listed = {(voter.seat, voter.person) for hand in before.hands for voter in hand.voters}
+    missing = tuple(
+        MissingVote(decision=after.decision.id, seat=voter.seat, person=voter.person, is_proxy=bool(voter.proxy))
+        for hand in (after.hands if how is HowDecided.COUNTED else ())
+        for voter in hand.voters
+        if (voter.seat, voter.person) not in listed and voter.seat not in edits.votes
+    )
+    if earlier is not None and not edits.how and not edits.votes and before.asked.vote == after.asked.vote:
+        return Recount()
+    answers = (True, False) if how is HowDecided.COUNTED else (how is HowDecided.AGREED,)
+    ratified = next((given for given in answers if judged_there(tx, after.decision, vote, ratified=given).met), None)
+    answer = None
+    if ratified is not None:
+        blank = Ratification(
+            team=tx.team,
+            decision=after.decision.id,
+            meeting=after.asked.meeting.id,
+            ratified=ratified,
+            recorded_by=edits.author,
+            note="",
+            at=after.at,
+        )
+        answer = replace(earlier or blank, ratified=ratified, vote=vote)
+    return replace(_store_answer(tx, before, answer, correction), missing=missing)
+
+
+def find_how(answer: Ratification | None) -> HowDecided:
+    if answer is None or answer.vote is None:
+        return HowDecided.NOT_PUT
+    if answer.vote.voted or answer.vote.against or answer.vote.abstained:
+        return HowDecided.COUNTED
+    return HowDecided.AGREED if answer.ratified else HowDecided.REFUSED
+
+
+def _follow_roll(vote: MeetingVote, before: MeetingVote, after: MeetingVote) -> MeetingVote:
+    """Change a stored vote only as the correction changed the roll, so that nothing else since then gets in."""
+    order = list(dict.fromkeys((*after.present, *vote.present, *vote.recused, *after.recused)))
+    changes: dict[str, Any] = {"proxies": after.proxies}
+    for name in ("present", "acting", "doubled", "vacant", "recused", "unruled"):
+        stored, old, new = (set(getattr(source, name)) for source in (vote, before, after))
+        if old != new:
+            seats = (stored - (old - new)) | (new - old)
+            ranked = sorted(seats, key=lambda seat: (order.index(seat) if seat in order else len(order), seat))
+            changes[name] = tuple(ranked)
+    for name in ("presiding", "stands_in", "alternates"):
+        if getattr(before, name) != getattr(after, name):
+            changes[name] = getattr(after, name)
+    return replace(vote, **changes)
+
+
+def _enter_votes(
+    vote: MeetingVote, question: Question, how: HowDecided, choices: dict[str, Choice | None]
+) -> MeetingVote:
+    is_counted = how is HowDecided.COUNTED
+    listed = {voter.seat for hand in question.hands for voter in hand.voters}
+
+    def list_seats(choice: Choice | None) -> tuple[str, ...]:
+        given = {seat: choices.get(seat) if seat in listed else None for seat in vote.counted}
+        return tuple(seat for seat in given if is_counted and given[seat] is choice)
+
+    vote = replace(
+        vote,
+        against=list_seats(Choice.AGAINST),
+        abstained=list_seats(Choice.ABSTAIN),
+        not_voting=list_seats(None),
+        voted=is_counted,
+        needs_majority=is_counted,
+    )
+    cast = {seat: choice for seat, choice in choices.items() if choice is not None}
+    unused = [proxy.grantor for proxy in vote.proxies if is_counted and proxy.grantor not in cast]
+    return vote if how is HowDecided.REFUSED else cast_free_proxies(vote, cast, unused)
+
+
+def _store_answer(tx: Transaction, question: Question, answer: Ratification | None, correction: str) -> Recount:
+    decision, earlier = question.decision, question.answer
+    if answer == earlier:
+        return Recount()
+    data: dict[str, object] = {"meeting": question.asked.meeting.id, "correction": correction}
+    if earlier is not None:
+        tx.add_ratification(replace(earlier, note="", vote=None, at=tx.now(), voided_by=correction))
+        tx.log(decision.body, VOIDED, data, decision=decision.id)
+    if answer is not None:
+        tx.add_ratification(answer)
+        data |= {"ratified": answer.ratified, "note": None, "vote": on_record(answer.vote)}
+        tx.log(decision.body, "slack:ratification:recorded", data, decision=decision.id)
+    if question.item is not None:
+        state = ItemState.DEFERRED if answer is None else ItemState.DONE
+        tx.update_item(question.item.id, state=state, settled_at=question.item.settled_at or question.at)
+    return Recount(is_changed=True)

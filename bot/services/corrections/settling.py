@@ -1,0 +1,225 @@
+"""Let the next meeting settle what is still in doubt about a meeting's record, before it approves those minutes."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse_unknown
+from bot.services.corrections import notices
+from bot.services.corrections.drafts import load_for_correction
+from bot.services.corrections.objections import list_objections
+from bot.services.corrections.waiting import (
+    carry_out,
+    end_correction,
+    get_preview,
+    list_waiting,
+    log_entered,
+    redraw_waiting,
+    review_waiting,
+)
+from bot.services.decisions.meeting_denials import list_business
+from bot.services.matters.interests import has_interest
+from bot.services.meetings.quorum import inquorate_there, without_unsent
+from bot.services.minutes.corrections import WORDS_LIMIT, amended
+from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.confidence import decision_told
+from bot.services.people.meeting_hours import before_its_time
+from bot.services.record.disputes import is_disputed
+from bot.services.record.entries import are_partners_unanimous
+from bot.services.record.outcomes import opened_again
+from bot.services.record.ratification_roll import load_as_held
+from storage.facts import ItemKind
+from storage.facts.record_corrections import CorrectionState, Hold, RecordCorrection
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from bot.services.corrections.objections import Objection
+    from bot.services.minutes.stored import StoreCopies
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Act, Decision
+    from storage.transaction import Transaction
+
+CORRECTIONS = "corrections"
+"""The key of the question about the waiting corrections."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Doubt:
+    """A question about the waiting corrections, an `objection`, or a decision that `relied` on a changed result."""
+
+    key: str
+    voters: int
+    """The voters present who have no part in it."""
+    needed: int
+    objection: Objection | None = None
+    relied: Decision | None = None
+
+    @property
+    def can_accept(self) -> bool:
+        """An objection that does not say what was true can only be overruled, or left for a new vote."""
+        return self.objection is None or self.objection.change is not None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SettleDoubt:
+    """`meeting` is the one whose record is in doubt. `votes` is the number who supported this answer."""
+
+    act: Act
+    meeting: str
+    key: str
+    accepts: bool
+    votes: int
+    note: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DoubtSettled:
+    meeting: str
+    by_meeting: str
+
+
+def find_settling_meeting(tx: Transaction, earlier: MeetingFacts, *, lock: bool) -> MeetingFacts | None:
+    """Return the later meeting that is in progress, if there is one."""
+    current = load_meeting(tx, tx.sitting_now(earlier.body.id) or "", lock=lock)
+    return current if current is not None and current.meeting.held_at > earlier.meeting.held_at else None
+
+
+def list_doubts(tx: Transaction, earlier: MeetingFacts, current: MeetingFacts, reader: str) -> list[Doubt]:
+    """List what `current` can settle. Partners who must be unanimous do not settle each other's objections."""
+    ident, is_unanimous = earlier.meeting.id, are_partners_unanimous(current.terms)
+    present = {who for seat, who in without_unsent(tx, current).there.items() if seat in current.terms.voters}
+
+    def ask(key: str, parties: set[str], decisions: list[str]) -> Doubt:
+        matters = {decision.matter for decision in map(tx.decision, decisions) if decision}
+        voters = sum(not any(has_interest(tx, matter, who) for matter in matters) for who in present - parties)
+        return Doubt(key=key, voters=voters, needed=max(voters, 1) if is_unanimous else voters // 2 + 1)
+
+    doubts = []
+    if waiting := list_waiting(tx, ident):
+        preview = get_preview(waiting)
+        parties = {*(correction.author for correction in waiting), *preview.set_aside}
+        doubts.append(
+            ask(CORRECTIONS, parties, [effect.decision for effect in preview.effects if effect.changes_result])
+        )
+    disputed = [row.id for row in filter(None, map(tx.decision, list_business(tx, ident))) if is_disputed(tx, row)]
+    for objection in () if is_unanimous or waiting else list_objections(tx, earlier, reader):
+        if objection.is_decisive:
+            doubt = ask(objection.key, {objection.person}, [objection.decision] if objection.decision else disputed)
+            doubts.append(replace(doubt, objection=objection))
+    later = (name for row in tx.record_corrections(ident, CorrectionState.APPLIED) for name in get_preview([row]).later)
+    return doubts + [
+        replace(ask(decision.id, set(), [decision.id]), relied=decision_told(tx, decision, reader))
+        for decision in filter(None, map(tx.decision, dict.fromkeys(later)))
+        if decision.hold is Hold.RELIED and not opened_again(tx, decision)
+    ]
+
+
+def count_doubts(tx: Transaction, ident: str, reader: str) -> int:
+    """Count the questions about a closed meeting that the one in progress can settle."""
+    meeting, sitting = tx.meeting(ident), tx.sitting(ident)
+    if meeting is None or sitting is None or sitting.closed_at is None or sitting.has_approved_minutes:
+        return 0
+    earlier = load_as_held(tx, meeting)
+    current = find_settling_meeting(tx, earlier, lock=False)
+    return len(list_doubts(tx, earlier, current, reader)) if current else 0
+
+
+def settle_doubt(
+    tx: Transaction, command: SettleDoubt, store_copies: StoreCopies | None = None
+) -> DoubtSettled | Refusal | FieldErrors:
+    """Record how the quorate meeting in progress answered one question, and add the note to its minutes."""
+    earlier = load_for_correction(tx, command.meeting)
+    if isinstance(earlier, Refusal):
+        return earlier
+    current = find_settling_meeting(tx, earlier, lock=True)
+    if current is None:
+        return refuse_at(tx, "item", not_met(earlier.terms, "minutes-next-meeting", "meeting"), earlier)
+    finding = unfit_at(tx, "item", current, tx.act.person) or before_its_time(current, tx.now())
+    if finding := finding or inquorate_there(without_unsent(tx, current)):
+        return refuse_at(tx, "item", finding, current)
+    doubt = next((row for row in list_doubts(tx, earlier, current, tx.act.person) if row.key == command.key), None)
+    if doubt is None or (command.accepts and not doubt.can_accept) or (doubt.relied and not command.accepts):
+        return refuse_unknown("step-changed")
+    note, errors = clean_text(command.note, lines=True), {}
+    if not doubt.needed <= command.votes <= doubt.voters:
+        facts = {"needed": doubt.needed, "voters": doubt.voters}
+        errors["votes"] = Finding(code="settling-votes", met=False, facts=facts, reading="entry")
+    if (error := check_words(note, name="note", limit=WORDS_LIMIT)) is not None:
+        errors["note"] = error
+    if errors:
+        return FieldErrors(errors=errors)
+    by_meeting = current.meeting.id
+    data = {"meeting": command.meeting, "by_meeting": by_meeting, "question": doubt.key, "accepted": command.accepts}
+    counts = {"votes": command.votes, "voters": doubt.voters, "note": tx.text(note)}
+    tx.log(earlier.body.id, "slack:record:settled", data | counts)
+    _carry_out_answer(tx, earlier, doubt, replace(command, note=note), by_meeting, store_copies)
+    for item in tx.items(by_meeting):
+        if (item.kind, item.decision) == (ItemKind.MINUTES, command.meeting):
+            amended(tx, current, {item.id: f"{item.note}\n{note}"}, {})
+    return DoubtSettled(meeting=command.meeting, by_meeting=by_meeting)
+
+
+def _carry_out_answer(  # noqa: PLR0917 - the parts of one command
+    tx: Transaction,
+    earlier: MeetingFacts,
+    doubt: Doubt,
+    command: SettleDoubt,
+    by_meeting: str,
+    store_copies: StoreCopies | None,
+) -> None:
+    redraw_waiting(tx, earlier)
+    waiting, objection = list_waiting(tx, command.meeting), doubt.objection
+    if doubt.relied is not None:
+        if (released := notices.set_hold(tx, doubt.relied.id, None, ending=Hold.RELIED)) is not None:
+            notices.tell_result(tx, released, "stands")
+    elif objection is None and command.accepts:
+        carry_out(tx, earlier, waiting, store_copies, before=get_preview(waiting), by_meeting=by_meeting)
+    elif objection is None:
+        for correction in waiting:
+            end_correction(tx, correction, CorrectionState.REFUSED)
+        review_waiting(tx, earlier, store_copies, before=get_preview(waiting))
+    elif command.accepts and objection.change is not None:
+        correction = RecordCorrection(
+            team=tx.team,
+            id=tx.new_id(),
+            body=earlier.body.id,
+            meeting=command.meeting,
+            author=tx.act.person,
+            change=objection.change,
+            state=CorrectionState.WAITING,
+            at=tx.now(),
+            reason=command.note,
+        )
+        tx.add_record_correction(correction)
+        log_entered(tx, correction)
+        carry_out(tx, earlier, [correction], store_copies, by_meeting=by_meeting)
+    else:
+        _overrule(tx, earlier, objection, by_meeting)
+
+
+def _overrule(tx: Transaction, earlier: MeetingFacts, objection: Objection, by_meeting: str) -> None:
+    """End an objection, so that the record stands. One about attendance covers all of the meeting's business."""
+    ident = earlier.meeting.id
+    for name in [objection.decision] if objection.decision else list_business(tx, ident):
+        decision = tx.lock_decision(name, exclusive=True)
+        denials = [row for row in tx.denials(name) if (row.meeting, row.person) == (ident, objection.person)]
+        votes = [vote for vote in tx.recorded_votes(name) if vote.disowned and vote.person == objection.person]
+        hands = [vote for vote in votes if vote.by_show_of_hands]
+        if decision is None or not (denials or hands):
+            continue
+        was_stopped = notices.is_held_up(tx, decision)
+        for denial in denials:
+            tx.add_denial(replace(denial, id=tx.new_id(), words="", at=tx.now(), settled_by=by_meeting))
+        for vote in hands:
+            tx.withdraw_objection(name, vote.ballot, tx.now(), by_meeting)
+        data = {"of": objection.person, "by_meeting": by_meeting}
+        tx.log(decision.body, "slack:objection:overruled", data, decision=name)
+        if was_stopped and not notices.is_held_up(tx, decision):
+            notices.tell_result(tx, decision, "stands")
+        else:
+            notices.refresh(tx, decision)

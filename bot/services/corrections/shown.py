@@ -1,0 +1,67 @@
+"""The data that "Correct minutes" and its messages are rendered from. It is already redacted for its reader."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from storage.facts.record_corrections import Preview
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.rules.facts.findings import Finding
+    from bot.services.corrections.objections import Objection
+    from bot.services.corrections.options import Attender, Business
+    from bot.services.corrections.settling import Doubt
+    from storage.facts.record_corrections import Change
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ShownCorrection:
+    """`change` is None if it is about something that the reader may not see."""
+
+    id: str
+    author: str
+    change: Change | None
+    reason: str = ""
+    is_applied: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CorrectionSet:
+    """Drafts, or the corrections that are waiting. In its preview, `later` has references in place of IDs."""
+
+    corrections: tuple[ShownCorrection, ...] = ()
+    preview: Preview = field(default_factory=Preview)
+    fingerprint: str = ""
+    confirmers: tuple[str, ...] = ()
+    agreed_by: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Options:
+    """What the forms offer. `items`, `order` and `open_items` have the IDs of agenda items."""
+
+    attendance: tuple[Attender, ...]
+    items: tuple[str, ...]
+    order: tuple[str, ...]
+    open_items: tuple[str, ...]
+    business: tuple[Business, ...]
+    budgets: tuple[tuple[str, str], ...]
+    objections: tuple[Objection, ...]
+    doubts: tuple[Doubt, ...]
+    can_reopen: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Correcting:
+    problem: Finding | None
+    """Why the reader can't correct these minutes. They may still be asked to confirm corrections."""
+    hidden: frozenset[str]
+    decisions: Mapping[str, tuple[str, str]]
+    """The reference and title of each of the meeting's decisions, by ID. A hidden one has no title."""
+    drafts: CorrectionSet
+    waiting: CorrectionSet
+    named: tuple[ShownCorrection, ...] = ()
+    options: Options | None = None

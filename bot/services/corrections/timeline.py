@@ -1,0 +1,153 @@
+"""Read and correct who was at each item of a closed meeting, and who chaired it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.services.agenda.order import is_listed
+from bot.services.people.at_meeting import JUST_AFTER
+from bot.services.people.item_times import list_item_times
+from bot.services.people.stays import ARRIVED, NOT_THERE
+from bot.services.record.outcomes import list_motions
+from storage.facts import ItemKind, Presence, PresenceState
+from storage.facts.around_meetings import Chairing
+from storage.facts.meetings import StandingItem
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+    from datetime import datetime
+
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts.record_corrections import AttendanceChange, ChairChange, RecordCorrection
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True)
+class Timeline:
+    """The moments at which a meeting was on each item, earliest first.
+
+    The welcome and the declarations are left out, because the attendance list is still being ticked during them.
+    """
+
+    began: datetime
+    moments: tuple[tuple[datetime, str], ...]
+
+    @property
+    def items(self) -> tuple[str, ...]:
+        return tuple(dict.fromkeys(item for _, item in self.moments))
+
+    def find_start(self, item: str) -> datetime:
+        """Return a time that is after the earlier items, and no later than anything under this one."""
+        index = next((index for index, (_, other) in enumerate(self.moments) if other == item), 0)
+        return min(self.moments[index - 1][0] + JUST_AFTER, self.moments[index][0]) if index else self.began
+
+    def map_occupants(self, entries: Sequence[Presence]) -> dict[str, Presence]:
+        """Return, by item, the arrival of the last person who was in one seat for any of it."""
+        occupants = {}
+        for at, item in self.moments:
+            latest = next((entry for entry in reversed(entries) if entry.at <= at), None)
+            if latest is not None and latest.state in ARRIVED:
+                occupants[item] = latest
+        return occupants
+
+
+def load_timeline(tx: Transaction, meeting: MeetingFacts) -> Timeline:
+    began = meeting.sitting.began_at or meeting.meeting.held_at
+    moments = [
+        (at, item.place, item.id)
+        for item in tx.items(meeting.meeting.id)
+        if is_listed(item) and item.kind is not ItemKind.DECLARATIONS and item.standing != StandingItem.WELCOME
+        for at, _ in list_item_times(item, list_motions(tx, item), began)
+    ]
+    closed = meeting.sitting.closed_at or began
+    return Timeline(began, tuple((min(at, closed), item) for at, _, item in sorted(moments)) or ((closed, ""),))
+
+
+def list_history(tx: Transaction, meeting: str) -> Sequence[Presence]:
+    """Return every attendance entry that no correction has replaced, including replies and ticks that were undone."""
+    return tx.comings(meeting)
+
+
+def list_entries(tx: Transaction, meeting: str, place: str) -> list[Presence]:
+    """Return the attendance entries for a seat, an attendee's place or a guest."""
+    return [entry for entry in list_history(tx, meeting) if (entry.seat or entry.person) == place]
+
+
+def correct_attendance(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange, correction: RecordCorrection
+) -> None:
+    """Replace a seat's entries with ones that have this person where the change says, and anyone else as before."""
+    entries = list_entries(tx, meeting.meeting.id, change.seat or change.person)
+    occupants = {
+        item: (entry.person, entry.state)
+        for item, entry in timeline.map_occupants(entries).items()
+        if entry.person != change.person
+    }
+    if change.state in ARRIVED:
+        occupants |= {item: (change.person, change.state) for item in timeline.items if item not in change.missed}
+    member = meeting.holders.get(change.seat) or change.person
+    rows = [(member, _find_reply(entries, change, member), timeline.began - JUST_AFTER)]
+    current, since = None, timeline.began
+    for at, item in timeline.moments:
+        occupant = occupants.get(item)
+        if occupant is not None and occupant != current:
+            rows.append((*occupant, min(since, at)))
+        elif occupant is None and current is not None:
+            rows.append((current[0], PresenceState.LEFT, min(since, at)))
+        current, since = occupant, at + JUST_AFTER
+    recorders = {entry.person: entry.recorded_by for entry in entries if entry.state in ARRIVED}
+    for person, state, at in rows:
+        # Someone with no place who is `expected` on another's word has been invited, and so may read the papers.
+        recorder = recorders.get(person, correction.author) if change.seat or state in ARRIVED else person
+        entry = Presence(
+            team=tx.team,
+            id=tx.new_id(),
+            meeting=meeting.meeting.id,
+            seat=change.seat,
+            person=person,
+            state=state,
+            recorded_by=recorder,
+            at=at,
+            correction=correction.id,
+        )
+        tx.add_presence(entry)
+    who = {"person": change.person} if tx.person(change.person) else {"guest": tx.text(change.person)}
+    data = {"meeting": meeting.meeting.id, "correction": correction.id, "of_seat": change.seat, **who}
+    data_of_seat = {"state": change.state.value, "missed": list(change.missed), "attended": bool(occupants)}
+    tx.log(meeting.body.id, "slack:meeting:presence-corrected", data | data_of_seat)
+
+
+def _find_reply(entries: Sequence[Presence], change: AttendanceChange, member: str) -> PresenceState:
+    """Return whether a seat's own member sent apologies. It counts only if they did not come."""
+    if change.person == member:
+        return change.state if change.state in NOT_THERE else PresenceState.EXPECTED
+    replies = (entry.state for entry in reversed(entries) if entry.person == member and entry.state in NOT_THERE)
+    return next(replies, PresenceState.EXPECTED)
+
+
+def correct_chair(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: ChairChange, correction: RecordCorrection
+) -> None:
+    for item in change.items or (None,):
+        chairing = Chairing(
+            team=tx.team,
+            id=tx.new_id(),
+            meeting=meeting.meeting.id,
+            seat=change.seat,
+            said_by=correction.author,
+            at=timeline.began - JUST_AFTER if item is None else timeline.find_start(item),
+            item=item,
+        )
+        tx.add_chairing(chairing)
+    if not change.items:
+        tx.update_sitting(meeting.meeting.id, presiding=change.seat)
+    data = {"meeting": meeting.meeting.id, "correction": correction.id, "presiding": change.seat}
+    tx.log(meeting.body.id, "slack:meeting:presiding-corrected", {**data, "items": list(change.items)})
+
+
+def find_chair(tx: Transaction, meeting: str, item: str, at: datetime) -> str | None:
+    """Return the person who was in the chair for an item at a moment, or None if they were not present."""
+    hand_over, sitting = tx.item_chairs(meeting, at).get(item), tx.sitting(meeting)
+    seat = hand_over.seat if hand_over else tx.presided(meeting, at) or (sitting.presiding if sitting else "")
+    return tx.present_seats(meeting, until=at).get(seat)

@@ -1,0 +1,250 @@
+"""Corrections that wait for someone's word: who is asked, their answers, and holding the results meanwhile."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, dataclass, replace
+from hashlib import sha256
+from typing import TYPE_CHECKING
+
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse_unknown
+from bot.services.corrections import notices
+from bot.services.corrections.applying import apply_corrections, preview_corrections
+from bot.services.corrections.confirmers import list_confirmers
+from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from storage.canonical import canonical
+from storage.facts.record_corrections import (
+    AttendanceChange,
+    ChairChange,
+    CorrectionState,
+    InterestChange,
+    ItemChange,
+    OrderChange,
+    Preview,
+    VotesChange,
+)
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from collections.abc import Hashable, Sequence
+
+    from bot.rules.facts.findings import Refusal
+    from bot.services.minutes.stored import StoreCopies
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Act
+    from storage.facts.record_corrections import Change, RecordCorrection
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AnswerCorrections:
+    """Confirm the waiting corrections, or agree that they set aside your own vote. `shown` is their fingerprint."""
+
+    act: Act
+    meeting: str
+    shown: str
+    agrees: bool = True
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DropCorrection:
+    """Refuse one waiting correction or, for its author, withdraw it."""
+
+    act: Act
+    correction: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CorrectionsAnswered:
+    meeting: str
+    is_waiting: bool
+
+
+def list_waiting(tx: Transaction, meeting: str) -> list[RecordCorrection]:
+    return list(tx.record_corrections(meeting, CorrectionState.WAITING))
+
+
+def get_preview(corrections: Sequence[RecordCorrection]) -> Preview:
+    """Return the stored preview of a set, which its last correction has."""
+    return (corrections[-1].preview if corrections else None) or Preview()
+
+
+def get_subject(change: Change) -> Hashable:
+    """Return what a change is about. A later change about the same thing replaces it."""
+    match change:
+        case AttendanceChange():
+            return change.kind, change.seat, change.person
+        case ChairChange():
+            return change.kind, frozenset(change.items)
+        case InterestChange():
+            return change.kind, change.item, change.person
+        case ItemChange() | OrderChange():
+            return change.kind, change.item
+        case VotesChange():
+            return change.kind, frozenset((vote.decision, vote.seat) for vote in change.votes)
+    return change.kind, change.decision
+
+
+def fingerprint(corrections: Sequence[RecordCorrection], preview: Preview) -> str:
+    """Identify what someone was shown. It is sent to Slack, so it leaves out anything that they may not see."""
+    results = [
+        (effect.decision, effect.after.outcome and effect.after.outcome.result, effect.after.is_disputed)
+        for effect in preview.effects
+        if effect.changes_result and not effect.is_secret
+    ]
+    secret = [correction.at.isoformat() for correction in corrections]  # A salt that no reader has.
+    shown = [correction.id for correction in corrections], secret, results, preview.set_aside, preview.later
+    return sha256(repr(shown).encode()).hexdigest()[:16]
+
+
+def enter_corrections(
+    tx: Transaction, meeting: MeetingFacts, drafts: Sequence[RecordCorrection], store_copies: StoreCopies | None
+) -> bool:
+    """Put drafts on record, and apply those that need no one's word. Return whether they are waiting."""
+    held, subjects = meeting.meeting, {get_subject(draft.change) for draft in drafts}
+    earlier = list_waiting(tx, held.id)
+    redraw_waiting(tx, meeting)
+    for correction in earlier:
+        if get_subject(correction.change) in subjects:
+            end_correction(tx, correction, CorrectionState.WITHDRAWN)
+    for draft in drafts:
+        tx.delete_draft_correction(draft.id)  # It is stored again, so that the table has the order of saving.
+        tx.add_record_correction(replace(draft, state=CorrectionState.WAITING, preview=None, at=tx.now()))
+        log_entered(tx, draft)
+    waiting = list_waiting(tx, held.id)
+    own = waiting[-len(drafts) :]
+    if len(own) < len(waiting) and _stands_alone(tx, meeting, own, waiting):
+        carry_out(tx, meeting, own, store_copies)
+    review_waiting(tx, meeting, store_copies, before=get_preview(earlier))
+    return own[-1].id in {correction.id for correction in list_waiting(tx, held.id)}
+
+
+def log_entered(tx: Transaction, correction: RecordCorrection) -> None:
+    change = {"kind": correction.change.kind, "change": tx.text(canonical(asdict(correction.change)).decode())}
+    data = {"correction": correction.id, "meeting": correction.meeting, **change, "reason": tx.text(correction.reason)}
+    tx.log(correction.body, "slack:correction:entered", data)
+
+
+def redraw_waiting(tx: Transaction, meeting: MeetingFacts) -> None:
+    """Queue a refresh of the requests about the waiting set. Call this before changing that set."""
+    if waiting := list_waiting(tx, meeting.meeting.id):
+        notices.redraw_requests(tx, meeting, fingerprint(waiting, get_preview(waiting)))
+
+
+def _stands_alone(
+    tx: Transaction, meeting: MeetingFacts, own: list[RecordCorrection], waiting: list[RecordCorrection]
+) -> bool:
+    """Return whether new corrections need no one's word, and make no difference to those that do."""
+    if any(isinstance(correction.change, VotesChange | ChairChange) for correction in own):
+        return False  # These may complete a change that is waiting.
+    alone = preview_corrections(tx, meeting.meeting, own)
+    if alone.needs_second_person or alone.set_aside or alone.missing or alone.unchaired:
+        return False
+    with_own, without = (preview_corrections(tx, meeting.meeting, rows) for rows in (waiting, waiting[: -len(own)]))
+    return fingerprint((), with_own) == fingerprint((), without)
+
+
+def review_waiting(
+    tx: Transaction, meeting: MeetingFacts, store_copies: StoreCopies | None, *, before: Preview
+) -> None:
+    """After the waiting set has changed, apply it if it needs no one's word, and otherwise ask for that afresh."""
+    waiting = list_waiting(tx, meeting.meeting.id)
+    preview = preview_corrections(tx, meeting.meeting, waiting)
+    authors = {correction.author for correction in waiting}
+    if waiting and not (preview.needs_second_person or preview.unchaired or set(preview.set_aside) - authors):
+        carry_out(tx, meeting, waiting, store_copies, before=before)
+        return
+    for correction in waiting:
+        tx.update_record_correction(correction.id, agreed_by="", preview=preview if correction is waiting[-1] else None)
+    notices.update_holds(tx, before, preview)
+    notices.ask(tx, meeting, waiting, preview, fingerprint(waiting, preview))
+
+
+def carry_out(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    corrections: Sequence[RecordCorrection],
+    store_copies: StoreCopies | None,
+    *,
+    before: Preview | None = None,
+    by_meeting: str | None = None,
+) -> None:
+    """Apply corrections that have everything they need, and tell people. `before` has the results that were held."""
+    held, names = meeting.meeting, [correction.id for correction in corrections]
+    tx.log(held.body, "slack:correction:applied", {"meeting": held.id, "corrections": names, "by_meeting": by_meeting})
+    preview = apply_corrections(tx, held, corrections)
+    for name in names:
+        done = {"settled_by": tx.act.person, "settled_at": tx.now(), "preview": preview if name == names[-1] else None}
+        tx.update_record_correction(name, **done)
+    tx.checkpoint(held.body)
+    notices.announce_applied(tx, meeting, corrections, preview, before=before or Preview(), store_copies=store_copies)
+
+
+def answer_corrections(
+    tx: Transaction, command: AnswerCorrections, store_copies: StoreCopies | None = None
+) -> CorrectionsAnswered | Refusal:
+    """Record one person's word, and apply the set once it has everyone's.
+
+    A member who does not agree to lose their own vote leaves the set waiting for the next meeting.
+    """
+    meeting, person = load_meeting(tx, command.meeting), tx.act.person
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    waiting = list_waiting(tx, command.meeting)
+    stored = get_preview(waiting)
+    confirmers = list_confirmers(tx, meeting.meeting, waiting, stored)
+    if not waiting or person not in (*confirmers, *stored.set_aside):
+        code = "not-asked-to-confirm" if waiting else "nothing-to-confirm"
+        return refuse_at(tx, "confirmation", not_met(meeting.terms, code, "meeting"), meeting)
+    redraw_waiting(tx, meeting)
+    current = fingerprint(waiting, preview_corrections(tx, meeting.meeting, waiting))
+    if current != fingerprint(waiting, stored):
+        review_waiting(tx, meeting, store_copies, before=stored)
+    if current != command.shown:
+        return refuse_at(tx, "confirmation", not_met(meeting.terms, "corrections-changed", "meeting"), meeting)
+    earlier = set(waiting[-1].agreed_by.split())
+    agreed = earlier | {person} if command.agrees else earlier - {person}
+    data = {"meeting": command.meeting, "corrections": [correction.id for correction in waiting]}
+    tx.log(meeting.body.id, f"slack:correction:{'agreed' if command.agrees else 'opposed'}", data)
+    tx.update_record_correction(waiting[-1].id, agreed_by=" ".join(sorted(agreed)))
+    is_confirmed = not stored.needs_second_person or not agreed.isdisjoint(confirmers)
+    is_complete = is_confirmed and agreed | {correction.author for correction in waiting} >= set(stored.set_aside)
+    if is_complete and not stored.unchaired:
+        carry_out(tx, meeting, waiting, store_copies, before=stored)
+    elif not command.agrees:
+        notices.tell_authors(tx, meeting, waiting, "opposed")
+    return CorrectionsAnswered(meeting=command.meeting, is_waiting=bool(list_waiting(tx, command.meeting)))
+
+
+def drop_correction(
+    tx: Transaction, command: DropCorrection, store_copies: StoreCopies | None = None
+) -> CorrectionsAnswered | Refusal:
+    """End one waiting correction. The earlier record stands, and the rest of the set is worked out again."""
+    known, person = tx.record_correction(command.correction), tx.act.person
+    meeting = load_meeting(tx, known.meeting) if known else None
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    waiting = list_waiting(tx, meeting.meeting.id)
+    correction, before = next((row for row in waiting if row.id == command.correction), None), get_preview(waiting)
+    is_author = correction is not None and correction.author == person
+    can_withdraw = is_author and unfit_at(tx, "minutes-noting", meeting, person) is None
+    if correction is None or not (can_withdraw or person in list_confirmers(tx, meeting.meeting, waiting, before)):
+        code = "not-asked-to-confirm" if correction else "nothing-to-confirm"
+        return refuse_at(tx, "confirmation", not_met(meeting.terms, code, "meeting"), meeting)
+    redraw_waiting(tx, meeting)
+    end_correction(tx, correction, CorrectionState.WITHDRAWN if is_author else CorrectionState.REFUSED)
+    notices.tell_authors(tx, meeting, [correction], "refused")
+    rest = [row for row in waiting if row is not correction]
+    if all(isinstance(row.change, VotesChange) for row in rest):  # They were given for a change that has gone.
+        for row in rest:
+            end_correction(tx, row, CorrectionState.WITHDRAWN)
+    review_waiting(tx, meeting, store_copies, before=before)
+    return CorrectionsAnswered(meeting=meeting.meeting.id, is_waiting=bool(list_waiting(tx, meeting.meeting.id)))
+
+
+def end_correction(tx: Transaction, correction: RecordCorrection, state: CorrectionState) -> None:
+    settled = {"settled_by": tx.act.person, "settled_at": tx.now()}
+    tx.update_record_correction(correction.id, state=state, preview=None, **settled)
+    action = "declined" if state is CorrectionState.REFUSED else "withdrawn"
+    tx.log(correction.body, f"slack:correction:{action}", {"correction": correction.id, "meeting": correction.meeting})

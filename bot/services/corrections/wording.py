@@ -1,0 +1,110 @@
+"""Draft a correction to a motion's wording, type or cost. It has the same checks as when the motion was put."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.record import Channel
+from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, check_words, clean_text
+from bot.services.common.refusals import refuse_unknown
+from bot.services.corrections.checks import UNCHANGED
+from bot.services.corrections.drafts import load_for_correction, store_draft
+from bot.services.corrections.options import list_business
+from bot.services.decisions.amounts import MONEY, NONE, Before, class_and_amount
+from bot.services.decisions.funding import budget_named
+from bot.services.decisions.proposal import OpenDecision
+from bot.services.meetings.tabling import out_of_order
+from bot.services.people.meeting_dates import date_decision
+from storage.facts.record_corrections import HowDecided, WordingChange
+
+if TYPE_CHECKING:
+    from bot.services.common.fields import FieldErrors
+    from bot.services.corrections.drafts import Drafted
+    from bot.services.corrections.options import Business
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Act
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DraftWording:
+    """The form as it was submitted. `money` is as in `OpenDecision`."""
+
+    act: Act
+    decision: str
+    title: str
+    text: str
+    decision_class: str
+    amount: str = ""
+    budget: str = ""
+    money: str = ""
+
+
+def draft_wording(tx: Transaction, command: DraftWording) -> Drafted | Refusal | FieldErrors:
+    tabled = tx.tabled(command.decision)
+    meeting = load_for_correction(tx, tabled.meeting if tabled else "")
+    if isinstance(meeting, Refusal):
+        return meeting
+    listed = (row for row in list_business(tx, meeting, tx.act.person) if row.decision.id == command.decision)
+    business = next(listed, None)
+    if business is None or business.has_own_votes:
+        return refuse_unknown("correction-own-votes")
+    errors: dict[str, Finding] = {}
+    change = _read_form(tx, meeting, business, command, errors)
+    motion = business.decision
+    typed = (change.title, change.text, change.decision_class, change.amount_pence)
+    if not errors and typed == (motion.title, motion.text, motion.decision_class, motion.amount_pence):
+        errors["text"] = Finding(code=UNCHANGED, met=False, reading="entry")
+    return store_draft(tx, meeting, change, errors)
+
+
+def _read_form(
+    tx: Transaction, meeting: MeetingFacts, business: Business, command: DraftWording, errors: dict[str, Finding]
+) -> WordingChange:
+    motion, title, text = business.decision, clean_text(command.title), clean_text(command.text, lines=True)
+    for name, words, limit in (("title", title, TITLE_LIMIT), ("text", text, TEXT_LIMIT)):
+        if (error := check_words(words, name=name, limit=limit)) is not None:
+            errors[name] = error
+    form = OpenDecision(
+        act=command.act,
+        body=motion.body,
+        title=title,
+        text=text,
+        decision_class=command.decision_class,
+        channel=Channel.MEETING,
+        amount=command.amount,
+        budget=command.budget,
+        plan_line=motion.plan_line,
+        money=command.money or (NONE if motion.amount_pence == 0 and text == motion.text else ""),
+        agreed=business.how is HowDecided.AGREED,
+    )
+    pence = class_and_amount(tx.terms(motion.terms), form, Before(words=""), errors)
+    # The form has no field for these, and each is put right by choosing another type.
+    for name in errors.keys() & {"consensus", "plan_line"}:
+        errors["class"] = errors.pop(name)
+    if MONEY not in errors and "class" not in errors and command.decision_class != motion.decision_class:
+        errors |= _check_new_class(tx, meeting, business, command.decision_class)
+    day = date_decision(tx, motion)
+    budget = "" if motion.amount_pence else budget_named(tx, meeting.body, form, pence, day)
+    if isinstance(budget, Finding):
+        errors["budget"] = budget
+    return WordingChange(
+        decision=motion.id,
+        title=title,
+        text=text,
+        decision_class=command.decision_class,
+        amount_pence=pence if pence or motion.amount_pence else motion.amount_pence,
+        budget=budget if isinstance(budget, str) else "",
+    )
+
+
+def _check_new_class(tx: Transaction, meeting: MeetingFacts, business: Business, name: str) -> dict[str, Finding]:
+    """A type can need a special meeting or notice. One that a member's report of spending has set is kept."""
+    motion, tabled = business.decision, tx.tabled(business.decision.id)
+    item = tx.item(tabled.item) if tabled else None
+    if item is None or motion.money_class is not None or tx.terms(motion.terms).classes[name].needs_plan_line:
+        return {"class": Finding(code="correction-not-listed", met=False, reading="entry")}
+    problems = out_of_order(tx, meeting, item, name, ("",))
+    return {"class": problems.errors["class"]} if problems and "class" in problems.errors else {}

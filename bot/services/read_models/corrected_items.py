@@ -1,0 +1,49 @@
+"""Leave out of a meeting's items whatever a correction says never happened. The audit log still has it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING, TypeVar
+
+from storage.facts import Conflict, DecisionState, InError, ItemConflict
+from storage.facts.record_corrections import CorrectionState, InterestChange
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Sequence
+
+    from bot.services.read_models.items import ItemBrief, PutBrief
+    from storage.facts import Sitting
+    from storage.facts.record_corrections import RecordCorrection
+    from storage.transaction import Transaction
+
+_Entry = TypeVar("_Entry", Conflict, ItemConflict)
+
+
+def list_applied(tx: Transaction, sitting: Sitting) -> Sequence[RecordCorrection]:
+    has_closed = sitting.closed_at is not None or sitting.reopened_at is not None
+    return tx.record_corrections(sitting.meeting, CorrectionState.APPLIED) if has_closed else ()
+
+
+def leave_out_slips(items: tuple[ItemBrief, ...], applied: Sequence[RecordCorrection]) -> tuple[ItemBrief, ...]:
+    """Return the items without motions that were never put, or interests that were never declared."""
+    changes = [row.change for row in applied if isinstance(row.change, InterestChange)]
+    return tuple(
+        _correct_item(item, {change.person for change in changes if change.item == item.item.id}) if applied else item
+        for item in items
+    )
+
+
+def _correct_item(item: ItemBrief, people: Collection[str]) -> ItemBrief:
+    motions = (replace(put, conflicts=_keep_declared(put.conflicts, people)) for put in item.put if _is_kept(item, put))
+    return replace(item, put=tuple(motions), declared=_keep_declared(item.declared, people))
+
+
+def _is_kept(item: ItemBrief, put: PutBrief) -> bool:
+    """A motion stays if it is all that keeps the item's notes confidential."""
+    motion = put.decision
+    is_struck_out = motion.state is DecisionState.WITHDRAWN and motion.correction is not None
+    return not is_struck_out or (motion.confidential is not None and item.item.confidential is None)
+
+
+def _keep_declared(entries: tuple[_Entry, ...], people: Collection[str]) -> tuple[_Entry, ...]:
+    return tuple(entry for entry in entries if entry.in_error is not InError.AGREED or entry.declared_by not in people)

@@ -1,0 +1,242 @@
+### Correct minutes: its screens, messages and errors.
+
+## The overview
+
+title-correct-minutes = Cywiro’r cofnodion
+button-correct-minutes = Cywiro’r cofnodion
+button-correct = Cywiro
+button-reopen = Ailagor
+button-correct-accept = Derbyn
+button-correct-discard = Dileu
+button-correct-chair = Nodi’r cadeirydd
+button-correct-confirm = Cadarnhau cywiriadau
+button-correct-agree = Rwy’n cytuno
+button-correct-oppose = Nid wyf yn cytuno
+button-correct-withdraw = Tynnu’n ôl
+button-correct-review = Adolygu cywiriadau
+button-correct-back = Yn ôl
+correct-what-notes = Nodiadau, ac amserau dechrau a gorffen
+correct-what-attendance = Presenoldeb
+correct-what-chair = Pwy gadeiriodd
+correct-what-interest = Buddiant neu ddyfarniad
+correct-what-result = Sut y penderfynwyd rhywbeth
+correct-what-wording = Geiriad neu gost cynnig
+correct-what-item = A ohiriwyd eitem
+correct-what-order = Trefn yr eitemau
+correct-what-reopen = Caewyd y cyfarfod yn rhy gynnar
+correct-add = Ychwanegu newid arall
+correct-drafts = Eich newidiadau, heb eu cadw eto
+correct-waiting = Cywiriadau i’w cadarnhau
+correct-objections = Gwrthwynebiadau
+correct-objections-left = Bydd y cyfarfod nesaf yn setlo canlyniad dadleuol os na dderbyniwch y gwrthwynebiad.
+correct-unchaired = Ni fyddai neb yn y gadair ar gyfer yr eitemau hyn.
+correct-reason = Rheswm
+    .hint = Mae’n aros ar gofnod. Os anfonwyd y drafft, bydd y cofnodion yn ei restru.
+correct-reason-is = Rheswm: { $reason }
+correct-stale = Ni chadwyd dim, am fod y canlyniadau wedi newid. Gwiriwch nhw eto.
+correct-saved = Cywirwyd y cofnodion.
+correct-saved-waiting = Cadwyd y cywiriadau. Dônt i rym pan gânt eu cadarnhau.
+correct-answered = Cofnodwyd eich ateb.
+correct-dropped = Ni wneir y cywiriad hwnnw.
+correct-drop-title = Gollwng y cywiriad hwn?
+correct-drop-sure = Mae’r cofnod cynharach yn sefyll ar y pwynt hwn. Caiff unrhyw gywiriadau eraill eu hailgyfrif hebddo.
+correct-your-vote = Mae hyn yn diystyru pleidlais a fwriwyd gennych chi eich hun. Os na chytunwch, y cyfarfod nesaf fydd yn penderfynu.
+
+## The forms
+
+correct-preview = Rhagolwg
+correct-title-attendance = Presenoldeb
+correct-title-chair = Pwy gadeiriodd
+correct-title-interest = Buddiant
+correct-title-result = Sut y penderfynwyd
+correct-title-wording = Geiriad a chost
+correct-title-item = Canlyniad eitem
+correct-title-order = Trefn yr eitemau
+correct-title-votes = Pleidleisiau coll
+correct-title-reopen = Ailagor y cyfarfod
+correct-who = Presenoldeb pwy sy’n anghywir?
+correct-new-guest = Gwestai nad yw ar y rhestr
+correct-guest = Enw’r gwestai
+correct-state = Beth sy’n wir?
+correct-state-present = Yn bresennol
+correct-state-apologies = Heb fod yno, ac anfonodd ymddiheuriad
+correct-state-expected = Heb fod yno o gwbl
+correct-missed = Eitemau a gollwyd
+    .hint = Ar gyfer rhywun a ddaeth yn hwyr, a gamodd allan neu a adawodd yn gynnar.
+correct-chair = Pwy gadeiriodd?
+correct-chair-items = Ar gyfer yr eitemau hyn yn unig
+    .hint = Gadewch hwn yn wag ar gyfer y cyfarfod cyfan.
+correct-no-interest = Ni ddatganwyd buddiant
+correct-nature = Beth yw’r buddiant?
+    .hint = Gadewch hwn a’r math yn wag i gadw buddiant sydd wedi’i gofnodi eisoes.
+correct-which = Pa benderfyniad?
+correct-how = Beth ddigwyddodd?
+correct-how-agreed = Cytunwyd heb bleidlais
+correct-how-counted = Pleidlais, gydag enwau
+correct-how-numbers = Pleidlais, gyda rhifau yn unig
+correct-how-not-put = Ni roddwyd y cynnig gerbron
+correct-answer-agreed = Cadarnhawyd drwy gonsensws
+correct-answer-counted = Cynhaliwyd pleidlais
+correct-answer-refused = Heb ei gadarnhau
+correct-answer-not-put = Heb ei gyrraedd
+correct-side-for = O blaid
+correct-side-against = Yn erbyn
+correct-side-abstain = Ymatal
+correct-side-none = Heb bleidleisio
+correct-others-for = Mae gweddill y { $count } a restrir yn cyfrif o blaid.
+correct-own-votes = Ni restrir pleidleisiau a fwriodd aelodau eu hunain, ac ni ellir eu newid.
+correct-title = Teitl
+correct-text = Geiriad
+correct-cost = Cost
+correct-class = Math o benderfyniad
+correct-budget = Cyllideb
+correct-no-budget = Dim un o’r rhain
+correct-money = Os yw’r geiriad yn enwi swm ond heb gost
+correct-no-money = Nid gwariant yw hyn
+correct-item-done = Ymdriniwyd ag ef yn y cyfarfod hwn
+correct-item-deferred = Gohiriwyd
+correct-after-item = Fe’i cymerwyd yn syth ar ôl
+correct-first = Y busnes agoriadol
+correct-votes-intro = Gyda’ch newid, gallai’r bobl hyn bleidleisio. Sut y gwnaethant?
+correct-reopen-intro = Wedyn gallwch gofnodi’r hyn sydd ar goll, a chau’r cyfarfod eto.
+correct-reopen-sent = Tynnir y drafft yn ôl nes i chi ei anfon eto.
+
+## What a correction says
+
+correct-confidential = Eitem gyfrinachol { $ref }
+correct-hidden = Newid i eitem gyfrinachol.
+correct-deputy-for = { $who } ({ $alternate } dros { $member })
+correct-proxy-for = { $who }, drwy ddirprwy dros { $member }
+correct-was-present = { $count ->
+    [0] Roedd { $who } yn bresennol drwy gydol y cyfarfod.
+    [one] Roedd { $who } yn bresennol, ac eithrio eitem { $numbers }.
+   *[other] Roedd { $who } yn bresennol, ac eithrio eitemau { $numbers }.
+}
+correct-was-apologies = Anfonodd { $who } ymddiheuriad, ac nid oedd yno o gwbl.
+correct-was-expected = Nid oedd { $who } yno o gwbl.
+correct-chaired = { $count ->
+    [0] Cadeiriodd { $who } y cyfarfod.
+    [one] Cadeiriodd { $who } eitem { $numbers }.
+   *[other] Cadeiriodd { $who } eitemau { $numbers }.
+}
+correct-declared-take-part = Datganodd { $who } fuddiant, a chymerodd ran.
+correct-declared-speak = Datganodd { $who } fuddiant, a siaradodd ond ni phleidleisiodd.
+correct-declared-withdraw = Datganodd { $who } fuddiant, a gadawodd yr ystafell.
+correct-declared-none = Ni ddatganodd { $who } fuddiant.
+correct-was-agreed = Cytunwyd ar hyn heb bleidlais.
+correct-was-refused = Ni chadarnhawyd hyn.
+correct-was-not-put = Ni roddwyd hyn gerbron y cyfarfod.
+correct-more-votes = Rhoddir eu pleidleisiau ar { $count } arall hefyd.
+correct-wording-is = Geiriad: { $text }
+correct-cost-is = Cost: { $cost }
+correct-item-was-done = Ymdriniwyd â hyn yn y cyfarfod.
+correct-item-was-deferred = Gohiriwyd hyn.
+correct-taken = { $count ->
+    [0] Cymerwyd hyn gyntaf.
+   *[other] Cymerwyd hyn ar ôl eitem { $numbers }.
+}
+
+## What it would do
+
+correct-no-result-changes = Nid oes canlyniad yn newid.
+correct-recounted = Mae’r ffigurau’n newid ar gyfer { $count } penderfyniad, heb newid y canlyniad.
+correct-later = Dilynodd { $count } penderfyniad diweddarach o hyn: { $refs }. Bydd unrhyw wariant yn stopio nes i gyfarfod ei gadarnhau.
+correct-secret = Roedd y bleidlais yn gudd, felly dangosir y canlyniad newydd pan ddaw i rym yn unig.
+correct-same-result = Geiriad newydd. Nid yw’r canlyniad yn newid: { $result }
+correct-before = Ar gofnod: { $result }
+correct-after = O’i gywiro: { $result }
+correct-standing-none = Dim penderfyniad
+correct-standing-disputed = Dadleuol
+correct-needs = Rhaid i { $who } gadarnhau hyn. Tan hynny, ni cheir gwario ar ganlyniad y mae’n ei newid.
+correct-needs-any = Rhaid i { $who } neu aelod arall a oedd yn bresennol gadarnhau hyn. Tan hynny, ni cheir gwario ar ganlyniad y mae’n ei newid.
+correct-needs-meeting = Ni all neb gadarnhau hyn, felly mae’n aros tan y cyfarfod nesaf.
+correct-needs-member = Bwriodd { $who } bleidlais y mae hyn yn ei diystyru, a rhaid cytuno. Fel arall, y cyfarfod nesaf fydd yn penderfynu.
+
+## Objections
+
+correct-objects-absent = Dywedir bod { $who } yn absennol.
+correct-objects-present = Dywed { $who } nad oedd wedi gadael.
+correct-objects-disagreed = Dywed { $who } nad oedd yn cytuno.
+correct-objects-for = Dywed { $who } iddo bleidleisio o blaid.
+correct-objects-against = Dywed { $who } iddo bleidleisio yn erbyn.
+correct-objects-abstain = Dywed { $who } iddo ymatal.
+correct-objects-none = Dywed { $who } na phleidleisiodd.
+correct-objects-unsaid = Dywed { $who } fod eu pleidlais wedi’i chofnodi’n anghywir.
+object-claim = Beth sy’n wir?
+object-claim-for = Pleidleisiais o blaid
+object-claim-against = Pleidleisiais yn erbyn
+object-claim-abstain = Ymataliais
+object-claim-none = Roeddwn yn bresennol ond ni phleidleisiais
+recorded-overruled = Ystyriodd cyfarfod diweddarach eich gwrthwynebiad, a chadwodd y cofnod.
+
+## Messages
+
+correct-request = Cadarnhau cywiriadau i’r cofnodion
+correct-request-given = Rydych wedi cadarnhau’r cywiriadau hyn
+correct-request-made = Mae’r cywiriadau hyn wedi’u gwneud
+correct-receipt-over = Cywirwyd y cofnodion, ac nid ydynt bellach yn eich cyfrif mewn unrhyw bleidlais
+correct-request-over = Nid oes angen eich ateb ar y cywiriadau hyn mwyach
+correct-request-intro = Cywirodd { $who } gofnod y cyfarfod ar { $date }.
+correct-answer-confirmed-by = Cadarnhaodd { $who } eich cywiriadau.
+correct-answer-refused-by = Dywed { $who } fod eich cywiriad yn anghywir, felly mae’r cofnod cynharach yn sefyll.
+correct-answer-opposed-by = Nid yw { $who } yn cytuno i golli eu pleidlais. Y cyfarfod nesaf fydd yn penderfynu, oni thynnwch eich cywiriad yn ôl.
+correct-about-you = Cywirodd { $who } yr hyn a ddywed y cofnodion amdanoch.
+correct-reopened = Ailagorwyd y cyfarfod
+correct-reopened-by = Ailagorodd { $who } y cyfarfod hwn, am iddo gael ei gau’n rhy gynnar.
+corrected-held = Canlyniad i’w gadarnhau
+corrected-held-why = Mae cywiriad i’r cofnodion yn aros, a byddai’n newid y penderfyniad hwn.
+corrected-relied = Mae canlyniad cynharach wedi newid
+corrected-relied-why = Dilynodd y penderfyniad hwn o un y cywirwyd ei ganlyniad. Mae angen cadarnhad cyfarfod ar unrhyw wariant.
+corrected-stands = Mae’r canlyniad yn sefyll
+corrected-corrected = Cywirwyd y penderfyniad
+step-confirm-correction = Mae cywiriad i’r cofnodion i’w gadarnhau neu ei wrthod
+step-confirm-relied = Mae cyfarfod i gadarnhau hyn, am fod canlyniad cynharach wedi’i gywiro
+
+## The next meeting
+
+title-settle-doubt = Setlo’r cofnod
+console-doubts = Setlwch { $count } cwestiwn am y cofnodion hyn cyn eu cymeradwyo.
+settle-answer = Beth benderfynodd y cyfarfod?
+settle-accept = Cywiro’r cofnod
+settle-keep = Cadw’r cofnod fel y mae
+settle-relied-accept = Cadarnhau’r penderfyniad hwn
+settle-votes = Faint bleidleisiodd dros hynny?
+    .hint = Mae angen { $needed } o’r { $voters } pleidleisiwr sy’n bresennol heb ran ynddo.
+settle-doubt-note = Nodyn ar gyfer y cofnodion
+    .hint = Caiff ei ychwanegu at yr eitem hon, lle gall unrhyw un sy’n darllen y cofnodion ei weld.
+settle-doubt-done = Cofnodwyd ateb y cyfarfod.
+settle-nothing = Nid oes dim i’r cyfarfod hwn ei setlo.
+
+## Refusals and errors
+
+finding-correction-unchanged = Mae’r cofnod yn dweud hyn eisoes
+    .next = Newidiwch ateb, neu ewch yn ôl.
+finding-correction-not-listed = Ni ellir dewis hynny ar gyfer y cyfarfod hwn
+    .next = Dewiswch ateb arall.
+finding-correction-missed = Ni all rhywun a oedd yn bresennol fod wedi colli pob eitem
+    .next = Tynnwch eitem, neu dewiswch Heb fod yno o gwbl.
+finding-correction-earlier-interest = Datganwyd y buddiant hwn ar achlysur cynharach
+    .next = Dim ond y dyfarniad a roddwyd yma y gallwch ei gywiro.
+finding-correction-kind = Mae angen math ar fuddiant newydd
+    .next = Dewiswch un.
+finding-correction-numbers = Mae angen rhifau cyfan ar y cyfrif, ac o leiaf un bleidlais
+    .next = Rhowch bob rhif mewn digidau.
+finding-correction-own-votes = Bwriodd aelodau eu pleidleisiau eu hunain ar y geiriad a’r gost hon
+    .next = Dim ond penderfyniad newydd all eu newid.
+finding-corrections-too-many = Mae gormod o newidiadau wedi’u drafftio neu’n aros
+    .next = Cadwch y rhain a’u cael wedi’u cadarnhau, yna ychwanegwch y gweddill.
+finding-corrections-changed = Mae’r cywiriadau wedi newid ers i chi eu gweld
+    .next = Atebwch y cais diweddaraf yn lle hynny.
+finding-corrections-waiting = Mae cywiriadau i’r cofnodion hyn yn aros i’w cadarnhau
+    .next = Trefnwch eu cadarnhau, eu setlo neu eu tynnu’n ôl yn gyntaf.
+finding-correction-not-made = Nid oes dim yn y cofnodion wedi newid ers y cais hwn
+    .next = Newidiwch nodyn yma, neu defnyddiwch Cywiro’r cofnodion yn gyntaf.
+finding-reopening-overtaken = Dechreuwyd cyfarfod arall, ar { $held_at }
+    .next = Ychwanegwch yr hyn sydd ar goll at y nodiadau, neu rhowch ef gerbron cyfarfod diweddarach.
+finding-settling-votes = Mae angen { $needed } o’r { $voters } pleidleisiwr arall sy’n bresennol
+    .next = Gwiriwch y rhif. Gyda llai, nid yw’r cwestiwn wedi’i setlo.
+finding-objection-overruled = Mae cyfarfod diweddarach wedi setlo hyn eisoes
+    .next = Gofynnwch am bleidlais newydd os ydych yn dal i anghytuno.
+finding-objection-same = Dyna sut y cofnodwyd eich pleidlais
+    .next = Dewiswch yr hyn sy’n wir, neu canslwch.
+finding-tie-revealed = Mae’r cyfrif wedi’i gywiro yn gyfartal, ac ni roddwyd pleidlais fwrw arno

@@ -1,0 +1,1 @@
+"""The screens and messages of "Correct minutes". Start with `overview`."""

@@ -1,0 +1,278 @@
+"""Render the form for each kind of correction. One that starts by asking whom or what it is about then fills in."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.meetings import may_take_chair
+from bot.rules.facts.record import Choice, Ruling
+from bot.rules.terms.interests import KINDS
+from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, TITLE_LIMIT
+from bot.services.decisions.funding import sum_written
+from bot.services.meetings.attendance import guest_key
+from bot.services.minutes.corrections import WORDS_LIMIT
+from bot.services.people.stays import ARRIVED
+from bot.services.record.spending import NO_BUDGET
+from bot.text.marks import own
+from bot.text.naming import body_words, holder_of, title_of
+from bot.views.components import form
+from bot.views.components.blocks import actions, button, context, section
+from bot.views.components.fields import carrier
+from bot.views.components.form import Field
+from bot.views.corrections.wording import MAX_NAME, get_correcting, name_decision, name_item, name_person
+from bot.views.meetings.meeting import which
+from storage.facts import ItemKind, ItemState, PresenceState
+from storage.facts.record_corrections import HowDecided
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+    from bot.services.corrections.options import Attender, Business
+    from bot.services.corrections.shown import Options
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.votes.show_of_hands import Hand
+    from bot.text import Words
+    from bot.views.components.blocks import Block
+    from storage.facts.record_corrections import MissingVote
+
+CALLBACK, PICK = "correct.change", "correct.pick"
+NEW_GUEST, NUMBERS, NO_VOTE, FIRST = "new-guest", "numbers", "none", "first"
+EXCEPTIONS = (Choice.AGAINST.value, Choice.ABSTAIN.value, NO_VOTE)
+MAX_OPTIONS, MAX_QUESTIONS = 100, 90
+
+
+class ChangeForm:
+    """The form of one `kind`, given what has been chosen in the fields that redraw it."""
+
+    def __init__(self, brief: MeetingBrief, options: Options, entered: Mapping[str, str], words: Words) -> None:
+        self.brief, self.options, self.entered = brief, options, entered
+        self.words = words.naming(brief.held)
+        self.subject = entered.get("subject", "")
+
+    def render(self, kind: str) -> Block:
+        fields = {
+            "attendance": self._ask_attendance,
+            "chair": self._ask_chair,
+            "interest": self._ask_interest,
+            "result": self._ask_result,
+            "wording": self._ask_wording,
+            "item": self._ask_item,
+            "order": self._ask_order,
+            "votes": self._ask_votes,
+            "reopen": self._ask_reason,
+        }[kind]()
+        words, meeting = self.words, self.brief.meeting.id
+        back = actions("back", button("correct.back", words.say("button-correct-back"), meeting))
+        return form.modal(
+            CALLBACK,
+            words.say(f"correct-title-{kind}"),
+            [which(self.brief, words), *fields, back],
+            close=words.say("close-page"),
+            submit=words.say("button-reopen" if kind == "reopen" else "correct-preview"),
+            about=f"{meeting} {kind}",
+        )
+
+    def _field(self, name: str, key: str, *, optional: bool = False) -> Field:
+        """Slack keeps a field's value while its action ID is unchanged, so that names the subject."""
+        action = f"{name}.{self.subject}" if self.subject else ""
+        return form.question(name, key, self.words, optional=optional, action=action, own=body_words(self.brief.terms))
+
+    def _ask_subject(self, key: str, choices: Iterable[tuple[str, str]]) -> Block:
+        listed = list(choices)[:MAX_OPTIONS]
+        self.subject = listed[0][0] if len(listed) == 1 else self.subject
+        field = form.question("subject", key, self.words, action=PICK)
+        return form.chosen(field, listed, entered=self.subject, at_once=True)
+
+    def _list_choices(self, prefix: str, values: Iterable[str]) -> list[tuple[str, str, str]]:
+        return [(value, self.words.say(f"{prefix}-{value}"), "") for value in values]
+
+    def _list_items(self, items: Iterable[str]) -> list[tuple[str, str]]:
+        return [(item, name_item(self.brief, item, self.words)) for item in items][:MAX_OPTIONS]
+
+    def _name_attender(self, attender: Attender) -> str:
+        brief, words = self.brief, self.words
+        name = own(brief.names.get(attender.person, attender.person), MAX_NAME)
+        if attender.arrives_as is PresenceState.ACTING:
+            member = holder_of(brief.terms, attender.seat, words)
+            return words.say("correct-deputy-for", who=name, member=member, **body_words(brief.terms))
+        return carrier(name, title_of(brief.terms, attender.seat), words) if attender.seat else name
+
+    def _ask_attendance(self) -> list[Block]:
+        people = {get_key(attender): attender for attender in self.options.attendance[: MAX_OPTIONS - 1]}
+        choices = [(key, self._name_attender(attender)) for key, attender in people.items()]
+        who = self._ask_subject("correct-who", [*choices, (NEW_GUEST, self.words.say("correct-new-guest"))])
+        if self.subject == NEW_GUEST:
+            return [who, form.typed(self._field("guest", "correct-guest"), most=MAX_NAME)]
+        if (attender := people.get(self.subject)) is None:
+            return [who]
+        away = (PresenceState.APOLOGIES, PresenceState.EXPECTED)
+        states = self._list_choices("correct-state", (PresenceState.PRESENT, *away[attender.arrives_as == "acting" :]))
+        current = PresenceState.PRESENT if attender.state in ARRIVED else attender.state
+        fields = [who, form.picked(self._field("state", "correct-state"), states, entered=current)]
+        if len(self.options.items) > 1:
+            field = self._field("missed", "correct-missed", optional=True)
+            fields.append(form.several(field, self._list_items(self.options.order), entered=attender.missed))
+        return fields
+
+    def _ask_chair(self) -> list[Block]:
+        terms = self.brief.terms
+        members = (row for row in self.options.attendance if row.arrives_as is PresenceState.PRESENT)
+        choices = [(row.seat, self._name_attender(row)) for row in members if may_take_chair(terms, row.seat)]
+        fields = [form.chosen(self._field("seat", "correct-chair"), choices[:MAX_OPTIONS])]
+        unchaired = get_correcting(self.brief).drafts.preview.unchaired
+        decided = [item.item.id for item in self.brief.items if item.put]
+        if items := self._list_items(self.options.order):
+            field = self._field("items", "correct-chair-items", optional=True)
+            fields.append(form.several(field, items, entered=() if set(decided) <= set(unchaired) else unchaired))
+        return fields
+
+    def _ask_interest(self) -> list[Block]:
+        brief, words, hidden = self.brief, self.words, get_correcting(self.brief).hidden
+        kinds = (ItemKind.MATTER, ItemKind.RATIFICATION)
+        items = [row.item.id for row in brief.items if row.item.kind in kinds and row.item.id in self.options.items]
+        members = {
+            row.person: self._name_attender(row) for row in self.options.attendance if row.seat in brief.terms.seat_ids
+        }
+        rulings = self._list_choices("console-happened", (Ruling.TAKE_PART, Ruling.SPEAK, Ruling.WITHDRAW))
+        if not (readable := self._list_items(item for item in items if item not in hidden)):
+            return [section(words.say("interest-no-items"))]
+        return [
+            form.chosen(self._field("member", "console-declarer"), list(members.items())[:MAX_OPTIONS]),
+            form.chosen(Field(name="item", label=words.say("item-which")), readable),
+            form.picked(
+                Field(name="ruling", label=words.say("console-happened")),
+                [*rulings, (NO_VOTE, words.say("correct-no-interest"), "")],
+            ),
+            form.chosen(
+                Field(name="kind", label=words.say("interest-kind"), optional=True),
+                [(kind, words.say(f"conflict-kind-{kind}")) for kind in KINDS],
+            ),
+            form.typed(self._field("nature", "correct-nature", optional=True), lines=True, most=REASON_LIMIT),
+        ]
+
+    def _choose_business(self, listed: list[Business]) -> tuple[Block, Business | None]:
+        names = [name_decision(self.brief, row.decision.id, self.words) for row in listed]
+        choices = (
+            (row.decision.id, name if names.count(name) == 1 else f"{row.decision.ref} · {name}")
+            for row, name in zip(listed, names, strict=True)
+        )
+        field = self._ask_subject("correct-which", choices)
+        return field, next((row for row in listed if row.decision.id == self.subject), None)
+
+    def _ask_result(self) -> list[Block]:
+        which_one, business = self._choose_business([row for row in self.options.business if row.ways])
+        if business is None:
+            return [which_one]
+        ways = [way.value for way in business.ways]
+        if business.takes_numbers and HowDecided.COUNTED in business.ways:
+            ways.insert(ways.index(HowDecided.COUNTED) + 1, NUMBERS)
+        how = self.entered.get("how", "")
+        how = how if how in ways else NUMBERS if business.numbers else business.how.value
+        field = form.question("how", "correct-how", self.words, action=f"{PICK}~{self.subject}")
+        choices = self._list_choices("correct-how" if business.is_motion else "correct-answer", ways)
+        fields = [which_one, {**form.picked(field, choices, entered=how), "dispatch_action": True}]
+        if how == NUMBERS:
+            numbers = zip(Choice, map(str, business.numbers) if business.numbers else ("", "", ""), strict=True)
+            return fields + [
+                form.typed(
+                    self._field(side, f"correct-side-{side}", optional=side != Choice.FOR), entered=number, most=4
+                )
+                for side, number in numbers
+            ]
+        return [*fields, *self._ask_hands(business)] if how == HowDecided.COUNTED and how in ways else fields
+
+    def _ask_hands(self, business: Business) -> list[Block]:
+        """Each hand is listed where the record has it. With no names on record, everyone starts in favour."""
+        hands = [(hand.key, self._name_hand(hand)) for hand in business.hands[:MAX_OPTIONS]]
+        has_names = business.how is HowDecided.COUNTED and business.numbers is None
+        current = {key: (business.choices.get(key) or NO_VOTE) if has_names else Choice.FOR for key, _ in hands}
+        fields = [
+            form.several(
+                self._field(side, f"correct-side-{side}", optional=True),
+                hands,
+                entered=[key for key, answer in current.items() if answer == side],
+            )
+            for side in EXCEPTIONS
+        ]
+        own_votes = [context(self.words.say("correct-own-votes"))] if business.has_own_votes else []
+        return [*fields, context(self.words.say("correct-others-for", count=len(hands))), *own_votes]
+
+    def _name_hand(self, hand: Hand) -> str:
+        voter = hand.voters[0]
+        if len(hand.voters) > 1:
+            return self.words.listing(name_person(self.brief, each.person) for each in hand.voters)
+        return self._name_voter(voter.seat, voter.person, is_proxy=bool(voter.proxy))
+
+    def _name_voter(self, seat: str, who: str, *, is_proxy: bool) -> str:
+        name = name_person(self.brief, who)
+        member = holder_of(self.brief.terms, seat, self.words)
+        return self.words.say("correct-proxy-for", who=name, member=member) if is_proxy else name
+
+    def _ask_wording(self) -> list[Block]:
+        which_one, business = self._choose_business([row for row in self.options.business if row.takes_numbers])
+        if business is None:
+            return [which_one]
+        motion, words, terms = business.decision, self.words, self.brief.terms
+        fields = [
+            which_one,
+            form.typed(self._field("title", "correct-title"), entered=motion.title, most=TITLE_LIMIT),
+            form.typed(self._field("text", "correct-text"), entered=motion.text, lines=True, most=TEXT_LIMIT),
+            form.typed(
+                self._field("amount", "correct-cost", optional=True), entered=sum_written(motion.amount_pence), most=30
+            ),
+        ]
+        classes = {name: words.called(kind.title) for name, kind in terms.classes.items()}
+        classes.setdefault(motion.decision_class, motion.decision_class)
+        if len(classes) > 1:
+            fields.append(
+                form.chosen(self._field("class", "correct-class"), classes.items(), entered=motion.decision_class)
+            )
+        if not motion.amount_pence and len(self.options.budgets) > 1:
+            budgets = [
+                *((key, own(name, MAX_NAME)) for key, name in self.options.budgets),
+                (NO_BUDGET, words.say("correct-no-budget")),
+            ]
+            fields.append(form.chosen(self._field("budget", "correct-budget", optional=True), budgets))
+        if any(kind.financial for kind in terms.classes.values()):
+            no_money = [(NO_VOTE, words.say("correct-no-money"), "")]
+            fields.append(form.ticked(self._field("money", "correct-money", optional=True), no_money))
+        return fields
+
+    def _ask_item(self) -> list[Block]:
+        states = self._list_choices("correct-item", (ItemState.DONE, ItemState.DEFERRED))
+        return [
+            form.chosen(
+                Field(name="item", label=self.words.say("item-which")), self._list_items(self.options.open_items)
+            ),
+            form.picked(Field(name="state", label=self.words.say("settle-outcome")), states),
+        ]
+
+    def _ask_order(self) -> list[Block]:
+        items = self._list_items(self.options.order)[: MAX_OPTIONS - 1]
+        return [
+            form.chosen(Field(name="item", label=self.words.say("item-which")), items),
+            form.chosen(self._field("after", "correct-after-item"), [(FIRST, self.words.say("correct-first")), *items]),
+        ]
+
+    def _ask_votes(self) -> list[Block]:
+        """Nothing is preselected, because a default could record a vote that was never cast."""
+        missing = get_correcting(self.brief).drafts.preview.missing[:MAX_QUESTIONS]
+        sides = [(side, self.words.say(f"correct-side-{side}")) for side in (Choice.FOR.value, *EXCEPTIONS)]
+        return [section(self.words.say("correct-votes-intro")), *(self._ask_vote(vote, sides) for vote in missing)]
+
+    def _ask_vote(self, vote: MissingVote, sides: list[tuple[str, str]]) -> Block:
+        who = self._name_voter(vote.seat, vote.person, is_proxy=vote.is_proxy)
+        label = self.words.say("colon", label=who, said=name_decision(self.brief, vote.decision, self.words))
+        return form.chosen(Field(name=f"vote.{vote.decision}.{vote.seat}", label=label), sides)
+
+    def _ask_reason(self) -> list[Block]:
+        is_sent = self.brief.sitting.minutes == "draft"
+        return [
+            section(self.words.say("correct-reopen-intro"), self.words.say("correct-reopen-sent") if is_sent else ""),
+            form.typed(self._field("reason", "correct-reason"), lines=True, most=WORDS_LIMIT),
+        ]
+
+
+def get_key(attender: Attender) -> str:
+    """Return the option's value for someone on the attendance list. A guest may be only a name."""
+    return f"{attender.seat}:{guest_key(attender.person)}"

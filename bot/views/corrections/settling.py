@@ -1,0 +1,41 @@
+"""Render the form on top of "Run meeting" in which a meeting settles a doubt about the last one's record."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.minutes.corrections import WORDS_LIMIT
+from bot.text.marks import own, strong
+from bot.views.components import form
+from bot.views.components.blocks import section
+from bot.views.corrections.overview import render_waiting
+from bot.views.corrections.wording import MAX_TITLE, describe_objection
+from bot.views.meetings.meeting import which
+
+if TYPE_CHECKING:
+    from bot.services.corrections.settling import Doubt
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+    from bot.views.components.blocks import Block
+
+CALLBACK, ACCEPT, KEEP = "correct.settle", "accept", "keep"
+
+
+def render_doubt(brief: MeetingBrief, doubt: Doubt, words: Words) -> Block:
+    prefix, answers = "settle", [ACCEPT, KEEP] if doubt.can_accept else [KEEP]
+    if doubt.relied is not None:
+        title = strong(own(doubt.relied.title, MAX_TITLE) or doubt.relied.ref)
+        about, prefix, answers = [section(title, words.say("corrected-relied-why"))], "settle-relied", [ACCEPT]
+    elif doubt.objection is not None:
+        about = [section(*describe_objection(brief, doubt.objection, words))]
+    else:
+        about = render_waiting(brief, words, can_answer=False)
+    counts = {"needed": str(doubt.needed), "voters": str(doubt.voters)}
+    choices = [(answer, words.say(f"{prefix}-{answer}"), "") for answer in answers]
+    fields = [
+        form.picked(form.question("answer", "settle-answer", words), choices),
+        form.typed(form.question("votes", "settle-votes", words, own=counts), most=4),
+        form.typed(form.question("note", "settle-doubt-note", words), lines=True, most=WORDS_LIMIT),
+    ]
+    blocks = [which(brief, words), *about, *fields]
+    return form.sheet(CALLBACK, "settle-doubt", blocks, words, about=f"{brief.meeting.id} {doubt.key}")

@@ -1,0 +1,184 @@
+"""Describe corrections, their effects and members' objections in sentences."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Choice
+from bot.services.people.stays import ARRIVED
+from bot.text.marks import own, own_lines, person, strong
+from bot.text.naming import body_words, holder_of
+from bot.views.meetings.agenda_rows import number_items
+from bot.views.meetings.items import item_title
+from storage.facts import PresenceState
+from storage.facts.record_corrections import (
+    AttendanceChange,
+    ChairChange,
+    HowDecided,
+    InterestChange,
+    ItemChange,
+    OrderChange,
+    ResultChange,
+    VotesChange,
+    WordingChange,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from bot.services.corrections.objections import Objection
+    from bot.services.corrections.shown import Correcting, CorrectionSet
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+    from storage.facts.record_corrections import Change, Effect, SeatVote, Standing
+
+MAX_TITLE, MAX_NAME, MAX_QUOTED, MAX_LISTED = 80, 100, 1500, 10
+
+
+def get_correcting(brief: MeetingBrief) -> Correcting:
+    if brief.correcting is None:
+        raise LookupError(brief.meeting.id)
+    return brief.correcting
+
+
+def name_decision(brief: MeetingBrief, ident: str, words: Words) -> str:
+    ref, title = get_correcting(brief).decisions.get(ident, ("", ""))
+    return words.called(own(title, MAX_TITLE)) if title else words.say("correct-confidential", ref=ref)
+
+
+def name_item(brief: MeetingBrief, ident: str, words: Words) -> str:
+    """Return an item's number and title."""
+    item = next(item for item in brief.items if item.item.id == ident)
+    is_hidden = ident in get_correcting(brief).hidden
+    title = words.say("correct-confidential", ref="").strip() if is_hidden else item_title(item, words)
+    number = number_items(brief).get(ident)
+    return title if number is None else words.say("item-numbered", number=number, title=title)
+
+
+def name_person(brief: MeetingBrief, who: str) -> str:
+    """A guest may be only a name."""
+    return own(brief.names.get(who, ""), MAX_NAME) or (
+        person(who) if who.isalnum() and who.isupper() else own(who, MAX_NAME)
+    )
+
+
+def _list_numbers(brief: MeetingBrief, items: Iterable[str], words: Words) -> dict[str, object]:
+    numbers = sorted(filter(None, map(number_items(brief).get, items)))
+    return {"count": len(numbers), "numbers": words.listing(map(str, numbers))}
+
+
+def describe_change(brief: MeetingBrief, change: Change | None, words: Words) -> list[str]:
+    words = words.naming(brief.held)
+    match change:
+        case AttendanceChange():
+            return [_describe_attendance(brief, change, words)]
+        case ChairChange():
+            who = holder_of(brief.terms, change.seat, words)
+            return [words.say("correct-chaired", who=who, **_list_numbers(brief, change.items, words))]
+        case InterestChange():
+            return _describe_interest(brief, change, words)
+        case ResultChange() | VotesChange():
+            return _describe_result(brief, change, words)
+        case WordingChange():
+            cost = words.say("correct-cost-is", cost=words.money(change.amount_pence)) if change.amount_pence else ""
+            text = words.say("correct-wording-is", text=own_lines(change.text, MAX_QUOTED))
+            return [strong(own(change.title, MAX_TITLE)), text, *filter(None, [cost])]
+        case ItemChange() | OrderChange():
+            return [strong(name_item(brief, change.item, words)), _describe_item(brief, change, words)]
+    return [words.say("correct-hidden")]
+
+
+def _describe_item(brief: MeetingBrief, change: ItemChange | OrderChange, words: Words) -> str:
+    if isinstance(change, ItemChange):
+        return words.say(f"correct-item-was-{change.state}")
+    return words.say("correct-taken", **_list_numbers(brief, [change.after], words))
+
+
+def _describe_attendance(brief: MeetingBrief, change: AttendanceChange, words: Words) -> str:
+    who = name_person(brief, change.person)
+    if change.state not in ARRIVED:
+        return words.say(f"correct-was-{change.state}", who=who)
+    if change.state is PresenceState.ACTING:
+        member = holder_of(brief.terms, change.seat, words)
+        who = words.say("correct-deputy-for", who=who, member=member, **body_words(brief.terms))
+    return words.say("correct-was-present", who=who, **_list_numbers(brief, change.missed, words))
+
+
+def _describe_interest(brief: MeetingBrief, change: InterestChange, words: Words) -> list[str]:
+    said = words.say(f"correct-declared-{change.ruling or 'none'}", who=name_person(brief, change.person))
+    return [strong(name_item(brief, change.item, words)), said]
+
+
+def _describe_result(brief: MeetingBrief, change: ResultChange | VotesChange, words: Words) -> list[str]:
+    if isinstance(change, ResultChange) and (change.how is not HowDecided.COUNTED or change.numbers):
+        counts = dict(zip(("for", "against", "abstain"), change.numbers or (0, 0, 0), strict=True))
+        said = words.say("figures-votes", **counts) if change.numbers else words.say(f"correct-was-{change.how}")
+        return [strong(name_decision(brief, change.decision, words)), said]
+    decisions, lines = list(dict.fromkeys(vote.decision for vote in change.votes)), []
+    for decision in decisions[:MAX_LISTED]:
+        votes = [vote for vote in change.votes if vote.decision == decision]
+        lines += [strong(name_decision(brief, decision, words)), *_list_sides(brief, votes, words)]
+    more = len(decisions) - MAX_LISTED
+    return [*lines, words.say("correct-more-votes", count=more)] if more > 0 else lines
+
+
+def _list_sides(brief: MeetingBrief, votes: Sequence[SeatVote], words: Words) -> Iterable[str]:
+    for choice in (*Choice, None):
+        if names := [holder_of(brief.terms, vote.seat, words) for vote in votes if vote.choice is choice]:
+            yield words.say("colon", label=words.say(f"correct-side-{choice or 'none'}"), said=words.listing(names))
+
+
+def describe_effects(brief: MeetingBrief, corrections: CorrectionSet, words: Words) -> list[list[str]]:
+    """Return the lines for each result that would change, and then those for everything else."""
+    preview = corrections.preview
+    changed = [effect for effect in preview.effects if effect.changes_result or effect.earlier_text is not None]
+    recounted = sum(effect.before != effect.after for effect in preview.effects if effect not in changed)
+    rest = [
+        "" if changed else words.say("correct-no-result-changes"),
+        words.say("correct-recounted", count=recounted) if recounted else "",
+        words.say("correct-later", count=len(preview.later), refs=words.listing(preview.later))
+        if preview.later
+        else "",
+    ]
+    paragraphs = [_describe_effect(brief, effect, words) for effect in changed]
+    return [*paragraphs, [line for line in rest if line]] if any(rest) else paragraphs
+
+
+def _describe_effect(brief: MeetingBrief, effect: Effect, words: Words) -> list[str]:
+    title = strong(name_decision(brief, effect.decision, words))
+    if effect.is_secret:
+        return [title, words.say("correct-secret")]
+    was, now = (_describe_standing(standing, words) for standing in (effect.before, effect.after))
+    if was == now:
+        return [title, words.say("correct-same-result", result=now)]
+    return [title, words.say("correct-before", result=was), words.say("correct-after", result=now)]
+
+
+def _describe_standing(standing: Standing, words: Words) -> str:
+    outcome = standing.outcome
+    if outcome is None:
+        return words.say("correct-standing-none")
+    counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
+    figures = "" if standing.is_agreed or not any(counts.values()) else words.say("figures-votes", **counts)
+    result = words.say("correct-standing-disputed") if standing.is_disputed else words.result(outcome)
+    return " · ".join(filter(None, (result, figures, words.money(standing.pence) if standing.pence else "")))
+
+
+def describe_awaited(brief: MeetingBrief, corrections: CorrectionSet, words: Words, *, author: str = "") -> list[str]:
+    """Say whose word a set needs, apart from that of anyone who has given it."""
+    preview, done = (
+        corrections.preview,
+        {author, *corrections.agreed_by, *(row.author for row in corrections.corrections)},
+    )
+    lines = []
+    if preview.needs_second_person and set(corrections.agreed_by).isdisjoint(corrections.confirmers):
+        names = [name_person(brief, who) for who in corrections.confirmers]
+        key = "correct-needs-meeting" if not names else "correct-needs-any" if len(names) > 1 else "correct-needs"
+        lines.append(words.say(key, who=names[0] if names else ""))
+    waiting = (who for who in preview.set_aside if who not in done)
+    return [*lines, *(words.say("correct-needs-member", who=name_person(brief, who)) for who in waiting)]
+
+
+def describe_objection(brief: MeetingBrief, objection: Objection, words: Words) -> list[str]:
+    said = words.say(f"correct-objects-{objection.claim or 'unsaid'}", who=name_person(brief, objection.person))
+    return [strong(name_decision(brief, objection.decision, words)), said] if objection.decision else [said]

@@ -1,0 +1,216 @@
+"""Corrections to what a meeting's record says happened, and what they would do to its results."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+from typing import Literal
+
+from bot.rules.facts.findings import Outcome
+from bot.rules.facts.record import Choice, Ruling
+from storage.facts.meetings import ItemState, PresenceState
+
+
+class CorrectionState(StrEnum):
+    DRAFT = "draft"
+    """Only its author sees it, with a preview."""
+    WAITING = "waiting"
+    APPLYING = "applying"
+    """Never committed. While a transaction has such a row, the database lets it change that meeting's motions."""
+    APPLIED = "applied"
+    REFUSED = "refused"
+    WITHDRAWN = "withdrawn"
+
+
+class Hold(StrEnum):
+    """Why a closed decision is to be confirmed because of a correction."""
+
+    CORRECTION = "correction"
+    """A correction that would change it is waiting."""
+    RELIED = "relied"
+    """It followed from a result that a correction has changed."""
+
+
+class HowDecided(StrEnum):
+    AGREED = "agreed"
+    COUNTED = "counted"
+    REFUSED = "refused"
+    """A ratification was refused, with no figures."""
+    NOT_PUT = "not-put"
+    """The motion was never put, or the ratification was not reached."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttendanceChange:
+    """`seat` is a seat, an attendee's place, or empty for a guest. `missed` lists the items that they were away for."""
+
+    kind: Literal["attendance"] = "attendance"
+    seat: str
+    person: str
+    state: PresenceState
+    missed: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChairChange:
+    """`seat` chaired these items or, if there are none, the meeting."""
+
+    kind: Literal["chair"] = "chair"
+    seat: str
+    items: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InterestChange:
+    """An interest as it was declared and ruled on in the room. With no `ruling`, none was declared."""
+
+    kind: Literal["interest"] = "interest"
+    item: str
+    person: str
+    ruling: Ruling | None
+    interest_kind: str = ""
+    nature: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SeatVote:
+    """How a seat voted on a motion or a ratification. `choice` is None if it did not vote."""
+
+    decision: str
+    seat: str
+    choice: Choice | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ResultChange:
+    """How a motion or a ratification was decided. Seats that are not in `votes` keep theirs."""
+
+    kind: Literal["result"] = "result"
+    decision: str
+    how: HowDecided
+    votes: tuple[SeatVote, ...] = ()
+    numbers: tuple[int, int, int] | None = None
+    """The votes for, against and abstaining, if they were counted without names."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VotesChange:
+    """Some people's votes, such as those of someone whom another change makes present."""
+
+    kind: Literal["votes"] = "votes"
+    votes: tuple[SeatVote, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WordingChange:
+    kind: Literal["wording"] = "wording"
+    decision: str
+    title: str
+    text: str
+    decision_class: str
+    amount_pence: int | None
+    budget: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ItemChange:
+    """The outcome of an item that had no motion."""
+
+    kind: Literal["item"] = "item"
+    item: str
+    state: ItemState
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OrderChange:
+    """`item` was taken straight after `after`, or first if that is empty."""
+
+    kind: Literal["order"] = "order"
+    item: str
+    after: str
+
+
+Change = (
+    AttendanceChange
+    | ChairChange
+    | InterestChange
+    | ResultChange
+    | VotesChange
+    | WordingChange
+    | ItemChange
+    | OrderChange
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Standing:
+    """How a decision stands before or after a correction. `outcome` is None for a motion that was never put."""
+
+    outcome: Outcome | None
+    """Without its findings. The figures of a ratification are the meeting's."""
+    pence: int | None = None
+    is_agreed: bool = False
+    is_disputed: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Effect:
+    """What a set of corrections does to one decision."""
+
+    decision: str
+    before: Standing
+    after: Standing
+    changes_result: bool
+    """It changes the result, what the result waits for, or the cost."""
+    earlier_text: str | None = None
+    """The wording that it replaces, if any."""
+    is_secret: bool = False
+    """It sets aside a secret vote, which the figures would reveal."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MissingVote:
+    """Someone who can vote because of a correction, and whose vote has not been given."""
+
+    decision: str
+    seat: str
+    person: str
+    is_proxy: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Preview:
+    """What a set of corrections would do, and whose word it needs."""
+
+    effects: tuple[Effect, ...] = ()
+    missing: tuple[MissingVote, ...] = ()
+    unchaired: tuple[str, ...] = ()
+    """The items whose motions would have no one in the chair."""
+    set_aside: tuple[str, ...] = ()
+    """The people whose own votes would no longer count. Each of them has to agree."""
+    later: tuple[str, ...] = ()
+    """The later decisions that followed from a result that would change."""
+    needs_second_person: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordCorrection:
+    """One change to a meeting's record. An author's drafts form a set, and so do all those that are waiting."""
+
+    team: str
+    id: str
+    body: str
+    meeting: str
+    author: str
+    change: Change
+    state: CorrectionState
+    at: datetime
+    reason: str = ""
+    preview: Preview | None = None
+    """The preview of its set. Once it is applied, what that set did."""
+    agreed_by: str = ""
+    """The people who have confirmed or agreed to its set as it now stands, separated by spaces."""
+    settled_by: str | None = None
+    """The person who confirmed, refused or withdrew it."""
+    settled_at: datetime | None = None

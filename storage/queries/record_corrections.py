@@ -1,0 +1,42 @@
+"""Queries for corrections to a meeting's record."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from sqlalchemy import bindparam, delete
+
+from storage import tables as t
+from storage.database.connection import Prepared
+from storage.facts.record_corrections import CorrectionState, RecordCorrection
+from storage.queries.meetings import of_meeting
+from storage.queries.row_mapper import RowMapper
+from storage.queries.scope import TransactionScope
+
+RECORD_CORRECTIONS = RowMapper(RecordCorrection, t.RecordCorrections)
+_c = RECORD_CORRECTIONS.table.c
+_SELECT_OF_MEETING = of_meeting(RECORD_CORRECTIONS, "number")
+_DELETE_DRAFT = Prepared(
+    delete(RECORD_CORRECTIONS.table).where(
+        _c.team == bindparam("by_team"), _c.id == bindparam("by_id"), _c.state == CorrectionState.DRAFT
+    )
+)
+
+
+class RecordCorrectionQueries(TransactionScope):
+    def add_record_correction(self, correction: RecordCorrection) -> None:
+        self._add(RECORD_CORRECTIONS, correction)
+
+    def record_correction(self, correction: str) -> RecordCorrection | None:
+        return self._find(RECORD_CORRECTIONS, correction)
+
+    def record_corrections(self, meeting: str, state: CorrectionState | None = None) -> tuple[RecordCorrection, ...]:
+        """Return a meeting's corrections, oldest first."""
+        corrections = self._all(RECORD_CORRECTIONS, _SELECT_OF_MEETING, meeting=meeting)
+        return tuple(correction for correction in corrections if state in (None, correction.state))
+
+    def update_record_correction(self, correction: str, **changes: Any) -> None:
+        RECORD_CORRECTIONS.update(self._link, self.team, correction, changes)
+
+    def delete_draft_correction(self, correction: str) -> None:
+        self._link.change(_DELETE_DRAFT, by_team=self.team, by_id=correction)
