@@ -176,6 +176,7 @@ def test_only_the_attendance_modules_and_the_accounts_of_its_history_read_the_ra
         "bot/services/people/came.py",
         "bot/services/people/room.py",
         "bot/services/people/stays.py",
+        "bot/services/corrections/timeline.py",
         "bot/services/duties/reading_ahead.py",
         "bot/services/meetings/seat_returns.py",
         "bot/services/read_models/meeting.py",
@@ -200,6 +201,7 @@ INTEREST_READERS = {
     # They store entries and rulings, or keep the requests up to date.
     *("conflicts/subjects", "matters/entries", "agenda/item_interests", "people/ruling_requests"),
     *("decisions/matter_interests", "decisions/ruling_effects", "decisions/successors", "decisions/urgent"),
+    "corrections/interests",
     # They show or prefetch the record.
     *("interests/register", "interests/publication_notices", "duties/reading_ahead", "people/missed"),
     *("read_models/items", "read_models/minutes_editions", "read_models/outside"),

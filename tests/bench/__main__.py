@@ -4,7 +4,20 @@ from __future__ import annotations
 
 import sys
 
-from tests.bench import crowd, documents, evidence, files, page, rules, storage, sweep, votes, workspaces, years
+from tests.bench import (
+    corrections,
+    crowd,
+    documents,
+    evidence,
+    files,
+    page,
+    rules,
+    storage,
+    sweep,
+    votes,
+    workspaces,
+    years,
+)
 
 
 def _show_storage() -> None:
@@ -24,6 +37,7 @@ SECTIONS = {
     "files": files.show,
     "documents": documents.show,
     "evidence": evidence.show,
+    "corrections": corrections.show,
     "years": years.show,
     "workspaces": workspaces.show,
 }

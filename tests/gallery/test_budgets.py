@@ -33,6 +33,7 @@ VOTES = frozenset(
 )
 LISTS = frozenset({"members", "meetings", "register", "activation-request", "setup.review", "earlier.preview"})
 LISTS |= {"restore-notice", "restore-votes"}  # These have a row for each lost decision.
+LISTS |= {"correct.save", "correct.settle"}  # These have a row for each correction.
 LISTS |= {"setup.differences"}  # This has a row for each example that differs.
 TITLES = re.compile(
     rf"“[^”]*”|^Clause .*|^[\w ]+ meeting, (?:\w+ )?\d+ .*|Wound-care clinic[\w …]*|{TITLE}|Holder of [\w-]+"
@@ -46,6 +47,8 @@ RETIRED_FORMS |= {"conflict.declare", "interest.declare", "item.declare"}
 RETIRED_FORMS -= {"meeting.close-vote", "ratification.ratified"}  # An earlier release's buttons still open these.
 """Forms of earlier releases, which can still be submitted but are never rendered."""
 RUN_MEETING_FIELDS = 4
+DEPUTY_FIELDS = 2
+"""A button reveals these at the start, so they are counted apart, like those under More options."""
 SHOW_OF_HANDS_FIELDS = 5
 """An exception, by design: Most voted, the other side, Abstained, Did not vote, and the notes."""
 RATIFICATION_VOTE_FIELDS = 6
@@ -93,7 +96,7 @@ def get_field_limit(blocks) -> int:
     """Return the number of fields that a step of Run meeting may have."""
     names = {block["block_id"] for block in blocks if block["type"] == "input"}
     if not any(name.startswith("hands.") and name.endswith(".none") for name in names):
-        return RUN_MEETING_FIELDS
+        return RUN_MEETING_FIELDS + (DEPUTY_FIELDS if "deputy" in names else 0)
     return RATIFICATION_VOTE_FIELDS if "ratification" in names else SHOW_OF_HANDS_FIELDS
 
 

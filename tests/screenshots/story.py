@@ -132,6 +132,14 @@ class Story:
 
     async def approve_minutes(self) -> None:
         await self.camera.message("draft-minutes.png", MAIR, "Check and send the draft minutes")
+        await self.workspace.answer(MAIR, "Check and send the draft minutes", "correct.open")
+        secretary = Console(self.slack, MAIR, CHANNEL)
+        await secretary.press_row("How something was decided")
+        await secretary.choose("subject", "flu clinics")
+        await secretary.choose("how", "numbers")
+        await secretary.submit(**{"for": "5", "against": "7"})
+        await self.camera.form("correct-minutes.png", MAIR, reason="I entered the wrong figures.")
+        await self.close_forms(MAIR)
         await self.workspace.answer(MAIR, "Check and send the draft minutes", "minutes.send")
         await self.move(NEXT_MEETING)
         await self.console.start()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import contextmanager
 from typing import Any
 
 from storage.database.connection import DbConnection
@@ -17,6 +18,7 @@ APART = frozenset(
             "terms",
             "drafts",
             "notedrafts",
+            "recordcorrections",
             "feeds",
             "passes",
             "practices",
@@ -27,7 +29,7 @@ APART = frozenset(
 )
 """Tables that are exempt, because they hold nothing that can make a job due or are written with the log.
 
-Practice votes are never logged. `passes` holds the sweep's own requests, and their outcomes are logged.
+Practice votes and draft corrections are never logged. `passes` holds the sweep's own requests, and their outcomes are logged.
 """
 FROM_TERMS = frozenset({"clause", "duty", "organisation", "zone"})
 """Fields of an event that quote the terms of reference, which are never erased."""
@@ -55,7 +57,14 @@ def hold_to_the_log(monkeypatch: Any) -> list[str]:
     """
     changed: dict[int, set[str]] = {}
     problems: list[str] = []
-    begin, run, finish = Transaction.__init__, DbConnection.run, Transaction.finish
+    begin, run, finish, rehearse = Transaction.__init__, DbConnection.run, Transaction.finish, Transaction.rehearse
+
+    @contextmanager
+    def rehearsing(tx: Any) -> Any:
+        before = set(changed.get(id(tx._link), ()))
+        with rehearse(tx) as trial:
+            yield trial
+        changed[id(tx._link)] = before
 
     def beginning(tx: Any, connection: Any, *args: Any, **kwargs: Any) -> None:
         changed.pop(id(connection), None)  # left by a transaction that was rolled back
@@ -84,4 +93,5 @@ def hold_to_the_log(monkeypatch: Any) -> list[str]:
     monkeypatch.setattr(Transaction, "__init__", beginning)
     monkeypatch.setattr(DbConnection, "run", running)
     monkeypatch.setattr(Transaction, "finish", finishing)
+    monkeypatch.setattr(Transaction, "rehearse", rehearsing)
     return problems

@@ -77,6 +77,13 @@ class Console:
         await self.slack.press_view(self.user, action)
         return self.text
 
+    async def press_row(self, label: str) -> str:
+        """Press the button beside the first text that contains `label`."""
+        row = next(block for block in self.view["blocks"] if "accessory" in block and label in block["text"]["text"])
+        self.taps += 1
+        await self.slack.press_view(self.user, row["accessory"]["action_id"], block_id=row["block_id"])
+        return self.text
+
     async def choose(self, name: str, wanted: Any) -> str:
         """Set a field without submitting. The screen is re-rendered if the field asks for that."""
         if name == "most" and self.field("count.for"):

@@ -38,6 +38,10 @@ _STORIES = {
         /practice practice.for practice.end agenda.bring
     """,
     "test_the_chair_confirms_one_recorded_casting_vote_and_refuses_another": "entry.confirm entry.refuse",
+    "test_minutes_are_corrected_and_the_next_meeting_settles_what_is_left": """
+        correct.open correct.form correct.back correct.pick correct.change+ correct.discard correct.accept correct.save+
+        correct.drop correct.oppose correct.confirm correct.settle correct.settle+
+    """,
     "test_the_secretary_enters_a_late_count_again": "console.recount console.names console.numbers",
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """
         /alternate /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms

@@ -11,6 +11,8 @@ from tests.text.test_welsh import PLURALS
 
 SAME = {
     "button-agenda",
+    "correct-cost",
+    "correct-cost-is",
     "title-agenda",
     "appoint-person",
     "paper-items",

@@ -25,6 +25,8 @@ NEVER_RENDERED = {
     "balances-{}": {"complete"},
     "button-casting-{}": {"abstain"},
     "consensus-receipt-{}": {"lacks-authority", "position", "view"},  # These use statement-receipt.
+    "correct-declared-{}": {"send-alternate"},  # A correction can't give this ruling.
+    "correct-was-{}": {"counted"},  # It lists the votes.
     "counted-said-{}": {"nothing"},  # Such an answer is left out of the dispute.
     "away-request-{}": {"offered"},  # It uses away-not-covered.
     "cover-{}": {"offered", "accepted"},  # These use cover-ask and cover-accepted.
@@ -49,7 +51,7 @@ NOT_FROM_AN_ENUM = {
     *("asked-words-{}", "asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
     *("card-{}", "column-{}", "consensus-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
     *("duty-became-{}", "earlier-ruling-{}", "replay-{}", "setup-{}", "site-{}", "submit-{}", "title-{}"),
-    "terms-part-{}",
+    *("terms-part-{}", "paper-short-{}"),
 }
 """Patterns that are filled from literals or from the terms, and share some words with an enum by chance."""
 

@@ -183,6 +183,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "not-ratified": {"held_at": "2026-12-10T14:00:00+00:00", "chair": "U0LEAD"},
         "vote-recorded": {"ballot": "7Q3F-2K"},
         "recorded-receipt": {"ballot": "7Q3F-2K", "choice": "for"},
+        "result-corrected": {"stage": "corrected", "was": "carried", "is_spending": True},
         "vote-objected": {"ballot": "7Q3F-2K", "voided": True},
         "counted": {"meeting": "M0", "by": "U0LEAD"},
         "count-denied": {"person": "U0DENTAL", "seat": "gp", "said": "agreeing", "words": own},

@@ -1,31 +1,44 @@
-"""Check that late equals live on any number of random meetings: `python -m tests.write_ups --meetings 1000`."""
+"""Check any number of random meetings: `python -m tests.write_ups late --meetings 1000`, or `corrected`."""
 
 from __future__ import annotations
 
 import argparse
 import sys
+import tempfile
+from collections import Counter
+from pathlib import Path
 
+from tests.write_ups.corrected import compare_corrected_with_right
 from tests.write_ups.description import make_gap, make_meeting
 from tests.write_ups.record import compare_late_with_live
 
 
+def compare(check: str, seed: int, folder: Path) -> tuple[list[str], dict]:
+    if check == "corrected":
+        return compare_corrected_with_right(seed, folder)
+    meeting = make_meeting(seed)
+    return [meeting.committee.name], compare_late_with_live(meeting, make_gap(seed, meeting))
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.write_ups", description=__doc__)
+    parser.add_argument("check", choices=("late", "corrected"), nargs="?", default="late")
     parser.add_argument("--meetings", type=int, default=100)
     parser.add_argument("--seed", type=int, default=0, help="the first meeting's seed")
-    options, failures = parser.parse_args(), 0
-    for seed in range(options.seed, options.seed + options.meetings):
-        meeting = make_meeting(seed)
-        gap = make_gap(seed, meeting)
-        try:
-            differences = compare_late_with_live(meeting, gap)
-            problems = [f"{part}\n    live: {live}\n    late: {late}" for part, (live, late) in differences.items()]
-        except AssertionError as error:
-            problems = [f"a step failed: {error}"]
-        failures += bool(problems)
-        for problem in problems:
-            sys.stdout.write(f"Seed {seed}, {meeting.committee.name}, {meeting.starts:%d %b %H:%M}, {gap}: {problem}\n")
-    sys.stdout.write(f"{failures} of {options.meetings} meetings differ.\n")
+    options, failures, compared, tried = parser.parse_args(), 0, 0, Counter()
+    seed = options.seed
+    with tempfile.TemporaryDirectory() as folder:
+        while compared < options.meetings:
+            try:
+                cases, differences = compare(options.check, seed, Path(folder))
+                problems = [f"{part}\n    expected: {a}\n    found:    {b}" for part, (a, b) in differences.items()]
+            except AssertionError as error:
+                cases, problems = ["failed"], [f"a step failed: {error}"]
+            tried.update(cases or ["skipped"])
+            failures, compared = failures + bool(problems), compared + bool(cases)
+            sys.stdout.writelines(f"Seed {seed}, {', '.join(cases)}: {problem}\n" for problem in problems)
+            seed += 1
+    sys.stdout.write(f"{failures} of {options.meetings} meetings differ. {dict(tried.most_common())}\n")
     return 1 if failures else 0
 
 

@@ -36,6 +36,9 @@ class Motion:
     """Each seat's answer, which applies only if someone could vote for that seat."""
     arrivals: tuple[str, ...]
     leavers: tuple[str, ...]
+    withdrawn: str = ""
+    """A member who declared an interest in it, and left the room."""
+    text: str = ""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -64,6 +67,10 @@ class Meeting:
     """Deputies and proxies are arranged for the day of the meeting only."""
     ratification: Ratification | None
     motions: tuple[Motion, ...]
+    chaired_by: str = ""
+    """The member who chaired in place of the Chair, if any."""
+    named: tuple[str, ...] = ()
+    """Seats that had a deputy named, if those are more than `deputised`."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,12 +7,13 @@ from datetime import UTC, datetime, timedelta
 from functools import cache
 
 from bot.rules.facts.findings import Refusal
-from bot.rules.facts.record import Channel, Choice
+from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
 from bot.services.bodies.adoption import AdoptBody, adopt_body
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.common.fields import FieldErrors
+from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.casting_vote import ConfirmResult, awaits_chair, confirm_result
@@ -21,6 +22,7 @@ from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.ratification import Ratify, ratify
@@ -46,6 +48,7 @@ NEWCOMER = "newcomer"
 BUDGETS = {"Old year": ("2026-04-01", "2027-03-31"), "New year": ("2027-04-01", "2028-03-31")}
 NEW_TERMS = {"cluster": {"quorum": "12"}, "pcpg": {"quorum": "13"}, "pmg": {"abstentions": "agree"}}
 """For each committee, a change that would alter results if it were applied to the meeting."""
+INTEREST = {"kind": "financial", "nature": "Their practice would be paid", "ruling": Ruling.WITHDRAW}
 ITEM_LENGTH = timedelta(minutes=20)
 
 
@@ -63,6 +66,10 @@ class Entry:
     @property
     def chair(self) -> str:
         return self.described.committee.chair
+
+    @property
+    def presider(self) -> str:
+        return self.described.chaired_by or self.chair
 
     def require(self, service, command_class, by: str, /, **fields):
         """Take a step that must succeed."""
@@ -110,6 +117,8 @@ def enter_meeting(described: Meeting, gap: Gap | None = None) -> Entry:
         _pass_gap(entry, gap)
     present = (*described.present, *(f"{seat}:{name_deputy(seat)}" for seat in described.deputised))
     entry.require(start_meeting, StartMeeting, SECRETARY, meeting=entry.meeting, present=present)
+    if described.chaired_by:
+        entry.require(preside, Preside, SECRETARY, meeting=entry.meeting, seat=described.chaired_by)
     if described.ratification is not None:
         answer = {"ratified": described.ratification.ratified, "declared": "Asked aloud."}
         entry.attempt(ratify, Ratify, SECRETARY, decision=entry.to_ratify, **answer)
@@ -143,7 +152,7 @@ def prepare_meeting(described: Meeting) -> Entry:
     if described.ratification is not None:
         entry.to_ratify = _carry_between_meetings(entry, described.ratification.pounds)
     cover = {"body": body, "scope": "period", "first": day, "last": day}
-    for seat in described.deputised:
+    for seat in sorted({*described.deputised, *described.named}):
         authority = True if described.committee is PMG else None
         offer = entry.require(
             name_alternate, NameAlternate, seat, person=name_deputy(seat), authority=authority, **cover
@@ -194,13 +203,16 @@ def _enter_motion(entry: Entry, motion: Motion) -> None:
     if moves := dict.fromkeys(motion.arrivals, "present") | dict.fromkeys(motion.leavers, "left"):
         entry.require(note_others, NoteOthers, SECRETARY, meeting=entry.meeting, seats=moves)
     items = database.read().items(entry.meeting)
+    item = next(item.id for item in items if (item.kind, item.title) == (ItemKind.MATTER, motion.subject))
+    if motion.withdrawn:
+        entry.require(record_interest, RecordInterest, SECRETARY, item=item, person=motion.withdrawn, **INTEREST)
     put = entry.attempt(
         put_decision,
         PutDecision,
         SECRETARY,
-        item=next(item.id for item in items if (item.kind, item.title) == (ItemKind.MATTER, motion.subject)),
+        item=item,
         title=motion.subject,
-        text=f"{motion.subject} approved.",
+        text=motion.text or f"{motion.subject} approved.",
         decision_class="financial" if motion.pounds else "ordinary",
         amount=str(motion.pounds or ""),
         consensus="agreed" if motion.hands is None else "vote",
@@ -211,6 +223,6 @@ def _enter_motion(entry: Entry, motion: Motion) -> None:
     answers = {hand.key: motion.hands[hand.key] for hand in read_hands(database, put.decision, SECRETARY)}
     exceptions = {seat: answer for seat, answer in answers.items() if answer != "for"}
     hands = enter_hands(database, put.decision, "for", exceptions)
-    entry.attempt(record_show_of_hands, RecordHands, entry.chair, decision=put.decision, entered=hands)
+    entry.attempt(record_show_of_hands, RecordHands, entry.presider, decision=put.decision, entered=hands)
     if database.read().decision(put.decision).state is DecisionState.OPEN:
-        entry.require(close_vote, CloseVote, entry.chair, decision=put.decision, asked=True)
+        entry.require(close_vote, CloseVote, entry.presider, decision=put.decision, asked=True)

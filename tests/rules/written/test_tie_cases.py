@@ -99,3 +99,8 @@ def test_a_presiding_deputy_who_is_ruled_out_has_no_casting_vote(tmp_path, editi
     record = replace(record, alternates=(deputy,), present=record.present | {"team-leader"}, edition=edition)
     assert decide(cases.terms, record).result == result
     assert decided(Terms(json.loads(canonical(cases.terms))), written(record)).result == result
+
+
+def test_a_tie_that_a_correction_revealed_decides_nothing(explain):
+    text = explain(PLANNING_GROUP % ("against", "corrected", "undetermined, waiting_for: []"))
+    assert "The corrected count is a tie" in text

@@ -4,7 +4,6 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.decisions.objections import WithdrawObjection, withdraw_objection
 from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.duties.owed import owed_by
@@ -60,8 +59,8 @@ def test_the_task_lasts_from_the_objection_until_it_is_withdrawn():
     assert list_buttons(motion, "lead") == list_buttons(motion, SECRETARY) == [("meeting.run", meeting)]
     assert list_tasks(motion, "gp") == []
     motion.life.run(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)
-    assert list_buttons(motion, "lead") == [("decision.again", motion.id), ("agenda.bring", motion.id)]
-    assert list_buttons(motion, SECRETARY) == [("agenda.bring", motion.id)], "Only the Lead can start a vote."
+    on_the_agenda = [("decision.explain", motion.id)]
+    assert list_buttons(motion, "lead") == list_buttons(motion, SECRETARY) == on_the_agenda
     motion.life.run(withdraw_objection, WithdrawObjection, "dental", decision=motion.id, ballot=objected.ballot)
     assert list_tasks(motion) == []
     assert settle(motion)
@@ -87,9 +86,7 @@ def test_a_committee_that_only_decides_at_meetings_settles_it_at_the_next_one(is
         life.run(deny, Deny, OTHER_LEADS[3], decision=motion.id, said=Denies.AGREEING)
     else:
         motion.dispute(OTHER_LEADS[2])
-    assert list_buttons(motion, motion.chair) == [("agenda.bring", motion.id)]
-
-    life.run(bring_to_meeting, BringToMeeting, SECRETARY, decision=motion.id)
+    assert list_buttons(motion, motion.chair) == [("decision.explain", motion.id)]
     tx = motion.database.read()
     tasks = owed_by(tx, tx.body(life.body), tx.now(), tx.now() + timedelta(days=365))
     assert [(task.name, task.meeting) for task in tasks if task.name.startswith("disputed")] == [

@@ -39,7 +39,7 @@ async def test_the_minutes_are_no_more_for_who_was_secretary(world):
     meeting = await gathered(world)
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     await delivered(world)
-    assert "minutes.notes" in await offered(world, meeting, SECRETARY)
+    assert "correct.open" in await offered(world, meeting, SECRETARY)
     assert hasattr(await give(world, OTHER, "office:secretariat", LEAD), "appointment")
     assert hasattr(await end(world, "office:secretariat", LEAD, person=SECRETARY), "appointment")
     assert ("minutes-ready", SECRETARY) in await delivered(world)

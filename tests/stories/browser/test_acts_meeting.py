@@ -208,10 +208,10 @@ AFTER_IT = (
         who=SECRETARY,
         at=MESSAGES,
         on=("Check and send the draft minutes",),
-        taps="minutes.notes",
-        sends=True,
-        sees=("Notes saved.",),
+        taps="correct.open",
+        keeps=True,
     ),
+    Step(who=SECRETARY, at=OPEN, taps="minutes.notes", sends=True, sees=("Notes saved.",)),
     Step(
         who=SECRETARY,
         at=MESSAGES,

@@ -31,6 +31,7 @@ from storage.facts import (
     SittingState,
 )
 from tests.views import briefs as b
+from tests.views.meetings.corrections import make_correcting
 
 SAY = words()
 HELD = datetime(2026, 12, 3, 14, 0, tzinfo=UTC)
@@ -125,6 +126,7 @@ def brief(own="Winter pressures", **changes):
         meeting=MEETING, body=b.body(), terms=TERMS, sitting=SITTING, items=items, presences=presences(), holders=HOLDERS,
         attendees={"finance": "U0AHP"}, quorum=quorum(), notice=notice(), agenda_waits=("development-manager",),
         stand_down_waits=("lead",), actions=(action(own),), corrections=(correction(own),), reader=reader(), now=HELD,
+        correcting=make_correcting(own),
     )  # fmt: skip
     return dataclasses.replace(default, **changes)
 
@@ -174,4 +176,4 @@ def calling(own="Cluster", **changes):
     return dataclasses.replace(default, **changes)
 
 
-DATA = {"meeting": "M0", "item": "I6", "by": "U0LEAD", "correction": "C1", "action": "A1"}
+DATA = {"meeting": "M0", "item": "I6", "by": "U0LEAD", "correction": "C1", "action": "A1", "shown": "F1"}

@@ -25,7 +25,7 @@ from bot.views.votes import decision_forms
 from storage.facts import ItemState, MinutesState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 from tests.views import briefs as b
-from tests.views.meetings import consoles
+from tests.views.meetings import consoles, corrections
 from tests.views.meetings.meeting_briefs import (
     DATA,
     NAMES,
@@ -61,6 +61,7 @@ def views(own):
         yield f"put {state}, more options", {**put, "blocks": [*put["blocks"][:-1], *options]}
         yield f"settle {state}", meeting_forms.settle(made, made.items[1], SAY)
     yield from consoles.views(own)
+    yield from corrections.views(own, closed(own), SAY)
     yield (
         "call",
         meeting_forms.calling(calling(own), SAY, {"matters": own, "place": own, "date": "2026-12-03", "time": "14:00"}),
@@ -184,8 +185,8 @@ def test_an_item_that_was_left_off_the_agenda_is_shown_only_if_it_had_been_sent_
 def test_minutes_are_sent_and_corrected_until_they_are_approved_which_is_done_at_the_next_meeting(state):
     shown = [one["action_id"] for one in buttons(minutes.minutes(closed(state=MinutesState(state)), SAY)["blocks"])]
     wanted = {
-        "none": ["minutes.notes", "minutes.send", "minutes.correct", "file.ask"],
-        "draft": ["minutes.notes", "minutes.correct", "file.ask"],
+        "none": ["correct.open", "minutes.send", "minutes.correct", "file.ask"],
+        "draft": ["correct.open", "minutes.correct", "file.ask"],
         "approved": ["file.ask", "minutes.release"],
     }
     assert shown == wanted[state]

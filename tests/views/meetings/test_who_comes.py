@@ -85,7 +85,7 @@ def test_minutes_that_the_members_do_not_have_yet_are_sent_before_they_can_be_ap
         items = tuple(dataclasses.replace(one, minutes_sent=sent) for one in at.items)
         page = screen(dataclasses.replace(at, items=items), Stage.MINUTES)
         (field,) = [block["element"] for block in page["blocks"] if block.get("block_id") == "minutes"]
-        assert [option["value"] for option in field["options"]] == [choice, "deferred"]
+        assert [option["value"] for option in field["options"]] == [choice, "outside", "deferred"]
         assert "initial_option" not in field
 
 

@@ -1,0 +1,85 @@
+"""Measure how long it takes to preview a correction that changes the count of every motion at a large meeting."""
+
+from __future__ import annotations
+
+import statistics
+import time
+from datetime import UTC, datetime, timedelta
+
+from bot.rules.facts.findings import Refusal
+from bot.services.bodies.adoption import AdoptBody, adopt_body
+from bot.services.common.fields import FieldErrors
+from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.corrections.drafts import DraftChange, draft_change
+from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.meetings.show_of_hands import record_show_of_hands
+from bot.services.meetings.tabling import PutDecision, put_decision
+from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.services.votes.show_of_hands import RecordHands
+from storage.facts import ItemKind, PresenceState
+from storage.facts.record_corrections import AttendanceChange
+from tests.model.database import Database
+from tests.model.product import FILLS, SIGNATORY, START, add_person, enter_hands
+from tests.model.reference import SECRETARY
+from tests.services.world import terms_data
+
+MEMBERS, SIZES, REPEATS = 30, (10, 20, 40), 5
+HELD = datetime(2027, 3, 11, 14, 0, tzinfo=UTC)
+
+
+def _run(database, service, command, by, /, **fields):
+    response = database.run(service, command, by, **fields)
+    assert not isinstance(response, Refusal | FieldErrors), response
+    return response
+
+
+def hold_meeting(motions: int) -> tuple[Database, str]:
+    """Return a closed meeting of an enlarged cluster, with two motions to an item and a show of hands on each."""
+    database, terms = Database(START), terms_data("cluster")
+    terms["seats"] += [{"id": f"extra-{n}", "title": f"Member {n}"} for n in range(len(terms["seats"]), MEMBERS)]
+    seats = {seat["id"]: seat["id"] for seat in terms["seats"]}
+    for person in (*seats, SECRETARY, SIGNATORY):
+        add_person(database, person)
+    people = {"seats": seats, "attendees": {}, "officers": {"secretariat": (SECRETARY,), "signatory": (SIGNATORY,)}}
+    fill = FILLS["cluster"] | {"members": MEMBERS, "quorum": MEMBERS // 3}
+    names = {"key": "large", "name": "Large", "channel": "C1", "fill": fill, "meetings": ()}
+    body = _run(database, adopt_body, AdoptBody, SECRETARY, terms=terms, **names, **people).body
+    notice = {"kind": "ordinary", "date": "2027-03-11", "time": "14:00", "place": "Town hall"}
+    matters = "\n".join(f"Matter {number}" for number in range(motions // 2))
+    meeting = _run(database, call_meeting, CallMeeting, "lead", body=body, matters=matters, **notice).meeting
+    database.now = HELD
+    _run(database, start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=tuple(seats))
+    items = [item for item in database.read().items(meeting) if item.kind is ItemKind.MATTER and not item.standing]
+    for item in items:
+        for most in ("against", "for"):
+            database.now += timedelta(minutes=2)
+            motion = {"title": item.title, "text": "That we agree.", "decision_class": "ordinary", "consensus": "vote"}
+            put = _run(database, put_decision, PutDecision, SECRETARY, item=item.id, declared="Asked.", **motion)
+            hands = enter_hands(database, put.decision, most, {})
+            _run(database, record_show_of_hands, RecordHands, "lead", decision=put.decision, entered=hands)
+    _run(database, close_meeting, CloseMeeting, "lead", meeting=meeting, confirmed=True)
+    return database, meeting
+
+
+def time_preview(database: Database, meeting: str, motions: int) -> float:
+    """Time what the Preview button does: draft the change, which counts everything again, and read the screen."""
+    change = AttendanceChange(seat="gp", person="gp", state=PresenceState.APOLOGIES)
+    began = time.perf_counter()
+    _run(database, draft_change, DraftChange, SECRETARY, meeting=meeting, change=change)
+    tx = database.read(SECRETARY)
+    brief = read_correcting(tx, CorrectingQuery(act=tx.act, meeting=meeting, reader=SECRETARY))
+    seconds = time.perf_counter() - began
+    assert len(brief.correcting.drafts.preview.effects) == motions
+    return seconds
+
+
+def show() -> None:
+    for motions in SIZES:
+        database, meeting = hold_meeting(motions)
+        seconds = statistics.median(time_preview(database, meeting, motions) for _ in range(REPEATS))
+        print(f"  {f'preview, {MEMBERS} members and {motions} motions':<60}{seconds * 1000:>10.0f} ms")
+
+
+if __name__ == "__main__":
+    show()

@@ -1,0 +1,1 @@
+"""Tests for corrections to a closed meeting's record."""

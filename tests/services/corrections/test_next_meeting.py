@@ -1,0 +1,164 @@
+"""Objections as requests for corrections, reopening a meeting, and what the next meeting settles."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.services.corrections.objections import AcceptObjection, accept_objection
+from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
+from bot.services.corrections.settling import SettleDoubt, settle_doubt
+from bot.services.decisions.objections import ObjectToVote, object_to_vote
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
+from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
+from bot.services.record.disputes import is_disputed
+from tests.services.corrections.correcting import (
+    LEAD,
+    TEN,
+    confirm,
+    correct,
+    draft,
+    get_count,
+    hold_meeting,
+    list_told,
+    never_there,
+    read,
+    save,
+)
+from tests.services.meeting_world import HELD, attended, called, matters
+from tests.services.secrecy.months import accepted
+from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.services.write_up_world import LATER, SPENDING, audit, enter_motion, get_result
+
+DENTAL = PEOPLE["dental"]
+
+
+async def object_to(world, motion, **claim):
+    return await world.do(object_to_vote, ObjectToVote, DENTAL, decision=motion, **claim)
+
+
+async def check_disputed(world, motion):
+    return await world.look(lambda tx: is_disputed(tx, tx.decision(motion)))
+
+
+async def start_next(world, earlier, seats=TEN):
+    accepted(await world.do(send_minutes, SendMinutes, SECRETARY, meeting=earlier))
+    meeting = await called(world, date="2027-01-14", kind="ordinary")
+    world.now = HELD + timedelta(days=42)
+    accepted(await world.do(begin, Begin, LEAD, meeting=meeting))
+    await attended(world, meeting, seats)
+    return meeting
+
+
+async def settle(world, meeting, *, accepts, votes):
+    key = (await read(world, meeting)).options.doubts[0].key
+    answer = {"key": key, "accepts": accepts, "votes": votes, "note": "The record was settled."}
+    return await world.do(settle_doubt, SettleDoubt, SECRETARY, meeting=meeting, **answer)
+
+
+async def approve(world, meeting):
+    return await world.do(approve_minutes, ApproveMinutes, LEAD, meeting=meeting)
+
+
+@pytest.mark.parametrize(("claim", "count"), [({"claim": "against"}, (8, 2)), ({"was_absent": True}, (8, 1))])
+async def test_accepting_an_objection_corrects_the_record_and_ends_the_dispute(world, tmp_path, claim, count):
+    meeting, motion = await hold_meeting(world)
+    assert (await object_to(world, motion, claim="for")).errors["claim"].code == "objection-same"
+    accepted(await object_to(world, motion, **claim))
+    (objection,) = (await read(world, meeting)).options.objections
+    assert objection.is_decisive
+    accepted(await world.do(accept_objection, AcceptObjection, SECRETARY, meeting=meeting, key=objection.key))
+    assert (await save(world, meeting)).is_waiting
+    accepted(await confirm(world, meeting))
+    assert (await get_count(world, motion), await check_disputed(world, motion)) == (("lost", *count), False)
+    assert (await read(world, meeting)).options.objections == ()
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("claim", [{"claim": "against"}, {"was_absent": True}])
+async def test_a_majority_of_the_other_voters_can_keep_the_record(world, tmp_path, claim):
+    meeting, motion = await hold_meeting(world)
+    accepted(await object_to(world, motion, **claim))
+    await start_next(world, meeting)
+    for votes in (4, 10):  # Nine others are present.
+        assert (await settle(world, meeting, accepts=False, votes=votes)).errors["votes"].code == "settling-votes"
+    accepted(await settle(world, meeting, accepts=False, votes=5))
+    assert (await get_result(world, motion), await check_disputed(world, motion)) == (("carried",), False)
+    refused(await object_to(world, motion, **claim), "already-objected")
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_the_next_meeting_can_uphold_an_objection(world, tmp_path):
+    meeting, motion = await hold_meeting(world)
+    accepted(await object_to(world, motion, claim="abstain"))
+    following = await start_next(world, meeting)
+    accepted(await settle(world, meeting, accepts=True, votes=9))
+    assert await get_count(world, motion) == ("lost", 8, 1)
+    assert "The record was settled." in [item.note for item in await world.look(lambda tx: tx.items(following))]
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_an_inquorate_meeting_settles_nothing(world):
+    meeting, motion = await hold_meeting(world)
+    accepted(await object_to(world, motion, claim="against"))
+    await start_next(world, meeting, TEN[:4])
+    refused(await settle(world, meeting, accepts=False, votes=4), "inquorate")
+
+
+@pytest.mark.parametrize(("accepts", "result"), [(True, "lost"), (False, "carried")])
+async def test_minutes_are_approved_only_once_waiting_corrections_are_settled_and_then_never_change(
+    world, tmp_path, accepts, result
+):
+    meeting, motion = await hold_meeting(world)
+    assert await correct(world, meeting, never_there("medicines"))
+    await start_next(world, meeting)
+    refused(await approve(world, meeting), "corrections-waiting")
+    accepted(await settle(world, meeting, accepts=accepts, votes=6))
+    accepted(await approve(world, meeting))
+    assert await get_result(world, motion) == (result,)
+    refused(await draft(world, meeting, never_there("gp")), "minutes-not-due")
+    refused(await object_to(world, motion, claim="against"), "counted-in-minutes")
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_later_spending_on_the_matter_stops_until_a_meeting_confirms_it(world, tmp_path):
+    meeting, motion = await hold_meeting(world)
+    later = await world.opened(
+        after=motion, date="2026-12-18", text="That we spend less.", **SPENDING | {"amount": "5000"}
+    )
+    await world.votes(later, ("lead", *TEN))
+    await world.close(later, HELD + timedelta(days=20))
+    assert await correct(world, meeting, never_there("medicines"))
+    accepted(await confirm(world, meeting))
+    assert await get_count(world, later) == ("undetermined", 10, 0)
+    assert LEAD in await list_told(world, "result-corrected", stage="relied")
+    await start_next(world, meeting)
+    accepted(await settle(world, meeting, accepts=True, votes=6))
+    assert await get_result(world, later) == ("carried", "ratification", "signature")
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_reopened_meeting_takes_more_business_which_is_then_confirmed(world, tmp_path):
+    meeting, first = await hold_meeting(world)
+    accepted(await world.do(send_minutes, SendMinutes, SECRETARY, meeting=meeting))
+    world.now = HELD + LATER
+    accepted(await world.do(reopen_meeting, ReopenMeeting, SECRETARY, meeting=meeting, reason="Item 2 was missed."))
+    accepted(await world.do(take_item, TakeItem, SECRETARY, item=(await matters(world, meeting))[1].id, reopen=True))
+    second = await enter_motion(world, meeting, 1)
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
+    assert (await get_result(world, first), await get_result(world, second)) == (
+        ("carried",),
+        ("undetermined", "confirmation"),
+    )
+    accepted(await world.do(send_minutes, SendMinutes, SECRETARY, meeting=meeting))
+    assert (await list_told(world, "minutes-draft")).count(DENTAL) == 2
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_meeting_is_not_reopened_once_another_has_started(world):
+    meeting, _ = await hold_meeting(world)
+    await start_next(world, meeting)
+    response = await world.do(reopen_meeting, ReopenMeeting, SECRETARY, meeting=meeting, reason="Too early.")
+    refused(response, "reopening-overtaken")

@@ -1,0 +1,69 @@
+"""Correcting a meeting's answer on ratification, and what a correction shows of confidential business."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from storage.facts.record_corrections import HowDecided, ResultChange
+from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, never_there, read, voted
+from tests.services.meeting_world import gathered, matters
+from tests.services.meetings.test_ratification_interests import records
+from tests.services.meetings.test_ratification_roll import carry, convene
+from tests.services.secrecy.months import accepted
+from tests.services.world import PEOPLE
+from tests.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, get_result
+
+
+async def answer_ratification(world, present=12, **answer):
+    decision, meeting = await carry(world)
+    await convene(world, meeting, present)
+    accepted(await records(world, decision, **answer))
+    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
+    return meeting, decision
+
+
+@pytest.mark.parametrize(
+    ("was_ratified", "how", "result"),
+    [
+        (False, HowDecided.AGREED, ("carried", "signature")),
+        (True, HowDecided.REFUSED, ("not-ratified",)),
+        (False, HowDecided.NOT_PUT, ("carried", "ratification", "signature")),
+    ],
+)
+async def test_a_mistaken_answer_is_put_right_once_confirmed(world, tmp_path, was_ratified, how, result):
+    meeting, decision = await answer_ratification(world, ratified=was_ratified)
+    assert await correct(world, meeting, ResultChange(decision=decision, how=how))
+    assert (await get_result(world, decision))[0] != "carried", "Nothing may be spent meanwhile."
+    accepted(await confirm(world, meeting))
+    assert await get_result(world, decision) == result
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(("present", "result"), [(7, ("signature",)), (6, ("ratification", "signature"))])
+async def test_a_ratification_falls_if_the_meeting_turns_out_to_have_had_no_quorum(world, tmp_path, present, result):
+    meeting, decision = await answer_ratification(world, present)
+    if await correct(world, meeting, never_there("gp")):
+        accepted(await confirm(world, meeting))
+    assert await get_result(world, decision) == ("carried", *result)
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_message_shows_nothing_of_a_confidential_correction(world):
+    await world.adopt(meetings=())
+    meeting = await gathered(world, TEN)
+    item = (await matters(world, meeting))[0]
+    accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=item.id, reason="It names staff"))
+    motion = await enter_motion(world, meeting, against=("gp",), **SPENDING)
+    await finish_meeting(world, meeting)
+    assert await correct(world, meeting, voted(motion, dental="against"))
+
+    on_screen, in_message = await read(world, meeting, LEAD), await read(world, meeting, LEAD, is_message=True)
+
+    assert (on_screen.waiting.corrections[0].reason, on_screen.waiting.preview.effects[0].after.pence) == (
+        "A slip.",
+        6_000_00,
+    )
+    assert not any(secret in repr(in_message) for secret in (item.title, "600000", "A slip.", "dental"))
+    assert (await read(world, meeting, PEOPLE["nursing"])).waiting.corrections == ()

@@ -1,0 +1,124 @@
+"""The secretary corrects a meeting that she wrote up. Spending needs 9 of the cluster's 12 members."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from tests.stories.meetings.running import GP, LEAD, console, workspace
+from tests.stories.meetings.test_late_show_of_hands import start_late
+from tests.stories.workspace import shown
+
+__all__ = ["workspace"]
+
+NURSE = "U0NURSING"
+
+
+async def write_up(workspace):
+    """Carry £6,000 by 9 to 3 two days after the meeting, close the meeting, and open "Correct minutes"."""
+    secretary = await start_late(workspace, timedelta(days=2))
+    await secretary.go_to("Winter pressures")
+    await secretary.put("That we spend £6,000 on flu clinics.", "hands", amount="6000")
+    await secretary.submit(most="For", against=["gp", "dental", "pharmacy"])
+    await secretary.submit()
+    await secretary.press("meeting.close")
+    await secretary.submit(confirmed="yes")
+    await secretary.press("correct.open")
+    return secretary
+
+
+async def confirm(workspace, secretary):
+    """Save the drafts, have the Lead confirm them, and return the minutes."""
+    assert "announced as" not in await secretary.submit(reason="A slip.")
+    assert "They take effect once they are confirmed." in secretary.text
+    await workspace.answer(LEAD, "Confirm corrections", "correct.confirm")
+    await workspace.told(LEAD, "These corrections have been made")
+    while secretary.view:
+        await workspace.slack.close(secretary.user)
+    await workspace.slack.command(secretary.user, secretary.channel, "/quorate minutes")
+    return secretary.text
+
+
+async def test_someone_ticked_by_mistake_is_taken_out_of_the_count(workspace):
+    secretary = await write_up(workspace)
+    await workspace.told(NURSE, "Your vote: For")
+    await secretary.press_row("Attendance")
+    await secretary.choose("subject", "Nursing")
+    assert await secretary.try_submit() == "Change an answer, or go back. The record already says this."
+    preview = await secretary.submit(state="apologies")
+    assert "If corrected: Not carried · 8 for, 3 against · £6,000\nCarys Llewellyn must confirm this." in preview
+
+    minutes = await confirm(workspace, secretary)
+
+    assert f"Apologies: @{NURSE}" in minutes
+    assert "NOT CARRIED (8 for, 3 against; 9 required)" in minutes
+    assert "Not carried.\nDo not spend." in shown(await workspace.said("Decision corrected"))
+    await workspace.told(NURSE, "Margaret Osei sent apologies, and was never there.")
+    await workspace.told(NURSE, "no longer count you in any vote")
+
+
+@pytest.mark.long
+async def test_the_chair_confirms_from_her_list_of_tasks(workspace):
+    secretary, chair = await write_up(workspace), console(workspace)
+    await secretary.press_row("How something was decided")
+    await secretary.submit(against=["gp", "dental", "pharmacy", "nursing"])
+    await secretary.submit(reason="A slip.")
+    await workspace.slack.command(LEAD, chair.channel, "/quorate duties")
+    tasks = await workspace.shown_privately(LEAD, "Your tasks")
+    row = next(block for block in tasks["blocks"] if "Winter pressures" in str(block))
+    await workspace.slack.press(LEAD, chair.channel, tasks["ts"], "task.open", block_id=row["block_id"])
+    assert "If corrected: Not carried" in await chair.press("correct.open")
+    assert "Your answer is recorded." in await chair.press("correct.confirm")
+    await workspace.said("Decision corrected")
+
+
+@pytest.mark.long
+async def test_an_objection_is_accepted_with_one_tap(workspace):
+    secretary = await write_up(workspace)
+    await workspace.answer(NURSE, "Check how", "vote.object")
+    assert (await workspace.fill_in(NURSE, claim="abstain")).errors == {}
+    await secretary.press_row("Who was in the chair")
+    await secretary.press("correct.back")
+    assert "On record: Disputed" in await secretary.press_row("Margaret Osei says that they abstained.")
+    assert "NOT CARRIED (8 for, 3 against, 1 abstention; 9 required)" in await confirm(workspace, secretary)
+
+
+@pytest.mark.long
+async def test_the_minutes_leave_out_a_motion_that_was_never_put(workspace):
+    secretary = await write_up(workspace)
+    await secretary.press_row("How something was decided")
+    await secretary.submit(how="not-put")
+    assert "£6,000" not in await confirm(workspace, secretary)
+    assert "Winter pressures" in shown(await workspace.told(LEAD, "This was not put to the meeting."))
+
+
+@pytest.mark.long
+async def test_the_minutes_gain_an_interest_and_lose_it_again(workspace):
+    secretary = await write_up(workspace)
+    interest = {"member": GP, "item": "Winter", "ruling": "Took part"}
+    await secretary.press_row("An interest")
+    await secretary.submit(**interest, kind="Personal", nature="His sister is a nurse")
+    assert "His sister is a nurse" in await secretary.submit(reason="It was missed.")
+    await secretary.press("correct.open")
+    await secretary.press_row("An interest")
+    await secretary.submit(**interest | {"ruling": "No interest"})
+    minutes = await secretary.submit(reason="That was another meeting.")
+    assert ("No interests were declared." in minutes, "sister" in minutes) == (True, False)
+
+
+@pytest.mark.long
+async def test_a_cost_and_a_count_are_corrected_together(workspace):
+    secretary = await write_up(workspace)
+    await secretary.press_row("wording or cost")
+    await secretary.submit(text="That we spend £600 on flu clinics.", amount="600")
+    await workspace.slack.press_view(secretary.user, "menu", find_more(secretary, "How something was decided"))
+    await secretary.choose("how", "numbers")
+    assert "only 12" in await secretary.try_submit(**{"for": "11", "against": "2"})
+    await secretary.submit(**{"for": "10"})
+    assert "RESOLVED (10 for, 2 against): That we spend £600 on flu clinics." in await confirm(workspace, secretary)
+
+
+def find_more(screen, label):
+    (menu,) = next(block for block in screen.view["blocks"] if block["block_id"].startswith("more"))["elements"]
+    return next(option["value"] for option in menu["options"] if option["text"]["text"] == label)

@@ -1,0 +1,62 @@
+"""Compare a meeting that was entered with slips, and then corrected, with the same meeting entered correctly."""
+
+from __future__ import annotations
+
+import io
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any
+
+from bot.evidence.bundle import BundleQuery, bundled
+from bot.evidence.verifier import main as auditor
+from bot.services.read_models.explanation import VerifyQuery, verify
+from tests.write_ups.description import make_gap, make_meeting
+from tests.write_ups.entering import enter_meeting
+from tests.write_ups.record import read_record
+from tests.write_ups.slips import Corrector, add_interests, fill_room, make_slips
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from tests.write_ups.entering import Entry
+
+UNAFFECTED = ("attendance", "minutes", "budgets", "financial logs", "returns")
+"""The parts that do not list a motion that decided nothing."""
+
+
+def compare_corrected_with_right(seed: int, folder: Path) -> tuple[list[str], dict[str, tuple[Any, Any]]]:
+    """Return the slips, and the right and corrected versions of each part of the record in which they differ.
+
+    There are no slips if they stopped a motion from being entered, because only reopening the meeting puts that right.
+    """
+    truth = add_interests(seed, fill_room(make_meeting(seed)))
+    gap, (slipped, names) = make_gap(seed, truth), make_slips(seed, truth)
+    if gap.replaced == slipped.chaired_by:  # They could no longer close its votes.
+        gap = replace(gap, replaced=None)
+    entry = enter_meeting(slipped, gap)
+    if entry.refusals:
+        return [], {}
+    Corrector(entry, truth).correct()
+    problems = _verify(entry, folder)
+    corrected = read_record(entry)
+    right = read_record(enter_meeting(truth, gap))
+    # A motion that could not be put has no entry at all, and one with a newly revealed tie decides nothing.
+    undecided = {
+        title for title, outcome in corrected["results"].items() if outcome.is_void or title not in right["results"]
+    }
+    for record in (right, corrected) if undecided or right["refusals"] else ():
+        results = record["results"].items()
+        in_force = {
+            title: outcome for title, outcome in results if title not in undecided or outcome.result == "carried"
+        }
+        kept = {part: record[part] for part in UNAFFECTED}
+        record.clear()
+        record.update(kept, results=in_force)
+    differences = {part: (right[part], corrected[part]) for part in right if right[part] != corrected[part]}
+    return names, differences | ({"verifiers": ("", problems)} if problems else {})
+
+
+def _verify(entry: Entry, folder: Path) -> str:
+    tx, out, path = entry.database.read(), io.StringIO(), folder / "evidence.zip"
+    path.write_bytes(bundled(tx, BundleQuery(act=tx.act, body=entry.body)))
+    status = auditor.verify(str(path), (), None, (), out)
+    return "\n".join([*verify(tx, VerifyQuery(act=tx.act)).problems, *([out.getvalue()] if status else [])])
