@@ -31,14 +31,14 @@ async def enter(world, by=SECRETARY, **changes):
     return await call(world, by, **{"notice_date": "2026-11-25", "notice_time": "17:00", **changes})
 
 
-async def start(world, meeting):
-    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=tuple(SEATS)))
+async def start(world, meeting, seats=SEATS):
+    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=tuple(seats)))
     return meeting
 
 
-async def write_up(world, **changes):
-    """Enter the meeting and start it, with every member present and the Lead in the chair."""
-    return await start(world, accepted(await enter(world, **changes)).meeting)
+async def write_up(world, seats=SEATS, **changes):
+    """Enter the meeting and start it, with the Lead in the chair. By default everyone is present."""
+    return await start(world, accepted(await enter(world, **changes)).meeting, seats)
 
 
 async def answer(world, by, *entries, is_correct=True):

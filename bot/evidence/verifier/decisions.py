@@ -65,7 +65,9 @@ class Decisions:
         data = said["data"]
         self.follow_entry(kind, ident, said)
         self.follow_count(kind, ident, data)
-        self.problems += self.write_ups.add(kind, said)
+        self.problems += self.write_ups.add(
+            kind, said, is_corrected=ident in self.closed and self.corrections.covers(said)
+        )
         if kind == "slack:decision:opened":
             self.open[ident] = {"opened": data, "ballots": {}}
             self.electorate(ident, data)

@@ -19,8 +19,8 @@ class WriteUps:
         self.waiting: dict[str, Any] = {}
         self.confirmed: set[tuple[str, str]] = set()
 
-    def add(self, kind: str, said: Any) -> list[str]:
-        """Process the next log entry, and return what is wrong with it."""
+    def add(self, kind: str, said: Any, *, is_corrected: bool = False) -> list[str]:
+        """Process the next log entry, and return what is wrong with it. Corrections have their own check."""
         data = said["data"]
         if kind == "slack:meeting:entered":
             self.notices[data["meeting"]] = data["notice"]
@@ -39,7 +39,7 @@ class WriteUps:
             meeting, about = (data.get(name) for name in SETTLING[kind])
             if self.notices.get(meeting) == "short":
                 return ["A meeting without due notice answered a ratification or approved minutes."]
-            if meeting in self.notices and (meeting, about) not in self.confirmed:
+            if meeting in self.notices and (meeting, about) not in self.confirmed and not is_corrected:
                 return ["A meeting that was entered afterwards settled something that no second person confirmed."]
         return []
 

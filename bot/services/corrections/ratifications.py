@@ -7,8 +7,11 @@ from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.record import Choice
 from bot.services.corrections.business import Recount
+from bot.services.decisions.ratification import hold_answer, release_answer
 from bot.services.meetings.ratification_hands import list_hands
-from bot.services.record.ratification_roll import asked_at, cast_free_proxies
+from bot.services.record.entries import request_confirmations
+from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
+from bot.services.record.ratification_roll import asked_at, cast_free_proxies, load_as_held
 from bot.services.record.ratification_votes import judged_there, on_record
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ItemState, Ratification
@@ -23,6 +26,7 @@ if TYPE_CHECKING:
     from bot.services.record.ratification_votes import MeetingAsked
     from bot.services.votes.show_of_hands import Hand
     from storage.facts import AgendaItem, Decision
+    from storage.facts.meeting_entries import MeetingEntry
     from storage.transaction import Transaction
 
 VOIDED = "slack:ratification:voided"
@@ -37,6 +41,8 @@ class Question:
     answer: Ratification | None
     at: datetime
     asked: MeetingAsked
+    waiting: MeetingEntry | None = None
+    """The entry that holds `answer`, if that is still to be confirmed."""
 
     @property
     def hands(self) -> tuple[Hand, ...]:
@@ -54,24 +60,33 @@ class Question:
 
 def list_questions(tx: Transaction, meeting: MeetingFacts) -> list[Question]:
     """Return the ratifications that a meeting answered or left, apart from any that another meeting has answered."""
-    ident, closed = meeting.meeting.id, meeting.sitting.closed_at or tx.now()
+    ident = meeting.meeting.id
     items = {
         item.decision: item
         for item in tx.items(ident)
         if item.kind is ItemKind.RATIFICATION and item.state is not ItemState.NOT_TAKEN
     }
-    questions = []
-    for name in dict.fromkeys((*items, *(answer.decision for answer in tx.answered_by(ident)))):
-        decision, answers, item = tx.decision(name), tx.meeting_answers(name), items.get(name)
-        answer = answers[-1] if answers else None
-        if decision is None or (
-            answer is not None and (answer.meeting != ident or answer.vote is None or answer.waits)
-        ):
-            continue
-        at = answer.at if answer else (item and item.settled_at) or closed
-        asked = asked_at(tx, load_facts(tx, decision), meeting.meeting, until=min(at, closed))
-        questions.append(Question(decision=decision, item=item, answer=answer, at=at, asked=asked))
-    return questions
+    names = () if meeting.sitting.lacks_notice else (*items, *(answer.decision for answer in tx.answered_by(ident)))
+    decisions = filter(None, map(tx.decision, dict.fromkeys(names)))
+    return list(filter(None, (_find_question(tx, meeting, row, items.get(row.id)) for row in decisions)))
+
+
+def _find_question(
+    tx: Transaction, meeting: MeetingFacts, decision: Decision, item: AgendaItem | None
+) -> Question | None:
+    ident, closed = meeting.meeting.id, meeting.sitting.closed_at or tx.now()
+    answer = next(reversed(tx.meeting_answers(decision.id)), None)
+    entries = [entry for entry in list_entries(tx, meeting.meeting) if entry.about == decision.id]
+    waiting = entries[-1] if entries and is_waiting(tx, entries[-1]) else None
+    if waiting is not None:
+        answer = read_held_answer(waiting)
+    if answer is not None and (answer.meeting != ident or answer.vote is None or answer.waits):
+        return None
+    # An answer that was confirmed later is dated when it was entered.
+    entered = next((entry.at for entry in reversed(entries) if entry.at <= closed), None)
+    at = (entered or answer.at) if answer else (item and item.settled_at) or closed
+    asked = asked_at(tx, load_facts(tx, decision), meeting.meeting, until=min(at, closed))
+    return Question(decision=decision, item=item, answer=answer, at=at, asked=asked, waiting=waiting)
 
 
 def recount_ratification(tx: Transaction, before: Question, after: Question, edits: Edits, correction: str) -> Recount:
@@ -107,6 +122,8 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
             at=after.at,
         )
         answer = replace(earlier or blank, ratified=ratified, vote=vote)
+        if before.waiting is not None and answer != earlier:
+            answer = replace(answer, recorded_by=edits.author)
     return replace(_store_answer(tx, before, answer, correction), missing=missing)
 
 
@@ -162,10 +179,12 @@ def _store_answer(tx: Transaction, question: Question, answer: Ratification | No
     if answer == earlier:
         return Recount()
     data: dict[str, object] = {"meeting": question.asked.meeting.id, "correction": correction}
-    if earlier is not None:
+    if question.waiting is not None:
+        _replace_entry(tx, question, question.waiting, answer)
+    elif earlier is not None:
         tx.add_ratification(replace(earlier, note="", vote=None, at=tx.now(), voided_by=correction))
         tx.log(decision.body, VOIDED, data, decision=decision.id)
-    if answer is not None:
+    if answer is not None and question.waiting is None:
         tx.add_ratification(answer)
         data |= {"ratified": answer.ratified, "note": None, "vote": on_record(answer.vote)}
         tx.log(decision.body, "slack:ratification:recorded", data, decision=decision.id)
@@ -173,3 +192,14 @@ def _store_answer(tx: Transaction, question: Question, answer: Ratification | No
         state = ItemState.DEFERRED if answer is None else ItemState.DONE
         tx.update_item(question.item.id, state=state, settled_at=question.item.settled_at or question.at)
     return Recount(is_changed=True)
+
+
+def _replace_entry(tx: Transaction, question: Question, entry: MeetingEntry, answer: Ratification | None) -> None:
+    """Withdraw an answer that is still to be confirmed. The corrected one waits in its place."""
+    decision, meeting = question.decision, load_as_held(tx, question.asked.meeting)
+    tx.answer_meeting_entry(entry.id, tx.act.person, is_correct=False)
+    tx.log(decision.body, "slack:write-up:refused", {"entry": entry.id}, decision=decision.id)
+    if answer is not None:
+        hold_answer(tx, decision, meeting, answer)
+    release_answer(tx, meeting.meeting, entry, is_correct=False)
+    request_confirmations(tx, entry.meeting)

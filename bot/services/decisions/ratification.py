@@ -19,6 +19,7 @@ from bot.services.people.seats import seated_under, signing_under
 from bot.services.record.awaited_rulings import answered, ask_to_rule
 from bot.services.record.disputes import disputed, is_stopped
 from bot.services.record.entries import hold_entry, redraw_confirmations
+from bot.services.record.meeting_entries import read_held_answer
 from bot.services.record.outcomes import is_unconfirmed
 from bot.services.record.ratification_meetings import (
     find_acting_chair,
@@ -75,7 +76,7 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
 def hold_answer(tx: Transaction, decision: Decision, meeting: MeetingFacts, answer: Ratification) -> None:
     """Keep a meeting's answer until a second person confirms it. A refusal stops spending meanwhile."""
     kind = EntryKind.RATIFIED if answer.ratified else EntryKind.NOT_RATIFIED
-    entry = hold_entry(tx, meeting, kind, decision.id, note=answer.note, vote=answer.vote)
+    entry = hold_entry(tx, meeting, kind, decision.id, note=answer.note, vote=answer.vote, by=answer.recorded_by)
     if not answer.ratified:
         _send_stop_notices(tx, decision, meeting.meeting, entry.id, is_unconfirmed=True)
     tick(tx, entry.meeting, ItemKind.RATIFICATION, decision.id, answer.at)
@@ -88,19 +89,9 @@ def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is
     if decision is None:
         return
     if is_correct and entry.vote is not None:
-        ratified = entry.kind is EntryKind.RATIFIED
-        answer = Ratification(
-            team=entry.team,
-            decision=decision.id,
-            meeting=meeting.id,
-            ratified=ratified,
-            recorded_by=entry.recorded_by,
-            note=entry.note,
-            at=tx.now(),
-            vote=entry.vote,
-            waits=hangs(tx, load_facts(tx, decision), entry.vote, ratified=ratified),
-        )
-        record_answer(tx, decision, meeting, answer)
+        answer = read_held_answer(entry)
+        waits = hangs(tx, load_facts(tx, decision), entry.vote, ratified=answer.ratified)
+        record_answer(tx, decision, meeting, replace(answer, at=tx.now(), waits=waits))
     _refresh_held_answer(tx, decision, entry)
 
 

@@ -155,9 +155,10 @@ def hold_entry(
     *,
     note: str = "",
     vote: MeetingVote | None = None,
+    by: str = "",
 ) -> MeetingEntry:
     """Store a ratification or an approval of minutes as to be confirmed, and ask for that."""
-    entry = replace(_build_entry(tx, meeting, kind, about, tx.act.person), note=note, vote=vote)
+    entry = replace(_build_entry(tx, meeting, kind, about, by or tx.act.person), note=note, vote=vote)
     hold_appointments(tx, meeting)
     _store_entry(tx, meeting, entry)
     request_confirmations(tx, meeting.meeting.id)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.people.meeting_hours import is_write_up
+from storage.facts import Ratification
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
@@ -49,6 +50,20 @@ def find_waiting_answer(tx: Transaction, decision: Decision) -> MeetingEntry | N
     entries = filter(None, (find_entry(tx, meeting, decision.id) for meeting in held))
     waiting = (entry for entry in entries if is_waiting(tx, entry))
     return min(waiting, key=lambda entry: entry.kind is not EntryKind.NOT_RATIFIED, default=None)
+
+
+def read_held_answer(entry: MeetingEntry) -> Ratification:
+    """Return the answer on ratification that an entry holds."""
+    return Ratification(
+        team=entry.team,
+        decision=entry.about,
+        meeting=entry.meeting,
+        ratified=entry.kind is EntryKind.RATIFIED,
+        recorded_by=entry.recorded_by,
+        note=entry.note,
+        at=entry.at,
+        vote=entry.vote,
+    )
 
 
 def has_waiting_refusal(tx: Transaction, decision: Decision) -> bool:

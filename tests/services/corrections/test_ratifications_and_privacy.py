@@ -7,12 +7,14 @@ import pytest
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from storage.facts.record_corrections import HowDecided, ResultChange
-from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, never_there, read, voted
+from tests.services import past_meeting_world as past
+from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, draft, never_there, read, voted
 from tests.services.meeting_world import gathered, matters
+from tests.services.meetings.test_past_meetings import approve, carry_vote, hold_earlier_meeting, record_ratification
 from tests.services.meetings.test_ratification_interests import records
 from tests.services.meetings.test_ratification_roll import carry, convene
 from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE
+from tests.services.world import PEOPLE, SEATS, refused
 from tests.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, get_result
 
 
@@ -48,6 +50,42 @@ async def test_a_ratification_falls_if_the_meeting_turns_out_to_have_had_no_quor
         accepted(await confirm(world, meeting))
     assert await get_result(world, decision) == ("carried", *result)
     assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(("present", "result"), [(7, ("carried",)), (6, ("carried", "ratification"))])
+async def test_an_answer_that_is_still_to_be_confirmed_is_counted_again(world, tmp_path, present, result):
+    await past.set_up(world)
+    decision = await carry_vote(world)
+    meeting = await past.write_up(world, seats=SEATS[:present])
+    accepted(await record_ratification(world, decision))
+    await finish_meeting(world, meeting)
+    shown = await past.list_entry_ids(world, meeting)
+
+    assert not await correct(world, meeting, never_there("gp"))
+
+    refused(await past.answer(world, "lead", *shown), "nothing-to-confirm")
+    await past.answer(world, "lead", *await past.list_entry_ids(world, meeting))
+    assert await get_result(world, decision) == result
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_an_answer_that_was_missed_at_a_past_meeting_is_added_with_a_second_person(world, tmp_path):
+    await past.set_up(world)
+    decision = await carry_vote(world)
+    meeting = await past.write_up(world)
+    await finish_meeting(world, meeting)
+    assert await correct(world, meeting, ResultChange(decision=decision, how=HowDecided.AGREED))
+    accepted(await confirm(world, meeting))
+    assert await get_result(world, decision) == ("carried",)
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_minutes_cannot_be_corrected_while_their_approval_is_to_be_confirmed(world):
+    await past.set_up(world)
+    earlier = await hold_earlier_meeting(world)
+    await past.write_up(world)
+    accepted(await approve(world, earlier))
+    refused(await draft(world, earlier, never_there("gp")), "approval-unconfirmed")
 
 
 async def test_a_message_shows_nothing_of_a_confidential_correction(world):
