@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Choice, Ruling
 from bot.services.corrections.waiting import DropCorrection, drop_correction
 from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.decisions.signature import Sign, sign
 from bot.services.record.spending import list_commitments
 from storage.facts import PresenceState
-from storage.facts.record_corrections import HowDecided, ResultChange
+from storage.facts.record_corrections import ChairChange, HowDecided, InterestChange, ResultChange
 from tests.services.corrections.correcting import (
     LEAD,
     TEN,
@@ -24,7 +24,7 @@ from tests.services.corrections.correcting import (
     read,
     voted,
 )
-from tests.services.meeting_world import close, gathered, put
+from tests.services.meeting_world import close, gathered, matters, put
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
 from tests.services.write_up_world import SPENDING, audit, finish_meeting, get_result
@@ -163,3 +163,21 @@ async def test_the_database_still_refuses_to_change_a_result_outside_a_correctio
 
     with pytest.raises(Exception, match="that is frozen"):
         await world.do(rewrite, DropCorrection, SECRETARY, correction="")
+
+
+async def test_the_chair_does_not_confirm_a_correction_of_her_own_interest(world):
+    meeting, motion = await hold_meeting(world)
+    item = (await matters(world, meeting))[0].id
+    declared = {"ruling": Ruling.SPEAK, "interest_kind": "financial", "nature": "Owns the clinic"}
+    assert await correct(world, meeting, InterestChange(item=item, person=LEAD, **declared), ChairChange(seat="gp"))
+    refused(await confirm(world, meeting, LEAD), "not-asked-to-confirm")
+    accepted(await confirm(world, meeting, PEOPLE["dental"]))
+    assert await get_result(world, motion) == ("inquorate",), "The quorum needs the Lead or her deputy."
+
+
+async def test_an_author_with_an_interest_needs_a_second_person_even_if_no_result_changes(world):
+    meeting, motion = await hold_meeting(world, against=())
+    item = (await matters(world, meeting))[0].id
+    declared = {"ruling": Ruling.TAKE_PART, "interest_kind": "personal", "nature": "Knows the owner"}
+    assert not await correct(world, meeting, InterestChange(item=item, person=LEAD, **declared))
+    assert await correct(world, meeting, voted(motion, gp="against"), by=LEAD)

@@ -105,3 +105,12 @@ async def test_a_message_shows_nothing_of_a_confidential_correction(world):
     )
     assert not any(secret in repr(in_message) for secret in (item.title, "600000", "A slip.", "dental"))
     assert (await read(world, meeting, PEOPLE["nursing"])).waiting.corrections == ()
+
+
+async def test_a_meeting_without_due_notice_cannot_be_given_an_answer(world):
+    await past.set_up(world)
+    decision = await carry_vote(world)
+    meeting = await past.write_up(world, notice_date="2026-11-26")
+    await finish_meeting(world, meeting)
+    response = await draft(world, meeting, ResultChange(decision=decision, how=HowDecided.AGREED))
+    assert response.errors["how"].code == "correction-not-listed"
