@@ -12,13 +12,14 @@ _OPEN = "decision IN (SELECT id FROM decisions WHERE state = 'open')"
 _NOT_VOTED = "NOT IN (SELECT decision, seat FROM ballots)"
 _ON_AGENDA = "item IN (SELECT id FROM agendaitems WHERE settled_at IS NULL)"
 _IN_SLACK = "person NOT IN (SELECT id FROM people WHERE kind = 'outside')"
+_ASKED_IN_SLACK = "coalesce(asked, '') NOT IN (SELECT id FROM people WHERE kind = 'outside')"
 _AHEAD = """meeting IN (SELECT id FROM meetings WHERE held_at > :now
     EXCEPT SELECT meeting FROM sittings WHERE state IN ('closed', 'stood-down'))"""
 _UNDER_DISCUSSION = "item IN (SELECT item FROM sittings WHERE state = 'sitting')"
 WAITING = {
-    "a ruling on a vote": f"conflicts WHERE ruling IS NULL AND {_OPEN}",
+    "a ruling on a vote": f"conflicts WHERE ruling IS NULL AND {_OPEN} AND {_ASKED_IN_SLACK}",
     "a ruling on an item": f"item_conflicts WHERE ruling IS NULL AND ({_AHEAD} OR {_UNDER_DISCUSSION}) "
-    f"AND {_ON_AGENDA}",
+    f"AND {_ON_AGENDA} AND {_ASKED_IN_SLACK}",
     "a deputy for a vote": f"nominations WHERE {_IN_SLACK} AND state = 'offered' AND mandate IS NULL AND {_OPEN} "
     f"AND (decision, seat) {_NOT_VOTED}",
     "a proxy for a vote": f"proxies WHERE state = 'offered' AND mandate IS NULL AND {_OPEN} "

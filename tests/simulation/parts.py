@@ -163,7 +163,7 @@ class Parts:
     def _is_covering(self, cover: Cover, business: Business) -> bool:
         meetings = self._list_meetings_for(business)
         if cover.only:
-            return cover.only == business.id or cover.only in meetings
+            return self.business.get(cover.only) is business or cover.only in meetings
         is_during_vote = not business.meeting and cover.begins <= min(business.ends, self._now())
         return is_during_vote or any(
             cover.begins <= (meeting.ends or meeting.begins + DAY) and meeting.begins < cover.ends

@@ -162,7 +162,7 @@ def decline(tx: Transaction, command: DeclineProposal) -> ProposalDeclined | Fie
         return refuse_unknown("no-such-offer")
     terms = tx.terms(body.terms)
     finding = None
-    if command.act.person not in openers(tx, body):
+    if command.act.person not in (openers(tx, body) or tx.officers(body.id, SECRETARIAT)):  # It is then their task.
         finding = may_open_some(terms, None)
     elif proposal.answered_at is not None:
         finding = not_met(terms, "proposal-answered", "opening")

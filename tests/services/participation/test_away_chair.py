@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.services.alternates.applied_mandates import BeginMandates, begun_since
+from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.deadlines.cover_periods import update_cover
 from bot.services.decisions.proposals import DeclineProposal, decline
 from bot.services.people.presiding import list_vote_chairs
@@ -16,7 +17,7 @@ from tests.services.participation.inbox import Inbox, find_task_owners
 from tests.services.participation.routes import Business, close_awaiting_ruling, name_deputy
 from tests.services.participation.test_deputies import record
 from tests.services.votes.test_proposals import owed, proposes
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, terms_data
+from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused, terms_data
 
 GP = PEOPLE["gp"]
 NOW, LATER = {"last": "2026-12-31"}, {"first": "2026-11-26", "last": "2026-12-31"}
@@ -80,6 +81,14 @@ async def test_a_secretary_who_may_start_a_vote_gets_the_proposal(world):
     assert await list_warnings(world) == [False]
     declined = await world.do(decline, DeclineProposal, SECRETARY, proposal=made.proposal, reason="Next week")
     assert declined.proposal == made.proposal
+
+
+async def test_the_secretary_can_decline_a_proposal_once_no_one_can_start_its_vote(world):
+    made = await proposes(world)
+    answer = {"proposal": made.proposal, "reason": "There is no Lead"}
+    refused(await world.do(decline, DeclineProposal, SECRETARY, **answer), "no-seat")
+    await world.do(end_appointment, EndAppointment, LEAD, body=world.body, place="seat:lead", agreed="Resigned")
+    assert (await world.do(decline, DeclineProposal, SECRETARY, **answer)).proposal == made.proposal
 
 
 @pytest.mark.parametrize("proposal", [{}, {"confidential": "A tender"}], ids=["public", "confidential"])
