@@ -30,6 +30,8 @@ class Hold(StrEnum):
     """A correction that would change it is waiting."""
     RELIED = "relied"
     """It followed from a result that a correction has changed."""
+    REFUSED = "refused"
+    """It followed from such a result, and a meeting did not confirm it."""
 
 
 class HowDecided(StrEnum):
@@ -114,6 +116,15 @@ class WordingChange:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class SupportChange:
+    """Who proposed a motion, and then who seconded it."""
+
+    kind: Literal["support"] = "support"
+    decision: str
+    people: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ItemChange:
     """The outcome of an item that had no motion."""
 
@@ -138,6 +149,7 @@ Change = (
     | ResultChange
     | VotesChange
     | WordingChange
+    | SupportChange
     | ItemChange
     | OrderChange
 )
@@ -167,6 +179,10 @@ class Effect:
     """The wording that it replaces, if any."""
     is_secret: bool = False
     """It sets aside a secret vote, which the figures would reveal."""
+    is_in_doubt: bool = False
+    """It sets aside a member's own vote, and the result may change if another part of the set is refused."""
+    revoted: tuple[str, ...] = ()
+    """The people who are now recorded as having voted differently."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

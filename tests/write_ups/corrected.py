@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
@@ -12,7 +13,7 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from tests.write_ups.description import make_gap, make_meeting
 from tests.write_ups.entering import enter_meeting
 from tests.write_ups.record import read_record
-from tests.write_ups.slips import Corrector, add_interests, fill_room, make_slips
+from tests.write_ups.slips import Corrector, add_interests, fill_room, make_slips, vote_by_organisation
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -28,7 +29,7 @@ def compare_corrected_with_right(seed: int, folder: Path) -> tuple[list[str], di
 
     There are no slips if they stopped a motion from being entered, because only reopening the meeting puts that right.
     """
-    truth = add_interests(seed, fill_room(make_meeting(seed)))
+    truth = add_interests(seed, vote_by_organisation(fill_room(make_meeting(seed))))
     gap, (slipped, names) = make_gap(seed, truth), make_slips(seed, truth)
     if gap.replaced == slipped.chaired_by:  # They could no longer close its votes.
         gap = replace(gap, replaced=None)
@@ -49,6 +50,10 @@ def compare_corrected_with_right(seed: int, folder: Path) -> tuple[list[str], di
             title: outcome for title, outcome in results if title not in undecided or outcome.result == "carried"
         }
         kept = {part: record[part] for part in UNAFFECTED}
+        # The minutes place comings and goings by the motions that were put, which now differ.
+        kept["minutes"] = [
+            re.sub(r"(; | \()(arrived|from|left|absent|not)\b[^()]*", "", line) for line in kept["minutes"]
+        ]
         record.clear()
         record.update(kept, results=in_force)
     differences = {part: (right[part], corrected[part]) for part in right if right[part] != corrected[part]}

@@ -14,6 +14,7 @@ from bot.services.bodies.adoption import AdoptBody, adopt_body
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.recording import RecordInterest, record_interest
+from bot.services.console.commands import FinishItem, finish_item
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.casting_vote import ConfirmResult, awaits_chair, confirm_result
@@ -218,6 +219,8 @@ def _enter_motion(entry: Entry, motion: Motion) -> None:
         consensus="agreed" if motion.hands is None else "vote",
         declared="Asked aloud.",
     )
+    if put is None:
+        entry.require(finish_item, FinishItem, SECRETARY, item=item)
     if put is None or motion.hands is None:
         return
     answers = {hand.key: motion.hands[hand.key] for hand in read_hands(database, put.decision, SECRETARY)}

@@ -36,7 +36,8 @@ from storage.facts.record_corrections import (
     ResultChange,
     SeatVote,
 )
-from tests.model.counting import CLUSTER, PMG
+from tests.model.counting import CLUSTER, PCPG, PMG
+from tests.services.world import terms_data
 from tests.write_ups.entering import INTEREST, SECRETARY, name_deputy
 
 if TYPE_CHECKING:
@@ -60,6 +61,21 @@ def fill_room(meeting: Meeting) -> Meeting:
     came = set(meeting.present).union(meeting.deputised, *list_seats_by_motion(meeting))
     away = [seat for seat in meeting.committee.seats if seat not in came]
     return meeting if meeting.committee is CLUSTER else replace(meeting, present=(*meeting.present, *away[:-1]))
+
+
+def vote_by_organisation(meeting: Meeting) -> Meeting:
+    """Give the members of an organisation one answer, so that it does not depend on which of them were ticked."""
+    first: dict[str, str] = {}
+    seats = terms_data(meeting.committee.name)["seats"]
+    speaker = {seat["id"]: first.setdefault(str(seat.get("organisations") or seat["id"]), seat["id"]) for seat in seats}
+    motions = (
+        replace(
+            motion,
+            hands=motion.hands and {seat: motion.hands.get(speaker[seat], own) for seat, own in motion.hands.items()},
+        )
+        for motion in meeting.motions
+    )
+    return replace(meeting, motions=tuple(motions)) if meeting.committee is PCPG else meeting
 
 
 def add_interests(seed: int, meeting: Meeting) -> Meeting:

@@ -7,7 +7,9 @@ import pytest
 from tests.write_ups.corrected import compare_corrected_with_right
 
 
-@pytest.mark.parametrize("seed", [0, 1, 8, *(pytest.param(seed, marks=pytest.mark.long) for seed in (3, 4, 7, 9, 10))])
+@pytest.mark.parametrize(
+    "seed", [0, 1, 8, *(pytest.param(seed, marks=pytest.mark.long) for seed in (3, 4, 7, 9, 10, 90, 135, 330, 346))]
+)
 def test_corrected_equals_right_first_time(seed, tmp_path):
     slips, differences = compare_corrected_with_right(seed, tmp_path)
     assert slips, "This seed's slips stop a motion from being entered, so nothing was compared."

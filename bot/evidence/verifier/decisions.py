@@ -123,6 +123,9 @@ class Decisions:
         elif known and kind == "slack:ballot:recorded" and data.get("received") == "show-of-hands":
             known["ballots"][data["ballot"]] = data
             return True
+        elif kind == "slack:entry:confirmed":
+            self.check_correction(closed, changes_result=True, set_aside=set(), changes_own_votes=False)
+            return True
         elif known and kind == "slack:count:recorded":
             known["unnamed"] = [data.get(choice) for choice in FIGURES]
             return True
@@ -138,9 +141,10 @@ class Decisions:
         own = {ballot: vote["of"] for ballot, vote in votes.items() if vote.get("received") != "show-of-hands"}
         cost = data.get("amount_pence", opened.get("amount_pence")) or None
         record = json.loads(self.texts.get(data.get("record"), "{}"))
+        is_changed = data.get("result") != before["result"] or cost != (opened.get("amount_pence") or None)
         self.check_correction(
             self.closed[ident],
-            changes_result=data.get("result") != before["result"] or cost != (opened.get("amount_pence") or None),
+            changes_result=is_changed,
             set_aside={person for ballot, person in own.items() if ballot not in data.get("ballots", ())},
             changes_own_votes=bool(own) and (is_struck or "text_sha" in data or record.get("objections") is not None),
         )

@@ -16,8 +16,15 @@ from bot.handlers.core.stored_minutes import (
 from bot.handlers.meetings.correcting_forms import read_change, read_number
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
-from bot.services.corrections.drafts import CorrectionsSaved, DiscardChange, Drafted, SaveCorrections, discard_change
-from bot.services.corrections.objections import AcceptObjection, accept_objection
+from bot.services.corrections.drafts import (
+    AcceptObjection,
+    CorrectionsSaved,
+    DiscardChange,
+    Drafted,
+    SaveCorrections,
+    accept_objection,
+    discard_change,
+)
 from bot.services.corrections.reopening import MeetingReopened
 from bot.services.corrections.settling import DoubtSettled, SettleDoubt
 from bot.services.corrections.waiting import AnswerCorrections, CorrectionsAnswered, DropCorrection

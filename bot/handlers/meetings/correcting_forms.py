@@ -21,6 +21,7 @@ from storage.facts.record_corrections import (
     OrderChange,
     ResultChange,
     SeatVote,
+    SupportChange,
 )
 
 if TYPE_CHECKING:
@@ -80,8 +81,10 @@ def _read_attendance(tap: Interaction, options: Options) -> Change | None:
     return AttendanceChange(seat=attender.seat, person=attender.person, state=attender.arrives_as, missed=missed)
 
 
-def _read_interest(tap: Interaction, _options: Options) -> Change:
+def _read_interest(tap: Interaction, _options: Options) -> Change | None:
     ruling = tap.entered("ruling")
+    if not tap.entered("item"):
+        return None
     return InterestChange(
         item=tap.entered("item"),
         person=tap.entered("member"),
@@ -128,6 +131,9 @@ _READERS: dict[str, Callable[[Interaction, Options], Change | FieldErrors | None
     "chair": lambda tap, _: ChairChange(seat=tap.entered("seat"), items=_read_list(tap, "items")),
     "interest": _read_interest,
     "result": _read_result,
+    "support": lambda tap, _: SupportChange(
+        decision=tap.entered("subject"), people=(tap.entered("proposer"), *_read_list(tap, "seconders"))
+    ),
     "item": lambda tap, _: ItemChange(item=tap.entered("item"), state=ItemState(tap.entered("state"))),
     "order": lambda tap, _: OrderChange(item=tap.entered("item"), after=tap.entered("after").removeprefix(FIRST)),
 }

@@ -78,7 +78,7 @@ def _call_named_deputies(tx: Transaction, decision: Decision) -> list[Mandate]:
         is_free = mandate.seat in seats and not nominations_for(tx, decision, mandate.seat)
         if is_free and mandate.authority is not False and _is_needed(tx, decision, mandate):
             holders = get_seat_holders(tx, decision, tx.electorate(decision.id))
-            renewable = _list_ended_by_rulings(tx, decision)
+            renewable = list_ended_by_rulings(tx, decision)
             called += _apply_mandates(tx, decision, holders, [mandate], tx.now(), renewable=renewable)
     return called
 
@@ -145,13 +145,13 @@ def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> 
     ]
     if freed:
         holders = get_seat_holders(tx, decision, tx.electorate(decision.id))
-        _apply_mandates(tx, decision, holders, freed, now, renewable=_list_ended_by_rulings(tx, decision))
+        _apply_mandates(tx, decision, holders, freed, now, renewable=list_ended_by_rulings(tx, decision))
     _release_named_deputies(tx, decision, earlier.for_alternates - ruled.for_alternates)
     for mandate in _call_named_deputies(tx, decision):
         suggest_to_alternate(tx, decision, mandate.person, now)
 
 
-def _list_ended_by_rulings(tx: Transaction, decision: Decision) -> frozenset[str]:
+def list_ended_by_rulings(tx: Transaction, decision: Decision) -> frozenset[str]:
     """Return the IDs of the nominations and proxies that a ruling ended. Only the audit log keeps the reason."""
     events = (
         (key, json.loads(event.bytes)["data"])

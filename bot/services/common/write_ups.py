@@ -64,8 +64,18 @@ def list_batches(tx: Transaction, meeting: str) -> list[Batch]:
     motions = filter(None, (tx.decision(tabled.decision) for tabled in tx.tabled_at(meeting)))
     late = (motion for motion in motions if held is not None and was_entered_late(held, motion))
     batches: list[Batch] = []
+    sitting = tx.sitting(meeting)
+    reopened = sitting.reopened_at if sitting else None
     for motion in sorted(late, key=lambda motion: (motion.opened_at, len(motion.ref), motion.ref)):
-        if batches and motion.opened_at < batches[-1].due_at and len(batches[-1].motions) < MAX_IN_BATCH:
+        is_since_reopened = bool(
+            batches and reopened and batches[-1].motions[-1].opened_at < reopened <= motion.opened_at
+        )
+        if (
+            batches
+            and not is_since_reopened
+            and motion.opened_at < batches[-1].due_at
+            and len(batches[-1].motions) < MAX_IN_BATCH
+        ):
             batches[-1] = replace(batches[-1], motions=(*batches[-1].motions, motion))
         else:
             batches.append(

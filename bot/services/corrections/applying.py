@@ -13,11 +13,14 @@ from bot.services.agenda.order import is_listed
 from bot.services.corrections.business import Edits, Recount, find_standing, list_closed_motions
 from bot.services.corrections.interests import correct_interest
 from bot.services.corrections.motions import is_reworded, recount_motion, take_poll
+from bot.services.corrections.objections import list_objections, list_overridden
 from bot.services.corrections.ratifications import list_questions, recount_ratification
 from bot.services.corrections.timeline import correct_attendance, correct_chair, find_chair, load_timeline
+from bot.services.decisions.amounts import money_named
 from bot.services.matters.interests import has_interest
 from bot.services.people.confidence import decision_told
 from bot.services.record.disputes import changes_result
+from bot.services.record.entries import choose_meeting_confirmers
 from bot.services.record.outcomes import list_motions
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.rules_input import load_facts
@@ -68,6 +71,8 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
         tx.lock_decision(ident, exclusive=True)
     before = {decision.id: find_standing(tx, decision.id) for decision in decisions}
     polls = {motion.id: take_poll(tx, motion, last) for motion in motions}
+    authors, objections = {correction.author for correction in corrections}, list_objections(tx, meeting, None)
+    confirmers = _list_usual_confirmers(tx, held, authors)
     tx.update_record_correction(last, state=CorrectionState.APPLYING)
     edits: defaultdict[str, Edits] = defaultdict(lambda: Edits(author=corrections[-1].author))
     timeline = load_timeline(tx, meeting)
@@ -83,16 +88,25 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     for decision in changed:
         _settle_denials(tx, held.id, decision.id, last)
         _update_item(tx, decision)
-    effects = tuple(_describe_effect(tx, old, before[old.id], recounts[old.id]) for old in changed)
-    authors = {correction.author for correction in corrections}
+    for objection in list_overridden(tx, meeting, objections):
+        recount = recounts[objection.decision]
+        recounts[objection.decision] = replace(recount, set_aside=recount.set_aside | {objection.person})
+    effects = tuple(_describe_effect(tx, old, before[old.id], recounts[old.id], corrections) for old in changed)
+    has_new_confirmer = not _list_usual_confirmers(tx, held, authors) <= confirmers
     return Preview(
         effects=effects,
         missing=tuple(vote for recount in recounts.values() for vote in recount.missing),
         unchaired=_list_unchaired(tx, held.id, changed),
         set_aside=tuple(sorted({person for recount in recounts.values() for person in recount.set_aside})),
         later=_list_later(tx, changed, effects, before.keys()),
-        needs_second_person=any(_needs_second_person(tx, effect, authors) for effect in effects),
+        needs_second_person=has_new_confirmer or any(_needs_second_person(tx, effect, authors) for effect in effects),
     )
+
+
+def _list_usual_confirmers(tx: Transaction, meeting: Meeting, authors: set[str]) -> set[str]:
+    """Changing who confirms needs confirming, or an author could choose their own second person."""
+    sitting = tx.sitting(meeting.id)
+    return set(choose_meeting_confirmers(tx, meeting, sitting, authors, lambda _: True)) if sitting else set()
 
 
 def _apply_change(
@@ -117,6 +131,7 @@ def _apply_change(
             edits[change.decision].wording = change
         case ResultChange():
             edits[change.decision].how, edits[change.decision].numbers = change.how, change.numbers
+            edits[change.decision].author = correction.author
     for vote in change.votes if isinstance(change, ResultChange | VotesChange) else ():
         edits[vote.decision].votes[vote.seat], edits[vote.decision].author = vote.choice, correction.author
 
@@ -167,7 +182,9 @@ def _update_item(tx: Transaction, earlier: Decision) -> None:
         tx.update_item(item.id, state=state or ItemState.DONE)
 
 
-def _describe_effect(tx: Transaction, earlier: Decision, before: Standing, recount: Recount) -> Effect:
+def _describe_effect(
+    tx: Transaction, earlier: Decision, before: Standing, recount: Recount, corrections: Sequence[RecordCorrection]
+) -> Effect:
     decision, after = tx.decision(earlier.id) or earlier, find_standing(tx, earlier.id)
     announced = [version.outcome and version.outcome.result for version in (earlier, decision)]
     is_different = (
@@ -184,6 +201,8 @@ def _describe_effect(tx: Transaction, earlier: Decision, before: Standing, recou
         changes_result=is_different,
         earlier_text=str(earlier.text) if is_reworded(earlier, decision) else None,
         is_secret=bool(recount.set_aside) and tx.terms_on(decision).ballots.shown == "never",
+        is_in_doubt=bool(recount.set_aside) and len(corrections) > 1,
+        revoted=tuple(sorted(recount.revoted)),
     )
 
 
@@ -207,7 +226,8 @@ def _needs_second_person(tx: Transaction, effect: Effect, authors: set[str]) -> 
     is_unsigned = (
         outcome is not None and outcome.result is Result.CARRIED and Waiting.SIGNATURE not in outcome.waiting_for
     )
-    return effect.earlier_text is not None and is_unsigned and is_spending(tx, decision)
+    is_about_money = is_spending(tx, decision) or bool(money_named(f"{decision.title}\n{decision.text}"))
+    return effect.earlier_text is not None and is_unsigned and is_about_money
 
 
 def _list_unchaired(tx: Transaction, meeting: str, changed: Sequence[Decision]) -> tuple[str, ...]:

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.record import Capacity
+from bot.rules.facts.record import Capacity, Entry
 from bot.services.record.disputes import dispute_of
-from bot.services.record.outcomes import outcome_now
+from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.owing_votes import list_outstanding_votes, list_uncast_proxies
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.show_of_hands import Voter, allows_show_of_hands, group_hands
@@ -43,6 +43,7 @@ class Recount:
     missing: tuple[MissingVote, ...] = ()
     set_aside: frozenset[str] = frozenset()
     """The people whose own votes no longer count."""
+    revoted: frozenset[str] = frozenset()
 
 
 def list_closed_motions(tx: Transaction, meeting: str) -> list[Decision]:
@@ -67,6 +68,11 @@ def find_standing(tx: Transaction, ident: str) -> Standing:
         is_agreed=facts.room is None or facts.room.agreed,
         is_disputed=dispute is not None and dispute.stops_action and not dispute.overtaken,
     )
+
+
+def can_restore(tx: Transaction, facts: DecisionFacts) -> bool:
+    """Return whether a motion's entry was refused or withdrawn, and it has not been put again."""
+    return facts.entry is Entry.REFUSED and not opened_again(tx, facts.decision)
 
 
 def list_own_votes(tx: Transaction, facts: DecisionFacts) -> set[str]:

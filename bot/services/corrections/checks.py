@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_take_chair
+from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.findings import Finding
-from bot.rules.facts.record import Ruling
+from bot.rules.facts.record import Channel, Ruling
 from bot.rules.terms.interests import KINDS
 from bot.services.common.fields import REASON_LIMIT, check_words
 from bot.services.corrections.applying import list_taken_order
@@ -24,6 +25,7 @@ from storage.facts.record_corrections import (
     ItemChange,
     OrderChange,
     ResultChange,
+    SupportChange,
 )
 
 if TYPE_CHECKING:
@@ -47,6 +49,8 @@ def check_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> _Err
             return _check_interest(tx, meeting, change)
         case ResultChange():
             return _check_result(tx, meeting, change)
+        case SupportChange():
+            return _check_support(tx, meeting, change)
         case ItemChange():
             return _check_item(tx, meeting, change)
         case OrderChange():
@@ -101,6 +105,8 @@ def _check_interest(tx: Transaction, meeting: MeetingFacts, change: InterestChan
         return {} if entries else _error("ruling", UNCHANGED)
     if entries and not change.nature:
         return {}
+    if not change.nature:
+        return _error("nature", "correction-nature")
     error = check_words(change.nature, name="nature", limit=REASON_LIMIT)
     return {"nature": error} if error else {} if change.interest_kind in KINDS else _error("kind", "correction-kind")
 
@@ -114,14 +120,29 @@ def _check_result(tx: Transaction, meeting: MeetingFacts, change: ResultChange) 
     seats = {voter.seat for hand in business.hands for voter in hand.voters}
     if any(vote.decision != change.decision or vote.seat not in seats for vote in change.votes):
         return _error("how", "hands-changed")
-    if change.how is not HowDecided.COUNTED:
-        return _error("how", UNCHANGED) if change.how is business.how else {}
-    if change.numbers is not None:
-        if not business.takes_numbers or min(change.numbers) < 0 or not any(change.numbers):
-            return _error("for", "correction-numbers")
-        return _error("for", UNCHANGED) if change.numbers == business.numbers else {}
-    is_same = all(business.choices.get(vote.seat) is vote.choice for vote in change.votes)
-    return _error("how", UNCHANGED) if is_same and business.how is change.how and business.numbers is None else {}
+    numbers = change.numbers if change.how is HowDecided.COUNTED else None
+    if numbers is not None and (not business.takes_numbers or min(numbers) < 0 or not any(numbers)):
+        return _error("for", "correction-numbers")
+    is_same = (change.how, numbers) == (business.how, business.numbers) and not business.is_refused
+    if is_same and all(business.choices.get(vote.seat) is vote.choice for vote in change.votes):
+        return _error("how" if numbers is None else "for", UNCHANGED)
+    return {}
+
+
+def _check_support(tx: Transaction, meeting: MeetingFacts, change: SupportChange) -> _Errors:
+    listed = (row.decision for row in list_business(tx, meeting, tx.act.person) if row.is_motion)
+    motion = next((motion for motion in listed if motion.id == change.decision), None)
+    if motion is None:
+        return _error("subject", "correction-not-listed")
+    there = (row for row in list_attendance(tx, meeting) if row.state in ARRIVED)
+    seats = {row.person: row.seat for row in there if row.seat in meeting.terms.seat_ids}
+    if not change.people or not seats.keys() >= set(change.people):
+        return _error("proposer", "supporter-not-there")
+    if len(set(change.people)) < len(change.people):
+        return _error("seconders", "correction-not-listed")
+    rule = seconders(meeting.terms, motion.decision_class, Channel.MEETING)
+    enough = enough_ask(meeting.terms, rule, tuple(seats[person] for person in change.people)) if rule else None
+    return {"seconders": enough} if enough is not None and not enough.met else {}
 
 
 def _check_item(tx: Transaction, meeting: MeetingFacts, change: ItemChange) -> _Errors:

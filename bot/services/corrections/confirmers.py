@@ -56,7 +56,7 @@ def list_held(preview: Preview) -> list[str]:
     return [
         effect.decision
         for effect in preview.effects
-        if effect.changes_result or effect.is_secret or effect.earlier_text is not None
+        if effect.changes_result or effect.is_secret or effect.is_in_doubt or effect.earlier_text is not None
     ]
 
 

@@ -11,6 +11,7 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections.applying import preview_corrections
 from bot.services.corrections.checks import UNCHANGED, check_change
+from bot.services.corrections.objections import list_objections
 from bot.services.corrections.waiting import enter_corrections, fingerprint, get_subject, list_waiting
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.minutes.minutes import approved_already
@@ -53,6 +54,13 @@ class DraftVotes:
     act: Act
     meeting: str
     votes: tuple[SeatVote, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AcceptObjection:
+    act: Act
+    meeting: str
+    key: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -178,6 +186,16 @@ def draft_votes(tx: Transaction, command: DraftVotes) -> Drafted | Refusal | Fie
     asked = {(vote.decision, vote.seat) for vote in missing}
     votes = tuple(vote for vote in command.votes if (vote.decision, vote.seat) in asked)
     return store_draft(tx, meeting, VotesChange(votes=votes), {}) if votes else Drafted(meeting=command.meeting)
+
+
+def accept_objection(tx: Transaction, command: AcceptObjection) -> Drafted | Refusal | FieldErrors:
+    """Draft the correction that an objection asks for."""
+    meeting = load_for_correction(tx, command.meeting)
+    if isinstance(meeting, Refusal):
+        return meeting
+    listed = (row.change for row in list_objections(tx, meeting, tx.act.person) if row.key == command.key)
+    change = next(listed, None)
+    return refuse_unknown("no-such-offer") if change is None else store_draft(tx, meeting, change, {})
 
 
 def list_missing(tx: Transaction, preview: Preview, reader: str) -> list[MissingVote]:

@@ -42,7 +42,8 @@ def correct_interest(
     if item is None:
         raise LookupError(change.item)
     at, entries = timeline.find_start(item.id), list_declared(tx, item, change.person)
-    chair = None if meeting.terms.conflicts.members_decide else find_chair(tx, item.meeting, item.id, at)
+    reached = next((moment for moment, name in timeline.moments if name == item.id), at)
+    chair = None if meeting.terms.conflicts.members_decide else find_chair(tx, item.meeting, item.id, reached)
     ruler = chair or change.person
     if change.ruling is None or change.nature:
         _rule(tx, meeting, item, entries, None, by=ruler, at=at)

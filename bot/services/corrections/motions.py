@@ -6,18 +6,21 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.engine.decide import decide
-from bot.rules.facts.record import UnnamedCount
+from bot.rules.facts.record import Choice, UnnamedCount
+from bot.services.alternates.applied_mandates import list_ended_by_rulings
 from bot.services.alternates.at_meetings import let_act
-from bot.services.corrections.business import Recount, list_hands, list_own_votes, list_voters, map_choices
+from bot.services.corrections.business import Recount, can_restore, list_hands, list_own_votes, list_voters, map_choices
 from bot.services.decisions.closing import RECOUNTED, STRUCK_OUT, describe_result
 from bot.services.decisions.funding import store_funding
 from bot.services.people.at_meeting import JUST_AFTER
+from bot.services.people.recusals import recusals_on
+from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
 from bot.services.record.facts import is_casting_vote_disowned
 from bot.services.record.frozen import text_digest
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from bot.services.record.unnamed_counts import store_count
 from bot.services.votes.show_of_hands import store_hand
-from storage.facts import DecisionState, ProxyVote
+from storage.facts import DecisionState, OfferState, ProxyVote, StepKind
 from storage.facts.record_corrections import HowDecided, MissingVote
 
 if TYPE_CHECKING:
@@ -64,6 +67,11 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     if edits.how is HowDecided.NOT_PUT:
         return _strike_out(tx, before, correction)
     motion = _apply_edits(stored, edits, before)
+    is_restored = bool(edits.how or edits.wording) and can_restore(tx, before.facts)
+    if is_restored:
+        add_entry_step(tx, motion, StepKind.ENTRY_CONFIRMED)
+        tx.log(motion.body, ENTRY_EVENTS[StepKind.ENTRY_CONFIRMED], {"seat": ""}, decision=motion.id)
+    _restore_proxies(tx, motion, moved)
     after = take_poll(tx, motion, correction)
     if _admit_deputies(tx, before, after):
         after = take_poll(tx, motion, correction)
@@ -73,10 +81,19 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
     casting = facts.casting
     if casting is not None and is_casting_vote_disowned(facts) and not is_casting_vote_disowned(before.facts):
         set_aside.add(casting.person)
-    is_changed = motion != stored or _summarise(facts) != _summarise(before.facts)
+    is_changed = is_restored or motion != stored or _summarise(facts) != _summarise(before.facts)
     if is_changed:
         _store_result(tx, stored, facts, edits)
-    return Recount(is_changed=is_changed, missing=missing, set_aside=frozenset(set_aside))
+    was, now = _map_answers(before.facts), _map_answers(facts)
+    revoted = frozenset(voter[1] for voter in was.keys() & now.keys() if was[voter] is not now[voter])
+    return Recount(is_changed=is_changed, missing=missing, set_aside=frozenset(set_aside), revoted=revoted)
+
+
+def _map_answers(facts: DecisionFacts) -> dict[_Voter, Choice | None]:
+    """Return how the record says that each person present voted. A count without names says nothing of anyone."""
+    if facts.room is None or facts.unnamed is not None:
+        return {}
+    return {**dict.fromkeys(facts.room.there.items(), Choice.FOR if facts.room.agreed else None), **map_choices(facts)}
 
 
 def _summarise(facts: DecisionFacts) -> object:
@@ -96,6 +113,18 @@ def _apply_edits(motion: Decision, edits: Edits, before: Poll) -> Decision:
             motion, title=title, text=text, decision_class=new.decision_class, amount_pence=new.amount_pence
         )
     return motion
+
+
+def _restore_proxies(tx: Transaction, motion: Decision, moved: Collection[str]) -> None:
+    """Lodge again each proxy that was ended by a ruling which the correction has lifted."""
+    proxies = tx.proxies(motion.id)
+    live = {proxy.grantor for proxy in proxies if proxy.state is OfferState.ACCEPTED}
+    ended = [row for row in proxies if row.grantor not in live and {row.lodged_by, row.holder_person} & set(moved)]
+    by_rulings, ruled = (list_ended_by_rulings(tx, motion) if ended else ()), recusals_on(tx, motion.id)
+    for proxy in {proxy.grantor: proxy for proxy in ended if proxy.id in by_rulings}.values():
+        is_holder_barred = proxy.instruction is None and proxy.holder_person in ruled.people
+        if not is_holder_barred and proxy.grantor not in ruled.barred({proxy.grantor: proxy.lodged_by}):
+            tx.add_proxy(replace(proxy, id=tx.new_id(), state=OfferState.ACCEPTED, answered_at=proxy.lodged_at))
 
 
 def _admit_deputies(tx: Transaction, before: Poll, after: Poll) -> bool:
@@ -142,7 +171,7 @@ def _record_votes(tx: Transaction, before: Poll, after: Poll, edits: Edits) -> t
     elif is_agreed or edits.votes:
         count = None
     if count != after.facts.unnamed:
-        store_count(tx, motion, count)
+        store_count(tx, motion, count, by=edits.author)
     if is_agreed or count is not None:
         return ()
     cast, missing = map_choices(load_facts(tx, motion)), []

@@ -25,7 +25,15 @@ from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import is_spending
 from storage.facts import DecisionState
-from storage.facts.record_corrections import AttendanceChange, ChairChange, CorrectionState, Hold, InterestChange
+from storage.facts.record_corrections import (
+    AttendanceChange,
+    ChairChange,
+    CorrectionState,
+    Hold,
+    InterestChange,
+    ResultChange,
+    VotesChange,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -33,7 +41,7 @@ if TYPE_CHECKING:
     from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Decision
-    from storage.facts.record_corrections import Effect, Preview, RecordCorrection
+    from storage.facts.record_corrections import Change, Effect, Preview, RecordCorrection
     from storage.transaction import Transaction
 
 REQUEST, ANSWER, PERSONAL, RESULT = "correction-request", "correction-settled", "record-corrected", "result-corrected"
@@ -64,6 +72,7 @@ def tell_result(tx: Transaction, decision: Decision, stage: str, effect: Effect 
     terms, was = tx.terms_on(decision), effect.before if effect else None
     has_cost = is_spending(tx, decision) or bool(was and was.pence)
     data = {"stage": stage, "was": was.outcome.result.value if was and was.outcome else "", "is_spending": has_cost}
+    data["is_reworded"] = effect is not None and effect.earlier_text is not None
     about = f"{decision.id}:{tx.new_id()}"
     announce(tx, RESULT, decision, data, about=about)
     signature = tx.signature(decision.id)
@@ -145,7 +154,7 @@ def announce_applied(
             tell_result(tx, decision, "stands")
     for ident in preview.later:
         _stop_later(tx, ident)
-    _tell_named(tx, meeting, corrections)
+    _tell_named(tx, meeting, corrections, preview)
     tell_authors(tx, meeting, corrections, "confirmed")
     update_agendas(tx, meeting.body.id)
     if (current := load_meeting(tx, meeting.meeting.id)) is not None:
@@ -187,16 +196,29 @@ def _stop_later(tx: Transaction, ident: str) -> None:
         notify(tx, RESULT, decision, chair.person, f"{ident}:{tx.new_id()}", data={"stage": "relied"})
 
 
-def _tell_named(tx: Transaction, meeting: MeetingFacts, corrections: Sequence[RecordCorrection]) -> None:
-    """Tell each person whose attendance, interest or place in the chair was corrected. Hands have receipts."""
+def _tell_named(
+    tx: Transaction, meeting: MeetingFacts, corrections: Sequence[RecordCorrection], preview: Preview
+) -> None:
+    """Tell each person whose attendance, interest, vote or place in the chair was corrected."""
     named: dict[str, list[str]] = {}
     for correction in corrections:
         change = correction.change
-        person = change.person if isinstance(change, AttendanceChange | InterestChange) else None
-        person = meeting.holders.get(change.seat) if isinstance(change, ChairChange) else person
         if isinstance(change, InterestChange) and (item := tx.item(change.item)) is not None:
             apply_interests(tx, item.matter)
-        if person and person not in (correction.author, tx.act.person) and tx.person(person) is not None:
-            named.setdefault(person, []).append(correction.id)
+        for person in _list_named(meeting, change, preview) - {correction.author, tx.act.person}:
+            if tx.person(person) is not None:
+                named.setdefault(person, []).append(correction.id)
     for person, names in sorted(named.items()):
         tell_at(tx, PERSONAL, meeting, person, names[-1], corrections=" ".join(names))
+
+
+def _list_named(meeting: MeetingFacts, change: Change, preview: Preview) -> set[str]:
+    match change:
+        case AttendanceChange() | InterestChange():
+            return {change.person}
+        case ChairChange():
+            return {meeting.holders.get(change.seat) or ""}
+        case ResultChange() | VotesChange():
+            about = {change.decision} if isinstance(change, ResultChange) else {vote.decision for vote in change.votes}
+            return {person for effect in preview.effects if effect.decision in about for person in effect.revoted}
+    return set()

@@ -5,10 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.common.refusals import refuse_unknown
-from bot.services.corrections.drafts import load_for_correction, store_draft
+from bot.services.corrections.business import map_choices
 from bot.services.corrections.options import list_attendance
 from bot.services.corrections.timeline import list_history
 from bot.services.decisions.meeting_denials import list_business
@@ -17,18 +15,15 @@ from bot.services.people.stays import NOT_THERE
 from bot.services.record.disputes import dispute_of
 from bot.services.record.presence_denials import denials
 from bot.services.record.rules_input import load_facts
-from storage.facts import PresenceState
+from storage.facts import DecisionState, PresenceState
 from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import AttendanceChange, SeatVote, VotesChange
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Sequence
 
-    from bot.services.common.fields import FieldErrors
-    from bot.services.corrections.drafts import Drafted
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import Act
     from storage.facts.around_meetings import Denial
     from storage.facts.record_corrections import Change
     from storage.transaction import Transaction
@@ -51,21 +46,15 @@ class Objection:
     """The correction that it asks for, if the objection alone says what that is."""
     is_decisive: bool = False
     """A result is disputed because of it."""
+    words: str = ""
 
     @property
     def key(self) -> str:
         return f"{self.decision}:{self.seat}"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AcceptObjection:
-    act: Act
-    meeting: str
-    key: str
-
-
-def list_objections(tx: Transaction, meeting: MeetingFacts, reader: str) -> list[Objection]:
-    """List the objections that stand, apart from those about decisions that a person may not read."""
+def list_objections(tx: Transaction, meeting: MeetingFacts, reader: str | None) -> list[Objection]:
+    """List the objections that stand, apart from those about decisions that a `reader` may not read."""
     objections: dict[str, Objection] = {}
     for decision in filter(None, map(tx.decision, list_business(tx, meeting.meeting.id))):
         if not tx.denials(decision.id) and not any(vote.disowned for vote in tx.recorded_votes(decision.id)):
@@ -74,10 +63,39 @@ def list_objections(tx: Transaction, meeting: MeetingFacts, reader: str) -> list
         dispute = dispute_of(tx, facts)
         is_decisive = dispute is not None and dispute.stops_action and not dispute.again
         for objection in _list_own(tx, meeting, facts) if dispute is not None else ():
-            if not objection.decision or decision_told(tx, decision, reader) is decision:
+            is_readable = reader is None or decision_told(tx, decision, reader) is decision
+            if is_readable or not objection.decision:
                 earlier = objections.get(objection.key, objection)
-                objections[objection.key] = replace(earlier, is_decisive=earlier.is_decisive or is_decisive)
+                words = earlier.words or (_find_words(tx, decision.id, objection.person) if is_readable else "")
+                objections[objection.key] = replace(
+                    earlier, is_decisive=earlier.is_decisive or is_decisive, words=words
+                )
     return list(objections.values())
+
+
+def list_overridden(tx: Transaction, meeting: MeetingFacts, earlier: Sequence[Objection]) -> list[Objection]:
+    """Return the `earlier` objections to votes that have gone, although the record does not say what they claimed."""
+    left = {objection.key for objection in list_objections(tx, meeting, None)} if earlier else set()
+    return [row for row in earlier if row.decision and row.key not in left and not _is_upheld(tx, row)]
+
+
+def _is_upheld(tx: Transaction, objection: Objection) -> bool:
+    decision = tx.decision(objection.decision)
+    facts = load_facts(tx, decision) if decision and decision.state is DecisionState.CLOSED else None
+    if facts is None or facts.room is None or objection.person not in facts.room.there.values():
+        return True
+    if objection.seat in facts.recused or facts.unnamed is not None:
+        return objection.seat in facts.recused
+    choice = Choice.FOR if facts.room.agreed else map_choices(facts).get((objection.seat, objection.person))
+    if objection.claim in ("", DISAGREED):
+        return choice is not Choice.FOR if objection.claim else not facts.room.agreed
+    return (choice or "none") == objection.claim
+
+
+def _find_words(tx: Transaction, decision: str, person: str) -> str:
+    denied = (denial.words for denial in tx.denials(decision) if denial.person == person)
+    objected = (vote.objection for vote in tx.recorded_votes(decision) if vote.person == person)
+    return next(filter(None, (*denied, *objected)), "")
 
 
 def _list_own(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts) -> Iterator[Objection]:
@@ -111,13 +129,3 @@ def _describe_denial(tx: Transaction, meeting: MeetingFacts, facts: DecisionFact
         return objection  # It does not say how the others voted.
     against = SeatVote(decision=denial.decision, seat=denial.seat, choice=Choice.AGAINST)
     return replace(objection, claim=Choice.AGAINST, change=VotesChange(votes=(against,)))
-
-
-def accept_objection(tx: Transaction, command: AcceptObjection) -> Drafted | Refusal | FieldErrors:
-    """Draft the correction that an objection asks for."""
-    meeting = load_for_correction(tx, command.meeting)
-    if isinstance(meeting, Refusal):
-        return meeting
-    listed = (row.change for row in list_objections(tx, meeting, tx.act.person) if row.key == command.key)
-    change = next(listed, None)
-    return refuse_unknown("no-such-offer") if change is None else store_draft(tx, meeting, change, {})

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.order import is_listed
-from bot.services.corrections.business import list_closed_motions, list_hands, list_own_votes
+from bot.services.corrections.business import can_restore, list_closed_motions, list_hands, list_own_votes
 from bot.services.corrections.ratifications import find_how, list_questions
 from bot.services.corrections.timeline import list_entries, list_history, load_timeline
 from bot.services.meetings.ratification import is_awaiting_ratification
@@ -55,6 +55,8 @@ class Business:
     is_motion: bool = False
     has_own_votes: bool = False
     """Members voted personally, so the wording and cost are fixed."""
+    is_refused: bool = False
+    """Its entry was refused, so even the same answers are a change."""
 
     @property
     def takes_numbers(self) -> bool:
@@ -130,6 +132,7 @@ def _describe_motion(tx: Transaction, motion: Decision) -> Business:
         numbers=facts.unnamed.figures if facts.unnamed else None,
         is_motion=True,
         has_own_votes=has_own_votes,
+        is_refused=can_restore(tx, facts),
     )
 
 

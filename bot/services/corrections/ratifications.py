@@ -66,7 +66,7 @@ def list_questions(tx: Transaction, meeting: MeetingFacts) -> list[Question]:
         for item in tx.items(ident)
         if item.kind is ItemKind.RATIFICATION and item.state is not ItemState.NOT_TAKEN
     }
-    names = () if meeting.sitting.lacks_notice else (*items, *(answer.decision for answer in tx.answered_by(ident)))
+    names = (*items, *(answer.decision for answer in tx.answered_by(ident)))
     decisions = filter(None, map(tx.decision, dict.fromkeys(names)))
     return list(filter(None, (_find_question(tx, meeting, row, items.get(row.id)) for row in decisions)))
 

@@ -30,7 +30,7 @@ from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.record.disputes import is_disputed
 from bot.services.record.entries import are_partners_unanimous
-from bot.services.record.outcomes import opened_again
+from bot.services.record.outcomes import list_stopped_by_corrections
 from bot.services.record.ratification_roll import load_as_held
 from storage.facts import ItemKind
 from storage.facts.record_corrections import CorrectionState, Hold, RecordCorrection
@@ -57,11 +57,13 @@ class Doubt:
     needed: int
     objection: Objection | None = None
     relied: Decision | None = None
+    is_partners_own: bool = False
+    """The corrections set aside a partner's vote or objection, which the other partners can't do."""
 
     @property
     def can_accept(self) -> bool:
         """An objection that does not say what was true can only be overruled, or left for a new vote."""
-        return self.objection is None or self.objection.change is not None
+        return not self.is_partners_own and (self.objection is None or self.objection.change is not None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -103,19 +105,16 @@ def list_doubts(tx: Transaction, earlier: MeetingFacts, current: MeetingFacts, r
     if waiting := list_waiting(tx, ident):
         preview = get_preview(waiting)
         parties = {*(correction.author for correction in waiting), *preview.set_aside}
-        doubts.append(
-            ask(CORRECTIONS, parties, [effect.decision for effect in preview.effects if effect.changes_result])
-        )
+        doubt = ask(CORRECTIONS, parties, [effect.decision for effect in preview.effects if effect.changes_result])
+        doubts.append(replace(doubt, is_partners_own=is_unanimous and bool(preview.set_aside)))
     disputed = [row.id for row in filter(None, map(tx.decision, list_business(tx, ident))) if is_disputed(tx, row)]
     for objection in () if is_unanimous or waiting else list_objections(tx, earlier, reader):
         if objection.is_decisive:
             doubt = ask(objection.key, {objection.person}, [objection.decision] if objection.decision else disputed)
             doubts.append(replace(doubt, objection=objection))
-    later = (name for row in tx.record_corrections(ident, CorrectionState.APPLIED) for name in get_preview([row]).later)
     return doubts + [
         replace(ask(decision.id, set(), [decision.id]), relied=decision_told(tx, decision, reader))
-        for decision in filter(None, map(tx.decision, dict.fromkeys(later)))
-        if decision.hold is Hold.RELIED and not opened_again(tx, decision)
+        for decision in list_stopped_by_corrections(tx, ident)
     ]
 
 
@@ -143,7 +142,7 @@ def settle_doubt(
     if finding := finding or inquorate_there(without_unsent(tx, current)):
         return refuse_at(tx, "item", finding, current)
     doubt = next((row for row in list_doubts(tx, earlier, current, tx.act.person) if row.key == command.key), None)
-    if doubt is None or (command.accepts and not doubt.can_accept) or (doubt.relied and not command.accepts):
+    if doubt is None or (command.accepts and not doubt.can_accept):
         return refuse_unknown("step-changed")
     note, errors = clean_text(command.note, lines=True), {}
     if not doubt.needed <= command.votes <= doubt.voters:
@@ -175,8 +174,9 @@ def _carry_out_answer(  # noqa: PLR0917 - the parts of one command
     redraw_waiting(tx, earlier)
     waiting, objection = list_waiting(tx, command.meeting), doubt.objection
     if doubt.relied is not None:
-        if (released := notices.set_hold(tx, doubt.relied.id, None, ending=Hold.RELIED)) is not None:
-            notices.tell_result(tx, released, "stands")
+        hold = None if command.accepts else Hold.REFUSED
+        if (answered := notices.set_hold(tx, doubt.relied.id, hold, ending=Hold.RELIED)) is not None:
+            notices.tell_result(tx, answered, "stands" if command.accepts else "refused")
     elif objection is None and command.accepts:
         carry_out(tx, earlier, waiting, store_copies, before=get_preview(waiting), by_meeting=by_meeting)
     elif objection is None:

@@ -177,7 +177,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     )
 
 
-def find_following(items: tuple[AgendaItem, ...], item: AgendaItem) -> str:
+def find_following(items: Sequence[AgendaItem], item: AgendaItem) -> str:
     """Return the ID of the item to take after this one, or "". If two matters were swapped, it is the other one."""
     remaining = [other for other in unsettled(tuple(items)) if other.id != item.id]
     is_swappable = item.kind is ItemKind.MATTER and not item.late and item.confidential is None

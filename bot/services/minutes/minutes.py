@@ -11,6 +11,7 @@ from bot.services.common.crowds import told_alone
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.quorum import inquorate_there, without_unsent
+from bot.services.minutes.stored import find_stored
 from bot.services.people.at_meeting import (
     announce_at,
     change,
@@ -29,6 +30,7 @@ from bot.services.people.meeting_notices import list_members_and_deputies
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import find_entry
+from bot.services.record.outcomes import list_stopped_by_corrections
 from storage.facts import Act, ItemKind, MinutesState
 from storage.facts.meeting_entries import EntryKind
 from storage.facts.record_corrections import CorrectionState
@@ -96,6 +98,14 @@ def send_minutes(
     return MinutesSent(meeting=meeting.meeting.id, people=len(people))
 
 
+def update_draft(tx: Transaction, meeting: str, store_copies: StoreCopies | None) -> None:
+    """Store a sent draft again, after something that it gave as to be confirmed has been answered."""
+    sitting = tx.sitting(meeting)
+    stored = find_stored(tx, sitting.body, meeting) if sitting and sitting.minutes is MinutesState.DRAFT else None
+    if store_copies is not None and stored is not None and stored.unconfirmed:
+        store_copies(tx, meeting)
+
+
 def name_draft(meeting: MeetingFacts) -> str:
     """Return what the messages that send the draft are about. A reopened meeting's draft is sent afresh."""
     at = meeting.sitting.reopened_at
@@ -152,6 +162,8 @@ def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: Meetin
         return not_met(meeting.terms, "approval-unconfirmed", "meeting")
     if tx.record_corrections(meeting.meeting.id, CorrectionState.WAITING):
         return not_met(meeting.terms, "corrections-waiting", "minutes")
+    if stopped := list_stopped_by_corrections(tx, meeting.meeting.id):
+        return not_met(meeting.terms, "later-decision-stopped", "minutes", ref=stopped[0].ref)
     return before_its_time(approving, tx.now()) or inquorate_there(without_unsent(tx, approving))
 
 

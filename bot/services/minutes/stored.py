@@ -16,6 +16,7 @@ from typing import Any, TypeAlias
 from bot.papers import Paper
 from bot.papers.kept import unpacked
 from bot.services.common.visibility import Readers
+from storage.facts import Sitting
 from storage.tables.ledger import MINUTES_STORED
 from storage.transaction import Transaction
 
@@ -85,6 +86,10 @@ class StoredMinutes:
     """The requests and answers that existed when the text was written."""
     results: Mapping[str, str]
     """Each decision's result when the text was written, so that a later change can be noted beneath it."""
+    unconfirmed: tuple[str, ...] = ()
+    """The decisions and other entries that the text gives as still to be confirmed."""
+    reopened: str = ""
+    """When the meeting had last been reopened (ISO), if ever."""
 
 
 def make_placeholder(number: int) -> str:
@@ -122,6 +127,10 @@ def find_stored(tx: Transaction, body: str, meeting: str) -> StoredMinutes | Non
     return next((stored for stored in versions if stored.meeting == meeting), None)
 
 
+def describe_reopening(sitting: Sitting | None) -> str:
+    return sitting.reopened_at.isoformat() if sitting and sitting.reopened_at else ""
+
+
 def list_confidential_items(tx: Transaction, meeting: str) -> tuple[str, ...]:
     return tuple(sorted(item.id for item in tx.items(meeting) if item.confidential is not None))
 
@@ -144,4 +153,6 @@ def _parse(data: Mapping[str, Any]) -> StoredMinutes:
         confidential_items=tuple(data["confidential_items"]),
         corrections=tuple(data["corrections"]),
         results=data["results"],
+        unconfirmed=tuple(data.get("unconfirmed", ())),
+        reopened=data.get("reopened", ""),
     )

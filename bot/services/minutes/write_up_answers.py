@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.decisions.entry_answers import AnswerEntries, EntriesAnswered, answer_entries
 from bot.services.decisions.ratification import release_answer
-from bot.services.minutes.minutes import record_approval
+from bot.services.minutes.minutes import record_approval, update_draft
 from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at, roles_at, tell_at
 from bot.services.record.entries import list_entry_confirmers, list_requests, map_other_entries, request_confirmations
 from bot.services.record.meeting_entries import is_waiting
@@ -30,7 +30,10 @@ def answer_write_up(
     first = next(filter(None, map(tx.meeting_entry, command.decisions)), None)
     meeting = load_meeting(tx, first.meeting) if first else None
     if meeting is None:
-        return answer_entries(tx, command)
+        result, tabled = answer_entries(tx, command), tx.tabled(command.decisions[0]) if command.decisions else None
+        if tabled is not None and isinstance(result, EntriesAnswered):
+            update_draft(tx, tabled.meeting, store_copies)
+        return result
     listed = [entry for entry in tx.meeting_entries(meeting.meeting.id) if entry.id in command.decisions]
     entries = [entry for entry in listed if _can_answer(tx, meeting, entry, is_correct=command.is_correct)]
     motions = [motion for motion in _list_own_motions(tx, meeting) if motion.decision.id in command.decisions]
@@ -47,6 +50,7 @@ def answer_write_up(
     for entry in entries:
         _follow_answer(tx, meeting, entry, store_copies, is_correct=command.is_correct)
     request_confirmations(tx, meeting.meeting.id)
+    update_draft(tx, meeting.meeting.id, store_copies)
     refresh_panel(tx, meeting)
     tx.redraw(key=f"meeting-over:{meeting.meeting.id}")
     return answered if isinstance(answered, EntriesAnswered) else EntriesAnswered(refs=())

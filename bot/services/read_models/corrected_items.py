@@ -1,4 +1,4 @@
-"""Leave out of a meeting's items whatever a correction says never happened. The audit log still has it."""
+"""Apply to a meeting's items the corrections that change only what is shown. The audit log has every version."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
 from storage.facts import Conflict, DecisionState, InError, ItemConflict
-from storage.facts.record_corrections import CorrectionState, InterestChange
+from storage.facts.record_corrections import CorrectionState, InterestChange, SupportChange
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+    from collections.abc import Collection, Mapping, Sequence
 
     from bot.services.read_models.items import ItemBrief, PutBrief
     from storage.facts import Sitting
@@ -24,17 +24,28 @@ def list_applied(tx: Transaction, sitting: Sitting) -> Sequence[RecordCorrection
     return tx.record_corrections(sitting.meeting, CorrectionState.APPLIED) if has_closed else ()
 
 
-def leave_out_slips(items: tuple[ItemBrief, ...], applied: Sequence[RecordCorrection]) -> tuple[ItemBrief, ...]:
-    """Return the items without motions that were never put, or interests that were never declared."""
+def correct_items(items: tuple[ItemBrief, ...], applied: Sequence[RecordCorrection]) -> tuple[ItemBrief, ...]:
+    """Leave out motions that were never put and interests that were never declared, and correct the proposers."""
     changes = [row.change for row in applied if isinstance(row.change, InterestChange)]
+    support = {row.change.decision: row.change.people for row in applied if isinstance(row.change, SupportChange)}
     return tuple(
-        _correct_item(item, {change.person for change in changes if change.item == item.item.id}) if applied else item
+        _correct_item(item, {change.person for change in changes if change.item == item.item.id}, support)
+        if applied
+        else item
         for item in items
     )
 
 
-def _correct_item(item: ItemBrief, people: Collection[str]) -> ItemBrief:
-    motions = (replace(put, conflicts=_keep_declared(put.conflicts, people)) for put in item.put if _is_kept(item, put))
+def _correct_item(item: ItemBrief, people: Collection[str], support: Mapping[str, tuple[str, ...]]) -> ItemBrief:
+    motions = (
+        replace(
+            put,
+            conflicts=_keep_declared(put.conflicts, people),
+            supported_by=support.get(put.decision.id, put.supported_by),
+        )
+        for put in item.put
+        if _is_kept(item, put)
+    )
     return replace(item, put=tuple(motions), declared=_keep_declared(item.declared, people))
 
 

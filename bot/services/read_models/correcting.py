@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
@@ -27,6 +28,7 @@ from storage.facts.record_corrections import (
     InterestChange,
     ItemChange,
     ResultChange,
+    SupportChange,
     VotesChange,
     WordingChange,
 )
@@ -73,7 +75,7 @@ def read_correcting(tx: Transaction, query: CorrectingQuery) -> MeetingBrief | N
     correcting = Correcting(
         problem=problem,
         hidden=hidden,
-        decisions={row.id: (row.ref, "" if row.id in hidden else row.title) for row in decisions},
+        decisions=_name_decisions(decisions, hidden),
         drafts=_describe_set(tx, meeting, drafts, join_waiting(tx, query.meeting, drafts), hidden),
         waiting=stored if may_correct or is_asked else CorrectionSet(),
         named=tuple(_show(correction, hidden) for correction in named),
@@ -88,6 +90,14 @@ def _list_decisions(tx: Transaction, meeting: str) -> list[Decision]:
     names = {*list_decided(tx, meeting), *(item.decision for item in tx.items(meeting) if item.decision)}
     names |= {tabled.decision for tabled in tx.tabled_at(meeting)}
     return list(filter(None, map(tx.decision, sorted(names))))
+
+
+def _name_decisions(decisions: Sequence[Decision], hidden: frozenset[str]) -> dict[str, tuple[str, str]]:
+    """Motions under one item can share a title, and are then known by their wording."""
+    shown = [row for row in decisions if row.id not in hidden]
+    titles = Counter(row.title for row in shown)
+    names = {row.id: row.title if titles[row.title] == 1 else row.text or row.title for row in shown}
+    return {row.id: (row.ref, names.get(row.id, "")) for row in decisions}
 
 
 def _find_hidden(tx: Transaction, meeting: MeetingFacts, decisions: Sequence[Decision], reader: str) -> frozenset[str]:
@@ -132,7 +142,7 @@ def _list_subjects(change: Change) -> Collection[str]:
         return (change.item,)
     if isinstance(change, VotesChange):
         return {vote.decision for vote in change.votes}
-    return (change.decision,) if isinstance(change, ResultChange | WordingChange) else ()
+    return (change.decision,) if isinstance(change, ResultChange | WordingChange | SupportChange) else ()
 
 
 def _redact_preview(tx: Transaction, preview: Preview, hidden: frozenset[str]) -> Preview:
@@ -147,11 +157,11 @@ def _redact_preview(tx: Transaction, preview: Preview, hidden: frozenset[str]) -
 def _redact_effect(effect: Effect, hidden: frozenset[str]) -> Effect:
     """A confidential decision's result is public, and its words and cost are not."""
     if effect.is_secret:
-        return replace(effect, after=effect.before, changes_result=True)
+        return replace(effect, after=effect.before, changes_result=True, revoted=())
     if effect.decision not in hidden:
         return effect
     before, after = (replace(standing, pence=None) for standing in (effect.before, effect.after))
-    return replace(effect, before=before, after=after, earlier_text=None)
+    return replace(effect, before=before, after=after, earlier_text=None, revoted=())
 
 
 def _list_options(tx: Transaction, meeting: MeetingFacts, reader: str) -> Options:

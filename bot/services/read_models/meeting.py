@@ -25,7 +25,7 @@ from bot.services.people.short_notice import ShortNotice, read_short_notice
 from bot.services.people.stays import Attendance, Business, build_attendance
 from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.read_models.around_meeting import Around, around
-from bot.services.read_models.corrected_items import leave_out_slips, list_applied
+from bot.services.read_models.corrected_items import correct_items, list_applied
 from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
 from bot.services.read_models.minuted import Minuted, minuted, record_attendance
@@ -275,7 +275,7 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
     agreed, then = agreed_to_stand_down(tx, house), as_held(tx, house)
     details = around(tx, house, reader, then)
     applied = list_applied(tx, house.sitting)
-    presences, items = presences_held(tx, house), leave_out_slips(items_of(tx, then), applied)
+    presences, items = presences_held(tx, house), correct_items(items_of(tx, then), applied)
     actions = tuple(action for action in tx.actions(house.body.id) if action.meeting == house.meeting.id)
     corrections, account = tx.corrections(house.meeting.id), _load_minuted(tx, then, reader)
     named = {*named_there(then, presences, items, details), *named_after(corrections, (*actions, *account.earlier))}

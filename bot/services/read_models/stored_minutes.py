@@ -5,10 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Waiting
 from bot.services.common.visibility import Readers
 from bot.services.interests.publication import is_publishable
-from bot.services.minutes.stored import find_stored, list_confidential_items, load_copy
+from bot.services.minutes.stored import describe_reopening, find_stored, list_confidential_items, load_copy
 from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.record.meeting_entries import is_waiting, list_entries
+from bot.services.record.outcomes import ended
 from storage.facts import MinutesState
 
 if TYPE_CHECKING:
@@ -71,13 +74,26 @@ def find_readers_copy(tx: Transaction, sitting: Sitting, reader: Reader) -> Read
 
 
 def is_current(tx: Transaction, stored: StoredMinutes) -> bool:
-    """Return False for a draft if a correction has since been accepted, or what is confidential has changed."""
+    """Return False for a draft that a correction, a reopening, a confirmation or a change of Part II has outdated."""
     if stored.is_approved:
         return True
     if any(entry.taken and entry.id not in stored.corrections for entry in tx.corrections(stored.meeting)):
         return False
+    if stored.reopened != describe_reopening(tx.sitting(stored.meeting)):
+        return False
+    if stored.unconfirmed and not set(stored.unconfirmed) <= set(list_unconfirmed(tx, stored.meeting)):
+        return False
     part_one = next(edition for edition in stored.editions if not edition.part_two)
     return stored.confidential_items == list_confidential_items(tx, stored.meeting) and _can_read(tx, part_one, "")
+
+
+def list_unconfirmed(tx: Transaction, meeting: str) -> tuple[str, ...]:
+    """Return the IDs of a meeting's decisions and other entries that are still to be confirmed."""
+    held = tx.meeting(meeting)
+    entries = (entry.id for entry in (list_entries(tx, held) if held else ()) if is_waiting(tx, entry))
+    names = (*(row.decision for row in tx.tabled_at(meeting)), *(row.decision for row in tx.items(meeting)))
+    outcomes = ((row.id, ended(tx, row)) for row in map(tx.decision, dict.fromkeys(filter(None, names))) if row)
+    return (*entries, *(name for name, outcome in outcomes if outcome and Waiting.CONFIRMATION in outcome.waiting_for))
 
 
 def _can_read(tx: Transaction, edition: Edition, person: str) -> bool:

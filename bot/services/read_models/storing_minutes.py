@@ -13,6 +13,7 @@ from bot.services.minutes.stored import (
     Nature,
     Source,
     StoredMinutes,
+    describe_reopening,
     find_stored,
     list_confidential_items,
     list_stored,
@@ -25,7 +26,7 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.read_models.issued_minutes import find_issued_minutes
 from bot.services.read_models.meeting import unredacted_brief
 from bot.services.read_models.minutes_editions import list_editions, without_later_disputes
-from bot.services.read_models.stored_minutes import is_current, list_results
+from bot.services.read_models.stored_minutes import is_current, list_results, list_unconfirmed
 from bot.services.record.checkpoints import latest_checkpoint
 from storage.facts import Act, Conflict, ItemConflict, MinutesState
 
@@ -212,6 +213,8 @@ def _describe(tx: Transaction, brief: MeetingBrief, editions: list[Edition]) -> 
         confidential_items=list_confidential_items(tx, brief.meeting.id),
         corrections=tuple(correction.id for correction in brief.corrections),
         results=list_results(brief.items),
+        unconfirmed=list_unconfirmed(tx, brief.meeting.id),
+        reopened=describe_reopening(brief.sitting),
     )
 
 

@@ -21,6 +21,7 @@ from bot.services.people.recusals import Recusals, find_stopped_deputies, possib
 from bot.services.people.room import Room
 from bot.services.people.unconfirmed_alternates import latest
 from storage.facts import OfferState, StepKind
+from storage.facts.record_corrections import Hold
 from storage.facts.stating import CONSENSUS_ANSWERS
 
 if TYPE_CHECKING:
@@ -54,7 +55,7 @@ ENTRY_STEPS = frozenset({StepKind.TO_CONFIRM, StepKind.CASTING_RECORDED})
 def get_entry(steps: Iterable[Step]) -> Entry | None:
     """Return whether a result is still to be confirmed, or was refused. Refusing only a casting vote leaves a tie."""
     kinds = {step.kind for step in steps}
-    if StepKind.ENTRY_REFUSED in kinds:
+    if StepKind.ENTRY_REFUSED in kinds and StepKind.ENTRY_CONFIRMED not in kinds:  # A correction can confirm it later.
         return Entry.REFUSED if StepKind.TO_CONFIRM in kinds else None
     return None if StepKind.ENTRY_CONFIRMED in kinds or kinds.isdisjoint(ENTRY_STEPS) else Entry.UNCONFIRMED
 
@@ -157,24 +158,34 @@ class DecisionFacts:
     @property
     def without_hold(self) -> DecisionFacts:
         """The facts as they stood before a correction put them in doubt."""
-        return self if self.decision.hold is None else replace(self, decision=replace(self.decision, hold=None))
+        is_held = self.decision.hold not in (None, Hold.REFUSED)
+        return replace(self, decision=replace(self.decision, hold=None)) if is_held else self
 
     @property
     def as_confirmed(self) -> DecisionFacts:
         """The facts as they will be if what is waiting for confirmation gets it."""
-        if self.decision.hold is not None:
-            return self.without_hold.as_confirmed
+        if (unheld := self.without_hold) is not self:
+            return unheld.as_confirmed
         if self.entry is not Entry.UNCONFIRMED:
             return self
         steps = (step for step in self.steps if step.kind not in ENTRY_STEPS)
-        given = [replace(step, kind=StepKind.CASTING) for step in filter(None, [self.recorded_casting])]
+        there = self.room.there if self.room else {}
+        recorded = filter(None, [self.recorded_casting])
+        given = [replace(step, kind=StepKind.CASTING, person=there.get(step.seat, step.person)) for step in recorded]
         return replace(self, steps=(*steps, *given))
 
     @property
     def casting_ended(self) -> CastingEnd | None:
         """Why the tie ended without a casting vote, if it has. No one can give one after a correction."""
         ends = (CASTING_ENDS[step.kind] for step in self.steps if step.kind in CASTING_ENDS)
-        return next(ends, None if self.decision.correction is None else CastingEnd.CORRECTED)
+        is_open = self.decision.correction is None or self._has_standing_casting
+        return next(ends, None if is_open else CastingEnd.CORRECTED)
+
+    @property
+    def _has_standing_casting(self) -> bool:
+        """Whether a casting vote is still to be confirmed by someone who is still recorded as in the chair."""
+        casting = self.recorded_casting
+        return casting is not None and self.room is not None and self.room.presiding == casting.seat
 
     @property
     def not_objecting(self) -> tuple[Statement, ...]:

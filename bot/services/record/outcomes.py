@@ -11,6 +11,7 @@ from bot.rules.facts.record import Channel
 from bot.services.common.permissions import not_met
 from bot.services.record.rules_input import build_record, load_facts
 from storage.facts import DecisionState
+from storage.facts.record_corrections import CorrectionState, Hold
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -54,6 +55,13 @@ def opened_again(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
     if _find_result(tx, decision, as_confirmed=True) is Result.CARRIED and not _is_left_unconfirmed(tx, decision):
         return list_replacements(tx, decision)
     return list_later_votes(tx, decision)
+
+
+def list_stopped_by_corrections(tx: Transaction, meeting: str) -> list[Decision]:
+    """Return the later decisions that followed from a result corrected at this meeting, and await a meeting's word."""
+    previews = (row.preview for row in tx.record_corrections(meeting, CorrectionState.APPLIED) if row.preview)
+    decisions = map(tx.decision, dict.fromkeys(name for preview in previews for name in preview.later))
+    return [row for row in decisions if row and row.hold is Hold.RELIED and not opened_again(tx, row)]
 
 
 def list_versions(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:

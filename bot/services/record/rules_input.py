@@ -41,6 +41,7 @@ from bot.services.record.presence_denials import fallen
 from storage.canonical import canonical
 from storage.facts import DecisionState, OfferState, Said, StepKind
 from storage.facts.around_meetings import Denies
+from storage.facts.record_corrections import Hold
 from storage.facts.stating import CONSENSUS_ANSWERS
 
 if TYPE_CHECKING:
@@ -179,7 +180,9 @@ def _find_entry(facts: DecisionFacts, *, at_close: bool) -> Entry | None:
     if facts.room is not None and facts.room.lacks_notice:
         return Entry.WITHOUT_NOTICE
     entry = get_entry(step for step in facts.steps if not at_close or step.kind is StepKind.TO_CONFIRM)
-    return Entry.UNCONFIRMED if entry is None and facts.decision.hold is not None and not at_close else entry
+    if entry is not None or facts.decision.hold is None or at_close:
+        return entry
+    return Entry.REFUSED if facts.decision.hold is Hold.REFUSED else Entry.UNCONFIRMED
 
 
 def _find_deputising(room: Room, decision: Decision) -> frozenset[str]:

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 COUNT_RECORDED = "slack:count:recorded"
 
 
-def store_count(tx: Transaction, decision: Decision, count: UnnamedCount | None) -> StoredCount:
+def store_count(tx: Transaction, decision: Decision, count: UnnamedCount | None, *, by: str = "") -> StoredCount:
     """Store and log a motion's count, which supersedes any earlier one. None says that it has no count.
 
     The decision may be closed. The caller holds its lock, has used `check_count`, and sends any messages.
@@ -28,7 +28,7 @@ def store_count(tx: Transaction, decision: Decision, count: UnnamedCount | None)
         team=decision.team,
         id=tx.new_id(),
         decision=decision.id,
-        recorded_by=tx.act.person,
+        recorded_by=by or tx.act.person,
         at=tx.now(),
         votes_for=votes_for,
         votes_against=votes_against,

@@ -101,7 +101,7 @@ next-tie-falls = { $why ->
  }
 next-signature-declined = Gwrthododd { $who } lofnodi { MEDDAL($date) }, ond gall lofnodi o hyd.
 next-earlier-stands = Nid yw hyn yn newid y penderfyniad cynharach, { $ref }.
-next-not-confirmed = Cofnodwyd y canlyniad hwn ar gam. Rhaid rhoi’r cynnig gerbron eto, yn y cyfarfod hwn neu’r nesaf.
+next-not-confirmed = Cofnodwyd y canlyniad hwn ar gam. Rhowch y cynnig gerbron eto, neu defnyddiwch Cywiro’r cofnodion ar ôl cau’r cyfarfod.
 result-casting-recorded = Roedd y bleidlais yn gyfartal, a chofnodwyd pleidlais fwrw.
 next-incomplete = Mae gwybodaeth ar goll o’r cofnod.
 next-if-inquorate = Gall y cynnig fynd i’r cyfarfod nesaf neu i bleidlais newydd.
@@ -486,7 +486,7 @@ button-entry-confirm = { $count ->
 button-entry-refuse = Mae hyn yn anghywir
 button-entry-withdraw = Tynnu’r cofnod yn ôl
 entry-refuse-title = A gofnodwyd hyn ar gam?
-entry-refuse-sure = Ni fydd yn cyfrif, ac ni allwch ddadwneud hyn. Os yw’r cyfarfod wedi’i gau, dim ond penderfyniad newydd all dderbyn y cynnig.
+entry-refuse-sure = Ni fydd yn cyfrif oni bai ei fod yn cael ei gofnodi eto neu ei gywiro. Dywedwch wrth yr ysgrifennydd beth sy’n anghywir.
 entry-refused = Mae { $who } yn dweud bod eich cofnod yn anghywir.
 entry-refused-casting = Nid yw’r bleidlais fwrw yn cyfrif.
 confirmation-asked = Cadarnhewch y canlyniad

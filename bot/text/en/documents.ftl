@@ -51,6 +51,8 @@ paper-status-corrected = Draft { $number } of { $day }, with { $count ->
         [one] 1 correction
        *[other] { $count } corrections
     } to draft 1: see “Corrections”
+paper-status-reopened-none = Revised draft: not yet sent. It replaces the draft of { $day }
+paper-status-reopened-draft = Revised draft of { $day }, after the meeting’s record was reopened
 paper-status-approved = Approved on { $day }
 paper-status-note = Produced when the meeting closed
 paper-until-approved = Members may request corrections until the next meeting approves these minutes.

@@ -105,7 +105,7 @@ next-tie-falls = { $why ->
  }
 next-signature-declined = { $who } declined to sign on { $date }, but can still sign.
 next-earlier-stands = This does not change the earlier decision, { $ref }.
-next-not-confirmed = This result was recorded in error. The motion must be put again, at this meeting or the next.
+next-not-confirmed = This result was recorded in error. Put the motion again, or use Correct minutes once the meeting is closed.
 result-casting-recorded = The vote was tied, and a casting vote was recorded.
 next-incomplete = Information is missing from the record.
 next-if-inquorate = The proposal can go to the next meeting or to a new vote.
@@ -514,7 +514,7 @@ button-entry-confirm = { $count ->
 button-entry-refuse = This is incorrect
 button-entry-withdraw = Withdraw entry
 entry-refuse-title = Was this recorded in error?
-entry-refuse-sure = It will not count, and you can’t undo this. If the meeting has been closed, only a new decision can carry the motion.
+entry-refuse-sure = It will not count unless it is entered again or corrected. Tell the secretary what is wrong.
 entry-refused = { $who } says that your record is incorrect.
 entry-refused-casting = The casting vote does not count.
 confirmation-asked = Confirm the result

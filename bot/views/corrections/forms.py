@@ -38,6 +38,7 @@ if TYPE_CHECKING:
 CALLBACK, PICK = "correct.change", "correct.pick"
 NEW_GUEST, NUMBERS, NO_VOTE, FIRST = "new-guest", "numbers", "none", "first"
 EXCEPTIONS = (Choice.AGAINST.value, Choice.ABSTAIN.value, NO_VOTE)
+DECLARABLE = (ItemKind.MATTER, ItemKind.RATIFICATION)
 MAX_OPTIONS, MAX_QUESTIONS = 100, 90
 
 
@@ -56,6 +57,7 @@ class ChangeForm:
             "interest": self._ask_interest,
             "result": self._ask_result,
             "wording": self._ask_wording,
+            "support": self._ask_support,
             "item": self._ask_item,
             "order": self._ask_order,
             "votes": self._ask_votes,
@@ -127,14 +129,12 @@ class ChangeForm:
         return fields
 
     def _ask_interest(self) -> list[Block]:
-        brief, words, hidden = self.brief, self.words, get_correcting(self.brief).hidden
-        kinds = (ItemKind.MATTER, ItemKind.RATIFICATION)
-        items = [row.item.id for row in brief.items if row.item.kind in kinds and row.item.id in self.options.items]
+        brief, words = self.brief, self.words
         members = {
             row.person: self._name_attender(row) for row in self.options.attendance if row.seat in brief.terms.seat_ids
         }
         rulings = self._list_choices("console-happened", (Ruling.TAKE_PART, Ruling.SPEAK, Ruling.WITHDRAW))
-        if not (readable := self._list_items(item for item in items if item not in hidden)):
+        if not (readable := self._list_items(list_declarable(brief, self.options))):
             return [section(words.say("interest-no-items"))]
         return [
             form.chosen(self._field("member", "console-declarer"), list(members.items())[:MAX_OPTIONS]),
@@ -151,11 +151,7 @@ class ChangeForm:
         ]
 
     def _choose_business(self, listed: list[Business]) -> tuple[Block, Business | None]:
-        names = [name_decision(self.brief, row.decision.id, self.words) for row in listed]
-        choices = (
-            (row.decision.id, name if names.count(name) == 1 else f"{row.decision.ref} · {name}")
-            for row, name in zip(listed, names, strict=True)
-        )
+        choices = ((row.decision.id, name_decision(self.brief, row.decision.id, self.words)) for row in listed)
         field = self._ask_subject("correct-which", choices)
         return field, next((row for row in listed if row.decision.id == self.subject), None)
 
@@ -221,7 +217,7 @@ class ChangeForm:
                 self._field("amount", "correct-cost", optional=True), entered=sum_written(motion.amount_pence), most=30
             ),
         ]
-        classes = {name: words.called(kind.title) for name, kind in terms.classes.items()}
+        classes = {name: words.called(kind.title) for name, kind in terms.classes.items() if not kind.needs_plan_line}
         classes.setdefault(motion.decision_class, motion.decision_class)
         if len(classes) > 1:
             fields.append(
@@ -237,6 +233,18 @@ class ChangeForm:
             no_money = [(NO_VOTE, words.say("correct-no-money"), "")]
             fields.append(form.ticked(self._field("money", "correct-money", optional=True), no_money))
         return fields
+
+    def _ask_support(self) -> list[Block]:
+        which_one, _ = self._choose_business([row for row in self.options.business if row.is_motion])
+        there = (
+            row for row in self.options.attendance if row.state in ARRIVED and row.seat in self.brief.terms.seat_ids
+        )
+        people = list({row.person: self._name_attender(row) for row in there}.items())[:MAX_OPTIONS]
+        return [
+            which_one,
+            form.chosen(form.question("proposer", "correct-proposer", self.words), people),
+            form.several(form.question("seconders", "correct-seconders", self.words, optional=True), people),
+        ]
 
     def _ask_item(self) -> list[Block]:
         states = self._list_choices("correct-item", (ItemState.DONE, ItemState.DEFERRED))
@@ -269,8 +277,14 @@ class ChangeForm:
         is_sent = self.brief.sitting.minutes == "draft"
         return [
             section(self.words.say("correct-reopen-intro"), self.words.say("correct-reopen-sent") if is_sent else ""),
-            form.typed(self._field("reason", "correct-reason"), lines=True, most=WORDS_LIMIT),
+            form.typed(self._field("reason", "correct-reopen-reason"), lines=True, most=WORDS_LIMIT),
         ]
+
+
+def list_declarable(brief: MeetingBrief, options: Options) -> list[str]:
+    """Return the items that were taken, in which an interest can be declared, and that the reader may see."""
+    taken = set(options.items) - get_correcting(brief).hidden
+    return [row.item.id for row in brief.items if row.item.kind in DECLARABLE and row.item.id in taken]
 
 
 def get_key(attender: Attender) -> str:

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.text import own_lines
 from bot.text.marks import own, person, strong
 from bot.views.components.blocks import Message, actions, button, primary, section
 from bot.views.components.message_data import text_of
 from bot.views.corrections.overview import render_waiting
-from bot.views.corrections.wording import MAX_NAME, describe_change, get_correcting, name_person
+from bot.views.corrections.wording import MAX_NAME, MAX_QUOTED, describe_change, get_correcting, name_person
 from bot.views.decisions import buttons
 from bot.views.decisions.hindrances import ending
 from bot.views.decisions.layout import Heading, compose, compose_about, get_cost
@@ -81,16 +82,22 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
     stage, outcome = text_of(data, "stage"), brief.outcome
     is_held = stage in {"held", "relied"}
     lead = Heading(words.say(f"corrected-{stage}"), "🛑" if is_held and involves_spending(brief) else "")
-    if is_held:  # Its end has a message of its own, so this one never says that spending can start.
+    if stage == "refused":
+        lines = [words.say("corrected-refused-why"), strong(words.say("hold-stop", money="yes"))]
+    elif is_held:  # Its end has a message of its own, so this one never says that spending can start.
         stop = strong(words.say("hold-stop", money="yes")) if involves_spending(brief) else ""
         lines = [words.say(f"corrected-{stage}-why"), stop]
     elif outcome is None:
         lines = [words.say("correct-was-not-put")]
     else:
         now = words.say("full-stop", sentence=ending(brief, outcome, words))
-        lines = [strong(now), *NextSteps(brief, outcome, words).list_lines()]
+        ratified = words.say("corrected-ratified") if brief.ratification and outcome.result == "carried" else ""
+        lines = [strong(now), ratified, *NextSteps(brief, outcome, words).list_lines()]
     is_fallen = text_of(data, "was") == "carried" and (outcome is None or outcome.result != "carried")
-    if is_fallen and data.get("is_spending"):
-        lines.append(strong(words.say("hold-stop", money="yes")))
+    stop = words.say("hold-stop", money="yes")
+    if is_fallen and data.get("is_spending") and not any(stop in line for line in lines):
+        lines.append(strong(stop))
+    if data.get("is_reworded") and brief.confidential is None:
+        lines.append(words.say("correct-wording-is", text=own_lines(brief.text, MAX_QUOTED)))
     details = actions("explain", buttons.how_decided(brief, words))
     return compose_about(brief, words, lead, *filter(None, lines), details, facts=[get_cost(brief, words)])

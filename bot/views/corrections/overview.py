@@ -9,6 +9,7 @@ from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.text.marks import own_lines, strong
 from bot.views.components import form
 from bot.views.components.blocks import actions, asking_first, button, context, divider, primary, section, select_menu
+from bot.views.corrections.forms import list_declarable
 from bot.views.corrections.wording import (
     MAX_QUOTED,
     describe_awaited,
@@ -55,13 +56,14 @@ def render_overview(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     )
 
 
-def _list_kinds(options: Options) -> list[str]:
+def _list_kinds(brief: MeetingBrief, options: Options) -> list[str]:
     offered = {
         "attendance": True,
         "chair": True,
-        "interest": bool(options.items),
+        "interest": bool(list_declarable(brief, options)),
         "result": any(business.ways for business in options.business),
         "wording": any(business.takes_numbers for business in options.business),
+        "support": any(business.is_motion for business in options.business),
         "item": bool(options.open_items),
         "order": len(options.order) > 1,
         "reopen": options.can_reopen,
@@ -72,7 +74,7 @@ def _list_kinds(options: Options) -> list[str]:
 def _render_choices(brief: MeetingBrief, options: Options, words: Words) -> list[Block]:
     meeting, notes = brief.meeting.id, words.say("correct-what-notes")
     rows = [section(notes, accessory=button("minutes.notes", words.say("button-notes-minutes"), meeting))]
-    for kind in _list_kinds(options):
+    for kind in _list_kinds(brief, options):
         what, label = (
             words.say(f"correct-what-{kind}"),
             words.say("button-reopen" if kind == "reopen" else "button-correct"),
@@ -111,7 +113,7 @@ def _render_drafts(brief: MeetingBrief, options: Options, words: Words) -> list[
     for draft in drafts.corrections:
         lines = describe_change(brief, draft.change, words)
         blocks.append(section(*lines, accessory=button("correct.discard", label, draft.id)))
-    kinds = (kind for kind in _list_kinds(options) if kind != "reopen")
+    kinds = (kind for kind in _list_kinds(brief, options) if kind != "reopen")
     more = (button("correct.form", words.say(f"correct-what-{kind}"), f"{meeting} {kind}") for kind in kinds)
     blocks += [actions("more", select_menu(words.say("correct-add"), *more)), divider()]
     if unchaired := drafts.preview.unchaired:

@@ -25,9 +25,9 @@ def render_doubt(brief: MeetingBrief, doubt: Doubt, words: Words) -> Block:
     prefix, answers = "settle", [ACCEPT, KEEP] if doubt.can_accept else [KEEP]
     if doubt.relied is not None:
         title = strong(own(doubt.relied.title, MAX_TITLE) or doubt.relied.ref)
-        about, prefix, answers = [section(title, words.say("corrected-relied-why"))], "settle-relied", [ACCEPT]
+        about, prefix = [section(title, words.say("corrected-relied-why"))], "settle-relied"
     elif doubt.objection is not None:
-        about = [section(*describe_objection(brief, doubt.objection, words))]
+        about = [section(*describe_objection(brief, doubt.objection, words), words.say("settle-recounts"))]
     else:
         about = render_waiting(brief, words, can_answer=False)
     counts = {"needed": str(doubt.needed), "voters": str(doubt.voters)}

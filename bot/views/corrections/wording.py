@@ -19,6 +19,7 @@ from storage.facts.record_corrections import (
     ItemChange,
     OrderChange,
     ResultChange,
+    SupportChange,
     VotesChange,
     WordingChange,
 )
@@ -32,7 +33,7 @@ if TYPE_CHECKING:
     from bot.text import Words
     from storage.facts.record_corrections import Change, Effect, SeatVote, Standing
 
-MAX_TITLE, MAX_NAME, MAX_QUOTED, MAX_LISTED = 80, 100, 1500, 10
+MAX_TITLE, MAX_NAME, MAX_WORDS, MAX_QUOTED, MAX_LISTED = 80, 100, 300, 1500, 10
 
 
 def get_correcting(brief: MeetingBrief) -> Correcting:
@@ -42,8 +43,12 @@ def get_correcting(brief: MeetingBrief) -> Correcting:
 
 
 def name_decision(brief: MeetingBrief, ident: str, words: Words) -> str:
-    ref, title = get_correcting(brief).decisions.get(ident, ("", ""))
-    return words.called(own(title, MAX_TITLE)) if title else words.say("correct-confidential", ref=ref)
+    decisions = get_correcting(brief).decisions
+    ref, title = decisions.get(ident, ("", ""))
+    if not title:
+        return words.say("correct-confidential", ref=ref)
+    is_shared = sum(other[:MAX_TITLE] == title[:MAX_TITLE] for _, other in decisions.values()) > 1
+    return " · ".join((*([ref] if is_shared else []), words.called(own(title, MAX_TITLE))))
 
 
 def name_item(brief: MeetingBrief, ident: str, words: Words) -> str:
@@ -83,6 +88,12 @@ def describe_change(brief: MeetingBrief, change: Change | None, words: Words) ->
             cost = words.say("correct-cost-is", cost=words.money(change.amount_pence)) if change.amount_pence else ""
             text = words.say("correct-wording-is", text=own_lines(change.text, MAX_QUOTED))
             return [strong(own(change.title, MAX_TITLE)), text, *filter(None, [cost])]
+        case SupportChange():
+            proposer, *others = (name_person(brief, who) for who in change.people)
+            said = words.say(
+                "motion-seconded" if others else "motion-proposed", who=proposer, others=words.listing(others)
+            )
+            return [strong(name_decision(brief, change.decision, words)), said]
         case ItemChange() | OrderChange():
             return [strong(name_item(brief, change.item, words)), _describe_item(brief, change, words)]
     return [words.say("correct-hidden")]
@@ -149,9 +160,15 @@ def _describe_effect(brief: MeetingBrief, effect: Effect, words: Words) -> list[
     if effect.is_secret:
         return [title, words.say("correct-secret")]
     was, now = (_describe_standing(standing, words) for standing in (effect.before, effect.after))
+    earlier = (
+        [words.say("correct-wording-was", text=own(effect.earlier_text, MAX_WORDS))] if effect.earlier_text else []
+    )
     if was == now:
-        return [title, words.say("correct-same-result", result=now)]
-    return [title, words.say("correct-before", result=was), words.say("correct-after", result=now)]
+        return [title, words.say("correct-same-result", result=now), *earlier]
+    problem = effect.after.outcome.count_problem if effect.after.outcome else None
+    why = [words.finding(problem, brief.terms)] if problem else []
+    why += [words.say("correct-count-too")] if problem and problem.code != "tie-revealed" else []
+    return [title, words.say("correct-before", result=was), words.say("correct-after", result=now), *why, *earlier]
 
 
 def _describe_standing(standing: Standing, words: Words) -> str:
@@ -181,4 +198,6 @@ def describe_awaited(brief: MeetingBrief, corrections: CorrectionSet, words: Wor
 
 def describe_objection(brief: MeetingBrief, objection: Objection, words: Words) -> list[str]:
     said = words.say(f"correct-objects-{objection.claim or 'unsaid'}", who=name_person(brief, objection.person))
-    return [strong(name_decision(brief, objection.decision, words)), said] if objection.decision else [said]
+    title = [strong(name_decision(brief, objection.decision, words))] if objection.decision else []
+    quoted = [words.say("correct-objects-words", words=own(objection.words, MAX_WORDS))] if objection.words else []
+    return [*title, said, *quoted]

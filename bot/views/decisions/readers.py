@@ -151,7 +151,7 @@ def since_cast(brief: DecisionBrief, ballot: str, words: Words) -> str:
     if brief.reader is None or not ballot:
         return ""
     now = brief.reader.my_ballot
-    if now is None:
+    if now is None or (now[1] != ballot and now[1] in brief.taken_down):  # Someone else recorded the newer one.
         return words.say("receipt-ended")
     return "" if now[1] == ballot else words.say("receipt-changed")
 

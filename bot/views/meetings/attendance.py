@@ -148,5 +148,5 @@ def chair_handed(brief: MeetingBrief, data: Data, words: Words) -> Message:
         return render_message(brief, words, words.say("headline-chair-handed"), lines)
     run = primary(button("meeting.run", words.say("button-run"), brief.meeting.id))
     buttons = [run] if brief.sitting.state == "sitting" else []
-    lines = [recorder, words.say("chair-handed-votes")]
+    lines = [recorder, "" if brief.has_dispersed else words.say("chair-handed-votes")]
     return render_message(brief, words, words.say(f"chair-handed-you{scope}"), lines, buttons)

@@ -25,7 +25,9 @@ def corrections(brief: MeetingBrief, words: Words, *, is_final: bool = False) ->
     return [
         words.say(
             "pair",
-            first=words.say("correction-line", who=person(request.person), words=own(request.words, NOTE)),
+            first=words.say(
+                "correction-line", who=person(request.person), words=_end_sentence(own(request.words, NOTE))
+            ),
             second=words.say("minute-correction-unanswered")
             if is_final and answer_to(brief, request.id) is None
             else became(answer_to(brief, request.id), words),
@@ -75,3 +77,8 @@ def became(answer: Correction | None, words: Words) -> str:
     status = words.say("correction-taken" if answer.taken else "correction-left")
     has_reply = answer.words not in ("", WITHHELD)
     return words.say("pair", first=status, second=own(answer.words, NOTE)) if has_reply else status
+
+
+def _end_sentence(text: str) -> str:
+    """The answer follows on the same line."""
+    return f"{text}." if text[-1:].isalnum() else text

@@ -85,6 +85,8 @@ def status(brief: MeetingBrief, words: Words) -> str:
     if since is None:
         return words.say("paper-status-none")
     accepted = list_redrafts(brief)
+    if sitting.minutes == "none" or (sitting.minutes == "draft" and sitting.reopened_at is not None):
+        return words.say(f"paper-status-reopened-{sitting.minutes}", day=words.date(max((since, *accepted)), zone))
     if sitting.minutes == "draft" and accepted:
         facts = {"number": len(accepted) + 1, "count": len(accepted), "day": words.date(accepted[-1], zone)}
         return words.say("minute-status-corrected" if brief.part_two else "paper-status-corrected", **facts)

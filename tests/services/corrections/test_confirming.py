@@ -181,3 +181,13 @@ async def test_an_author_with_an_interest_needs_a_second_person_even_if_no_resul
     declared = {"ruling": Ruling.TAKE_PART, "interest_kind": "personal", "nature": "Knows the owner"}
     assert not await correct(world, meeting, InterestChange(item=item, person=LEAD, **declared))
     assert await correct(world, meeting, voted(motion, gp="against"), by=LEAD)
+
+
+async def test_spending_stops_while_one_of_two_members_could_still_change_the_result(world):
+    meeting, motion = await hold_vote_in_slack(world)
+    item = (await matters(world, meeting))[0].id
+    interest = {"item": item, "ruling": Ruling.WITHDRAW, "interest_kind": "financial", "nature": "Owns the clinic"}
+    assert await correct(world, meeting, never_there("gp"))
+    assert (await get_result(world, motion))[0] == "carried", "One vote against can't matter."
+    assert await correct(world, meeting, InterestChange(person=PEOPLE["senior-manager"], **interest), never_there("gp"))
+    assert await get_result(world, motion) == ("undetermined", "confirmation")

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.corrections.objections import AcceptObjection, accept_objection
+from bot.services.corrections.drafts import AcceptObjection, accept_objection
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.corrections.settling import SettleDoubt, settle_doubt
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
@@ -14,6 +14,7 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.record.disputes import is_disputed
+from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.corrections.correcting import (
     LEAD,
     TEN,
@@ -123,7 +124,10 @@ async def test_minutes_are_approved_only_once_waiting_corrections_are_settled_an
     assert await audit(world, tmp_path) == ""
 
 
-async def test_later_spending_on_the_matter_stops_until_a_meeting_confirms_it(world, tmp_path):
+@pytest.mark.parametrize(
+    ("accepts", "result"), [(True, ("carried", "ratification", "signature")), (False, ("undetermined",))]
+)
+async def test_later_spending_on_the_matter_stops_until_a_meeting_answers(world, tmp_path, accepts, result):
     meeting, motion = await hold_meeting(world)
     later = await world.opened(
         after=motion, date="2026-12-18", text="That we spend less.", **SPENDING | {"amount": "5000"}
@@ -135,8 +139,10 @@ async def test_later_spending_on_the_matter_stops_until_a_meeting_confirms_it(wo
     assert await get_count(world, later) == ("undetermined", 10, 0)
     assert LEAD in await list_told(world, "result-corrected", stage="relied")
     await start_next(world, meeting)
-    accepted(await settle(world, meeting, accepts=True, votes=6))
-    assert await get_result(world, later) == ("carried", "ratification", "signature")
+    refused(await approve(world, meeting), "later-decision-stopped")
+    accepted(await settle(world, meeting, accepts=accepts, votes=6))
+    assert await get_result(world, later) == result
+    accepted(await approve(world, meeting))
     assert await audit(world, tmp_path) == ""
 
 
@@ -162,3 +168,14 @@ async def test_a_meeting_is_not_reopened_once_another_has_started(world):
     await start_next(world, meeting)
     response = await world.do(reopen_meeting, ReopenMeeting, SECRETARY, meeting=meeting, reason="Too early.")
     refused(response, "reopening-overtaken")
+
+
+@pytest.mark.parametrize("how", [{"how": HowDecided.COUNTED, "numbers": (9, 1, 0)}, {"how": HowDecided.AGREED}])
+async def test_an_objection_is_not_erased_by_entering_the_result_another_way(world, how):
+    meeting, motion = await hold_meeting(world)
+    accepted(await object_to(world, motion, claim="against"))
+    assert await correct(world, meeting, ResultChange(decision=motion, **how))
+    assert accepted(await confirm(world, meeting)).is_waiting
+    assert await check_disputed(world, motion)
+    assert not accepted(await confirm(world, meeting, DENTAL)).is_waiting
+    assert (await get_result(world, motion), await check_disputed(world, motion)) == (("carried",), False)

@@ -18,6 +18,7 @@ from bot.services.corrections.drafts import (
 from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.decisions.signature import Sign, sign
+from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.people.came import came
 from storage.facts import DecisionState, ItemState, PresenceState
 from storage.facts.record_corrections import (
@@ -44,10 +45,10 @@ from tests.services.corrections.correcting import (
     voted,
     was_there,
 )
-from tests.services.meeting_world import called, matters
+from tests.services.meeting_world import called, gathered, matters
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
-from tests.services.write_up_world import audit, enter_motion, finish_meeting, get_result, start_write_up
+from tests.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result, start_write_up
 
 
 def get_errors(response):
@@ -136,7 +137,7 @@ async def test_an_interest_that_was_not_recorded_takes_the_member_out_of_the_cou
     meeting, motion = await hold_meeting(world)
     item = (await matters(world, meeting))[0].id
     interest = InterestChange(item=item, person=PEOPLE["dental"], ruling=Ruling.WITHDRAW)
-    assert get_errors(await draft(world, meeting, interest)) == {"nature": "nature-empty"}
+    assert get_errors(await draft(world, meeting, interest)) == {"nature": "correction-nature"}
     assert await correct(world, meeting, replace(interest, interest_kind="financial", nature="Owns the clinic"))
     accepted(await confirm(world, meeting))
     assert await get_count(world, motion) == ("lost", 8, 1), "8 of 11 is less than 75%."
@@ -205,7 +206,9 @@ async def test_removing_the_chair_needs_another(world):
     await finish_meeting(world, meeting)
     accepted(await draft(world, meeting, never_there("lead")))
     assert (await save(world, meeting)).is_stale
-    assert not await correct(world, meeting, ChairChange(seat="gp"))
+    assert await correct(world, meeting, ChairChange(seat="gp")), "The secretary can't choose her own confirmer."
+    refused(await confirm(world, meeting, PEOPLE["gp"]), "not-asked-to-confirm")
+    assert not accepted(await confirm(world, meeting, LEAD)).is_waiting
 
 
 async def test_an_item_can_be_deferred_and_moved_afterwards(world):
@@ -267,4 +270,34 @@ async def test_a_count_that_no_longer_fits_decides_nothing_unless_it_is_correcte
     if await correct(world, meeting, never_there("gp"), *more):
         accepted(await confirm(world, meeting))
     assert await get_result(world, motion) == expected
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize(("text", "waits"), [("That we keep the old rota.", False), ("That we pay £8,000.", True)])
+async def test_new_wording_that_names_an_amount_needs_a_second_person(world, text, waits):
+    await world.adopt(meetings=())
+    meeting = await gathered(world, TEN)
+    motion = await enter_motion(world, meeting)
+    await finish_meeting(world, meeting)
+    form = {"decision": motion, "title": "Rota", "text": text, "decision_class": "ordinary", "money": "none"}
+    accepted(await world.do(draft_wording, DraftWording, SECRETARY, **form))
+    assert (await save(world, meeting)).is_waiting is waits
+
+
+async def test_a_member_whose_vote_against_becomes_a_consensus_is_told(world):
+    meeting, motion = await hold_meeting(world)
+    await correct(world, meeting, ResultChange(decision=motion, how=HowDecided.AGREED))
+    assert await list_told(world, "record-corrected") == [PEOPLE["gp"]]
+
+
+async def test_rewording_keeps_a_casting_vote_that_is_still_to_be_confirmed(world, tmp_path):
+    meeting = await start_write_up(world, seats=TEN)
+    motion = await enter_motion(world, meeting, against=TEN[:5])
+    accepted(await world.do(record_casting_vote, RecordCastingVote, SECRETARY, decision=motion, choice=Choice.FOR))
+    await finish_meeting(world, meeting)
+    form = {"decision": motion, "title": "Rota", "text": "That we keep the rota.", "decision_class": "ordinary"}
+    accepted(await world.do(draft_wording, DraftWording, SECRETARY, **form))
+    assert not (await save(world, meeting)).is_waiting
+    accepted(await answer(world, "lead", motion))
+    assert await get_result(world, motion) == ("carried",)
     assert await audit(world, tmp_path) == ""

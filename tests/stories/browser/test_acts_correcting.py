@@ -81,7 +81,7 @@ async def test_minutes_are_corrected_and_the_next_meeting_settles_what_is_left(d
         *remove("Tomos Vaughan"),
         save,
         Step(who="Tomos Vaughan", at=MESSAGES, on=REQUEST, taps="correct.oppose"),
-        Step(who=SECRETARY, at=MESSAGES, sees=("does not agree to lose their vote",)),
+        Step(who=SECRETARY, at=MESSAGES, sees=("does not agree to your correction",)),
         Step(who=SECRETARY, at=MESSAGES, on=("Check and send the draft minutes",), taps="minutes.send", sure=True),
     )
     await play(window, steps)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -99,7 +100,7 @@ async def test_the_minutes_gain_an_interest_and_lose_it_again(workspace):
     interest = {"member": GP, "item": "Winter", "ruling": "Took part"}
     await secretary.press_row("An interest")
     await secretary.submit(**interest, kind="Personal", nature="His sister is a nurse")
-    assert "His sister is a nurse" in await secretary.submit(reason="It was missed.")
+    assert "His sister is a nurse). The Lead ruled" in await secretary.submit(reason="It was missed.")
     await secretary.press("correct.open")
     await secretary.press_row("An interest")
     await secretary.submit(**interest | {"ruling": "No interest"})
@@ -117,6 +118,14 @@ async def test_a_cost_and_a_count_are_corrected_together(workspace):
     assert "only 12" in await secretary.try_submit(**{"for": "11", "against": "2"})
     await secretary.submit(**{"for": "10"})
     assert "RESOLVED (10 for, 2 against): That we spend £600 on flu clinics." in await confirm(workspace, secretary)
+
+
+@pytest.mark.long
+async def test_a_proposer_and_seconder_are_added_afterwards(workspace):
+    secretary = await write_up(workspace)
+    await secretary.press_row("A proposer or seconder")
+    await secretary.submit(proposer="Huw Bevan", seconders=["Anita Desai"])
+    assert re.search("Proposed by Huw Bevan.*Anita Desai", await secretary.submit(reason="They were missed."))
 
 
 def find_more(screen, label):

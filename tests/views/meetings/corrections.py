@@ -42,6 +42,7 @@ def list_changes(own):
         facts.ResultChange(decision=MOTION, how=facts.HowDecided.COUNTED, numbers=(5, 1, 0)),
         facts.VotesChange(votes=VOTES),
         facts.WordingChange(decision=MOTION, title=own, text=own, decision_class="financial", amount_pence=600_00),
+        facts.SupportChange(decision=MOTION, people=("U0GP", "U0DENTAL")),
         facts.ItemChange(item="I2", state=ItemState.DEFERRED),
         facts.OrderChange(item="I2", after="I3"),
         None,
@@ -93,7 +94,7 @@ def views(own, closed, words):
     yield "correct minutes, preview", render_overview(change(drafts=make_set(own, ABSENT)), words)
     missing = replace(PREVIEW, missing=(facts.MissingVote(decision=MOTION, seat="gp", person="U0GP"),))
     asking = change(drafts=replace(make_set(own, ABSENT), preview=missing))
-    for kind in ("attendance", "chair", "interest", "result", "wording", "item", "order", "votes", "reopen"):
+    for kind in ("attendance", "chair", "interest", "result", "wording", "support", "item", "order", "votes", "reopen"):
         entered = {"subject": "gp:U0GP"} if kind == "attendance" else {}
         yield f"correct {kind}", ChangeForm(asking, options, entered, words).render(kind)
     yield "settle corrections", render_doubt(closed, Doubt(key="corrections", voters=9, needed=5), words)

@@ -1,0 +1,74 @@
+"""A draft that has been sent follows whatever is confirmed, corrected or added before it is approved."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.handlers.core.stored_minutes import drop_correction_and_store, send_and_store
+from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
+from bot.services.corrections.waiting import DropCorrection
+from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
+from bot.services.minutes.minutes import SendMinutes
+from bot.services.minutes.stored import find_stored
+from storage.facts.record_corrections import HowDecided, ResultChange
+from tests.services import past_meeting_world as past
+from tests.services.corrections.correcting import LEAD, confirm, correct, hold_meeting, never_there, read, voted
+from tests.services.meeting_world import matters
+from tests.services.secrecy.months import accepted
+from tests.services.world import SECRETARY
+from tests.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, get_result
+
+
+async def send(world, meeting):
+    accepted(await world.do(send_and_store, SendMinutes, SECRETARY, meeting=meeting))
+    return await past.read_minutes(world, meeting)
+
+
+async def write_up(world):
+    await past.set_up(world)
+    meeting = await past.write_up(world)
+    motion = await enter_motion(world, meeting, against=("gp",), **SPENDING)
+    await finish_meeting(world, meeting)
+    return meeting, motion
+
+
+@pytest.mark.parametrize(("is_correct", "label"), [(True, "RESOLVED (11 for"), (False, "NO DECISION")])
+async def test_a_result_that_is_answered_after_the_draft_was_sent_is_updated_in_it(world, is_correct, label):
+    meeting, motion = await write_up(world)
+    assert "TO BE CONFIRMED" in await send(world, meeting)
+    accepted(await past.answer(world, "lead", motion, is_correct=is_correct))
+    minutes = await past.read_minutes(world, meeting)
+    assert (label in minutes, "TO BE CONFIRMED" in minutes, "Recorded since" in minutes) == (True, False, False)
+    assert (await world.look(lambda tx: find_stored(tx, world.body, meeting))).unconfirmed == ()
+
+
+async def test_a_draft_that_was_sent_while_a_correction_waited_is_updated_if_that_is_refused(world):
+    meeting, _ = await hold_meeting(world)
+    assert await correct(world, meeting, never_there("medicines"))
+    assert "TO BE CONFIRMED" in await send(world, meeting)
+    (waiting,) = (await read(world, meeting)).waiting.corrections
+    accepted(await world.do(drop_correction_and_store, DropCorrection, LEAD, correction=waiting.id))
+    assert "RESOLVED (9 for" in await past.read_minutes(world, meeting)
+
+
+async def test_the_draft_that_is_sent_after_reopening_has_the_new_business(world):
+    meeting, _ = await hold_meeting(world)
+    await send(world, meeting)
+    accepted(await world.do(reopen_meeting, ReopenMeeting, SECRETARY, meeting=meeting, reason="Too early."))
+    accepted(await world.do(take_item, TakeItem, SECRETARY, item=(await matters(world, meeting))[1].id, reopen=True))
+    await enter_motion(world, meeting, 1, text="That we open on Saturdays.")
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
+    assert "Revised draft: not yet sent" in await past.read_minutes(world, meeting)
+    assert "That we open on Saturdays." in await send(world, meeting)
+
+
+@pytest.mark.parametrize("is_changed", [True, False])
+async def test_a_refused_entry_is_restored_by_a_confirmed_correction(world, tmp_path, is_changed):
+    meeting, motion = await write_up(world)
+    accepted(await past.answer(world, "lead", motion, is_correct=False))
+    change = voted(motion, dental="against") if is_changed else ResultChange(decision=motion, how=HowDecided.COUNTED)
+    assert await correct(world, meeting, change)
+    assert (await get_result(world, motion))[0] == "undetermined"
+    accepted(await confirm(world, meeting))
+    assert await get_result(world, motion) == ("carried",)
+    assert await audit(world, tmp_path) == ""
