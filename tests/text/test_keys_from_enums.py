@@ -27,6 +27,8 @@ NEVER_RENDERED = {
     "consensus-receipt-{}": {"lacks-authority", "position", "view"},  # These use statement-receipt.
     "correct-declared-{}": {"send-alternate"},  # A correction can't give this ruling.
     "correct-was-{}": {"counted"},  # It lists the votes.
+    "paper-status-reopened-{}": {"approved"},
+    "step-confirm-{}": {"refused"},  # Nothing is left to confirm.
     "counted-said-{}": {"nothing"},  # Such an answer is left out of the dispute.
     "away-request-{}": {"offered"},  # It uses away-not-covered.
     "cover-{}": {"offered", "accepted"},  # These use cover-ask and cover-accepted.
@@ -51,7 +53,7 @@ NOT_FROM_AN_ENUM = {
     *("asked-words-{}", "asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
     *("card-{}", "column-{}", "consensus-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
     *("duty-became-{}", "earlier-ruling-{}", "replay-{}", "setup-{}", "site-{}", "submit-{}", "title-{}"),
-    *("terms-part-{}", "paper-short-{}"),
+    *("terms-part-{}", "paper-short-{}", "corrected-{}", "corrected-{}-why"),
 }
 """Patterns that are filled from literals or from the terms, and share some words with an enum by chance."""
 

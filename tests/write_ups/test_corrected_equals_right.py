@@ -4,11 +4,18 @@ from __future__ import annotations
 
 import pytest
 
+from tests.tiers import vary
 from tests.write_ups.corrected import compare_corrected_with_right
 
 
 @pytest.mark.parametrize(
-    "seed", [0, 1, 8, *(pytest.param(seed, marks=pytest.mark.long) for seed in (3, 4, 7, 9, 10, 90, 135, 330, 346))]
+    "seed",
+    [
+        0,
+        pytest.param(1, marks=pytest.mark.e2e),
+        pytest.param(8, marks=pytest.mark.e2e),
+        *vary((3, 4, 7, 9, 10, 90, 135, 330, 346, 469), in_ci=0),
+    ],
 )
 def test_corrected_equals_right_first_time(seed, tmp_path):
     slips, differences = compare_corrected_with_right(seed, tmp_path)
