@@ -36,6 +36,10 @@ class Corrections:
             self.agreeing = self.agreed.pop(tuple(data["corrections"]), set())
             self.by_meeting = self.settled == (said["at"], data["meeting"], data["by_meeting"])
 
+    def is_settled(self, said: Any) -> bool:
+        """Return whether an entry carries out what a later meeting has just agreed."""
+        return self.settled is not None and bool(self.settled[0] == said["at"])
+
     def covers(self, said: Any) -> bool:
         """Return whether an entry is part of applying a correction."""
         return bool(self.applied == (said["at"], said["actor"]["user"]))

@@ -243,7 +243,7 @@ class Decisions:
         if kind != "slack:entry:confirmed" or ident not in self.closed:
             return
         known, person, data = self.closed[ident], said["actor"]["user"], said["data"]
-        if person in self.authors.pop(ident, {person}):
+        if person in self.authors.pop(ident, {person}) and not self.corrections.is_settled(said):
             self.problems.append(f"{known['ref']}: it was not confirmed by a second person.")
         if data.get("result") not in (known.get("confirmed", data.get("result")), "undetermined"):
             self.problems.append(f"{known['ref']}: confirmed as {data.get('result')}, but it is {known['confirmed']}.")

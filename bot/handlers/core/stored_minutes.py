@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 import structlog
 
 from bot.services.corrections.drafts import save_corrections
-from bot.services.corrections.settling import settle_doubt
+from bot.services.corrections.settling import count_doubts, settle_doubt
 from bot.services.corrections.waiting import answer_corrections, drop_correction
 from bot.services.minutes.corrections import amend_notes, answer_correction
 from bot.services.minutes.minutes import approve_minutes, send_minutes
@@ -42,7 +42,7 @@ save_corrections_and_store = partial(save_corrections, store_copies=_store_copie
 answer_corrections_and_store = partial(answer_corrections, store_copies=_store_copies)
 drop_correction_and_store = partial(drop_correction, store_copies=_store_copies)
 settle_and_store = partial(settle_doubt, store_copies=_store_copies)
-approve_and_store = partial(approve_minutes, store_copies=_store_copies)
+approve_and_store = partial(approve_minutes, store_copies=_store_copies, count_doubts=count_doubts)
 
 
 async def store_outstanding_minutes(store: Store, bodies: Iterable[Body] | None = None, *, strict: bool = False) -> int:

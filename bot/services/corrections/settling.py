@@ -10,6 +10,7 @@ from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections import notices
+from bot.services.corrections.business import list_closed_motions
 from bot.services.corrections.drafts import load_for_correction
 from bot.services.corrections.objections import list_objections
 from bot.services.corrections.waiting import (
@@ -21,17 +22,20 @@ from bot.services.corrections.waiting import (
     redraw_waiting,
     review_waiting,
 )
+from bot.services.decisions.entry_answers import settle_entry
 from bot.services.decisions.meeting_denials import list_business
 from bot.services.matters.interests import has_interest
 from bot.services.meetings.quorum import inquorate_there, without_unsent
 from bot.services.minutes.corrections import WORDS_LIMIT, amended
+from bot.services.minutes.minutes import update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.record.disputes import is_disputed
-from bot.services.record.entries import are_partners_unanimous
+from bot.services.record.entries import are_partners_unanimous, is_answerable, list_authors
 from bot.services.record.outcomes import list_stopped_by_corrections
 from bot.services.record.ratification_roll import load_as_held
+from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind
 from storage.facts.record_corrections import CorrectionState, Hold, RecordCorrection
 from storage.queries.inbox import service_result
@@ -40,6 +44,7 @@ if TYPE_CHECKING:
     from bot.services.corrections.objections import Objection
     from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.facts import DecisionFacts
     from storage.facts import Act, Decision
     from storage.transaction import Transaction
 
@@ -49,7 +54,7 @@ CORRECTIONS = "corrections"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Doubt:
-    """A question about the waiting corrections, an `objection`, or a decision that `relied` on a changed result."""
+    """The waiting corrections, an `objection`, an `unconfirmed` motion, or one that `relied` on a changed result."""
 
     key: str
     voters: int
@@ -57,6 +62,7 @@ class Doubt:
     needed: int
     objection: Objection | None = None
     relied: Decision | None = None
+    unconfirmed: Decision | None = None
     is_partners_own: bool = False
     """The corrections set aside a partner's vote or objection, which the other partners can't do."""
 
@@ -112,10 +118,20 @@ def list_doubts(tx: Transaction, earlier: MeetingFacts, current: MeetingFacts, r
         if objection.is_decisive:
             doubt = ask(objection.key, {objection.person}, [objection.decision] if objection.decision else disputed)
             doubts.append(replace(doubt, objection=objection))
+    for facts in () if waiting else _list_unconfirmed(tx, ident, reader):
+        motion = facts.decision
+        doubts.append(replace(ask(motion.id, set(list_authors(facts)), [motion.id]), unconfirmed=motion))
     return doubts + [
         replace(ask(decision.id, set(), [decision.id]), relied=decision_told(tx, decision, reader))
         for decision in list_stopped_by_corrections(tx, ident)
     ]
+
+
+def _list_unconfirmed(tx: Transaction, meeting: str, reader: str) -> list[DecisionFacts]:
+    """Return the motions that await a second person. Only its holder confirms a casting vote, so that is put again."""
+    motions = (row for row in list_closed_motions(tx, meeting) if is_answerable(tx, row) and not is_disputed(tx, row))
+    readable = (load_facts(tx, row) for row in motions if decision_told(tx, row, reader) is row)
+    return [facts for facts in readable if facts.recorded_casting is None]
 
 
 def count_doubts(tx: Transaction, ident: str, reader: str) -> int:
@@ -173,7 +189,10 @@ def _carry_out_answer(  # noqa: PLR0917 - the parts of one command
 ) -> None:
     redraw_waiting(tx, earlier)
     waiting, objection = list_waiting(tx, command.meeting), doubt.objection
-    if doubt.relied is not None:
+    if doubt.unconfirmed is not None and (motion := tx.lock_decision(doubt.key, exclusive=True)) is not None:
+        settle_entry(tx, load_facts(tx, motion), is_correct=command.accepts)
+        update_draft(tx, command.meeting, store_copies)
+    elif doubt.relied is not None:
         hold = None if command.accepts else Hold.REFUSED
         if (answered := notices.set_hold(tx, doubt.relied.id, hold, ending=Hold.RELIED)) is not None:
             notices.tell_result(tx, answered, "stands" if command.accepts else "refused")

@@ -79,6 +79,14 @@ def answer_entries(tx: Transaction, command: AnswerEntries) -> EntriesAnswered |
     return EntriesAnswered(refs=tuple(facts.decision.ref for facts in answerable))
 
 
+def settle_entry(tx: Transaction, facts: DecisionFacts, *, is_correct: bool) -> None:
+    """Confirm or refuse a result as a later meeting decided. The caller has checked that, and locked the decision."""
+    _record_answer(tx, facts, is_correct=is_correct)
+    _follow_answer(tx, facts, is_correct=is_correct)
+    if facts.room is not None:
+        request_confirmations(tx, facts.room.meeting)
+
+
 def _check_answer(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts, *, is_correct: bool) -> Finding | None:
     decision, terms, person = facts.decision, tx.terms_on(facts.decision), tx.act.person
     if not is_answerable(tx, decision):

@@ -30,13 +30,14 @@ from bot.services.people.meeting_notices import list_members_and_deputies
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import find_entry
-from bot.services.record.outcomes import list_stopped_by_corrections
 from storage.facts import Act, ItemKind, MinutesState
 from storage.facts.meeting_entries import EntryKind
 from storage.facts.record_corrections import CorrectionState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from bot.services.minutes.stored import StoreCopies
     from storage.transaction import Transaction
 
@@ -126,12 +127,15 @@ def approved_already(house: MeetingFacts) -> Finding | None:
 
 
 def approve_minutes(
-    tx: Transaction, command: ApproveMinutes, store_copies: StoreCopies | None = None
+    tx: Transaction,
+    command: ApproveMinutes,
+    store_copies: StoreCopies | None = None,
+    count_doubts: Callable[[Transaction, str, str], int] | None = None,
 ) -> MinutesApproved | Refusal:
     """Record that the quorate meeting in progress approved the minutes, and complete its agenda item for them.
 
     In a write-up, they stay a draft until a second person confirms it. Without `store_copies`, the approved text is
-    stored when Quorate next starts.
+    stored when Quorate next starts. With `count_doubts`, whatever the meeting can settle about them comes first.
     """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
@@ -144,6 +148,8 @@ def approve_minutes(
     if approving is None or (finding := _check_can_approve(tx, approving, meeting)) is not None:
         finding = finding or not_met(meeting.terms, "minutes-next-meeting", "meeting")
         return refuse_at(tx, "minutes-approval", finding, meeting)
+    if count_doubts is not None and count_doubts(tx, command.meeting, tx.act.person):
+        return refuse_at(tx, "minutes-approval", not_met(meeting.terms, "record-unsettled", "minutes"), meeting)
     is_unconfirmed = is_write_up(approving.meeting, approving.sitting, tx.now())
     tick(tx, approving.meeting.id, ItemKind.MINUTES, meeting.meeting.id, tx.now())
     if is_unconfirmed:
@@ -162,8 +168,6 @@ def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: Meetin
         return not_met(meeting.terms, "approval-unconfirmed", "meeting")
     if tx.record_corrections(meeting.meeting.id, CorrectionState.WAITING):
         return not_met(meeting.terms, "corrections-waiting", "minutes")
-    if stopped := list_stopped_by_corrections(tx, meeting.meeting.id):
-        return not_met(meeting.terms, "later-decision-stopped", "minutes", ref=stopped[0].ref)
     return before_its_time(approving, tx.now()) or inquorate_there(without_unsent(tx, approving))
 
 

@@ -5,11 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.minutes.corrections import WORDS_LIMIT
+from bot.text import own_lines
 from bot.text.marks import own, strong
 from bot.views.components import form
 from bot.views.components.blocks import section
 from bot.views.corrections.overview import render_waiting
-from bot.views.corrections.wording import MAX_TITLE, describe_objection
+from bot.views.corrections.wording import MAX_QUOTED, MAX_TITLE, describe_objection
+from bot.views.decisions.layout import join_facts
 from bot.views.meetings.meeting import which
 
 if TYPE_CHECKING:
@@ -17,6 +19,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
     from bot.views.components.blocks import Block
+    from storage.facts import Decision
 
 CALLBACK, ACCEPT, KEEP = "correct.settle", "accept", "keep"
 
@@ -26,6 +29,8 @@ def render_doubt(brief: MeetingBrief, doubt: Doubt, words: Words) -> Block:
     if doubt.relied is not None:
         title = strong(own(doubt.relied.title, MAX_TITLE) or doubt.relied.ref)
         about, prefix = [section(title, words.say("corrected-relied-why"))], "settle-relied"
+    elif (motion := doubt.unconfirmed) is not None:
+        about, prefix = [section(*describe_unconfirmed(brief, motion, words))], "settle-relied"
     elif doubt.objection is not None:
         about = [section(*describe_objection(brief, doubt.objection, words), words.say("settle-recounts"))]
     else:
@@ -39,3 +44,19 @@ def render_doubt(brief: MeetingBrief, doubt: Doubt, words: Words) -> Block:
     ]
     blocks = [which(brief, words), *about, *fields]
     return form.sheet(CALLBACK, "settle-doubt", blocks, words, about=f"{brief.meeting.id} {doubt.key}")
+
+
+def describe_unconfirmed(brief: MeetingBrief, motion: Decision, words: Words) -> list[str]:
+    put = next(put for item in brief.items for put in item.put if put.decision.id == motion.id)
+    outcome, cost = put.outcome, words.money(motion.amount_pence) if motion.amount_pence else ""
+    figures = ""
+    if outcome is not None and not put.agreed:
+        counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
+        figures = words.say("figures-votes", **counts)
+    facts = join_facts(cost, figures or words.say("correct-how-agreed"), motion.ref)
+    return [
+        strong(own(motion.title, MAX_TITLE)),
+        own_lines(motion.text, MAX_QUOTED),
+        facts,
+        words.say("settle-unconfirmed"),
+    ]

@@ -6,13 +6,14 @@ from datetime import timedelta
 
 import pytest
 
+from bot.handlers.core.stored_minutes import approve_and_store
 from bot.services.corrections.drafts import AcceptObjection, accept_objection
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.corrections.settling import SettleDoubt, settle_doubt
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
-from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
+from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, send_minutes
 from bot.services.record.disputes import is_disputed
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.corrections.correcting import (
@@ -31,7 +32,15 @@ from tests.services.corrections.correcting import (
 from tests.services.meeting_world import HELD, attended, called, matters
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY, refused
-from tests.services.write_up_world import LATER, SPENDING, audit, enter_motion, get_result
+from tests.services.write_up_world import (
+    LATER,
+    SPENDING,
+    audit,
+    enter_motion,
+    finish_meeting,
+    get_result,
+    start_write_up,
+)
 
 DENTAL = PEOPLE["dental"]
 
@@ -60,7 +69,7 @@ async def settle(world, meeting, *, accepts, votes):
 
 
 async def approve(world, meeting):
-    return await world.do(approve_minutes, ApproveMinutes, LEAD, meeting=meeting)
+    return await world.do(approve_and_store, ApproveMinutes, LEAD, meeting=meeting)
 
 
 @pytest.mark.parametrize(("claim", "count"), [({"claim": "against"}, (8, 2)), ({"was_absent": True}, (8, 1))])
@@ -83,6 +92,7 @@ async def test_a_majority_of_the_other_voters_can_keep_the_record(world, tmp_pat
     meeting, motion = await hold_meeting(world)
     accepted(await object_to(world, motion, **claim))
     await start_next(world, meeting)
+    refused(await approve(world, meeting), "record-unsettled")
     for votes in (4, 10):  # Nine others are present.
         assert (await settle(world, meeting, accepts=False, votes=votes)).errors["votes"].code == "settling-votes"
     accepted(await settle(world, meeting, accepts=False, votes=5))
@@ -139,7 +149,7 @@ async def test_later_spending_on_the_matter_stops_until_a_meeting_answers(world,
     assert await get_count(world, later) == ("undetermined", 10, 0)
     assert LEAD in await list_told(world, "result-corrected", stage="relied")
     await start_next(world, meeting)
-    refused(await approve(world, meeting), "later-decision-stopped")
+    refused(await approve(world, meeting), "record-unsettled")
     accepted(await settle(world, meeting, accepts=accepts, votes=6))
     assert await get_result(world, later) == result
     accepted(await approve(world, meeting))
@@ -179,3 +189,17 @@ async def test_an_objection_is_not_erased_by_entering_the_result_another_way(wor
     assert await check_disputed(world, motion)
     assert not accepted(await confirm(world, meeting, DENTAL)).is_waiting
     assert (await get_result(world, motion), await check_disputed(world, motion)) == (("carried",), False)
+
+
+@pytest.mark.parametrize(("accepts", "result"), [(True, ("carried",)), (False, ("undetermined",))])
+async def test_the_next_meeting_settles_a_result_that_no_one_confirmed(world, tmp_path, accepts, result):
+    meeting = await start_write_up(world)
+    motion = await enter_motion(world, meeting, **SPENDING)
+    await finish_meeting(world, meeting)
+    await start_next(world, meeting)
+    refused(await approve(world, meeting), "record-unsettled")
+    assert (await settle(world, meeting, accepts=accepts, votes=5)).errors["votes"].code == "settling-votes"
+    accepted(await settle(world, meeting, accepts=accepts, votes=6))
+    accepted(await approve(world, meeting))
+    assert await get_result(world, motion) == result
+    assert await audit(world, tmp_path) == ""

@@ -98,5 +98,6 @@ def views(own, closed, words):
         entered = {"subject": "gp:U0GP"} if kind == "attendance" else {}
         yield f"correct {kind}", ChangeForm(asking, options, entered, words).render(kind)
     yield "settle corrections", render_doubt(closed, Doubt(key="corrections", voters=9, needed=5), words)
+    yield "settle a motion", render_doubt(closed, Doubt(key="K", voters=9, needed=5, unconfirmed=motion), words)
     doubt = Doubt(key="K", voters=9, needed=5, objection=options.objections[0])
     yield "settle an objection", render_doubt(closed, doubt, words)
