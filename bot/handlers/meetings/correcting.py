@@ -181,6 +181,8 @@ async def open_doubt(desk: HandlerContext, tap: Interaction) -> Answer:
     options = brief.correcting.options if brief is not None and brief.correcting is not None else None
     if brief is None or options is None or not options.doubts:
         await desk.open_modal(tap, pages.receipt(words.say("settle-nothing"), words))
+    elif options.settling_problem is not None:
+        await desk.open_modal(tap, refused.page(options.settling_problem, brief, words))
     else:
         await desk.open_modal(tap, render_doubt(brief, options.doubts[0], words))
     return None

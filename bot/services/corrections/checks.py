@@ -139,7 +139,7 @@ def _check_support(tx: Transaction, meeting: MeetingFacts, change: SupportChange
     if not change.people or not seats.keys() >= set(change.people):
         return _error("proposer", "supporter-not-there")
     if len(set(change.people)) < len(change.people):
-        return _error("seconders", "correction-not-listed")
+        return _error("seconders", "supporter-twice")
     rule = seconders(meeting.terms, motion.decision_class, Channel.MEETING)
     enough = enough_ask(meeting.terms, rule, tuple(seats[person] for person in change.people)) if rule else None
     return {"seconders": enough} if enough is not None and not enough.met else {}

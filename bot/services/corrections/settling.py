@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -13,6 +14,7 @@ from bot.services.corrections import notices
 from bot.services.corrections.business import list_closed_motions
 from bot.services.corrections.drafts import load_for_correction
 from bot.services.corrections.objections import list_objections
+from bot.services.corrections.timeline import list_history
 from bot.services.corrections.waiting import (
     carry_out,
     end_correction,
@@ -28,9 +30,10 @@ from bot.services.matters.interests import has_interest
 from bot.services.meetings.quorum import inquorate_there, without_unsent
 from bot.services.minutes.corrections import WORDS_LIMIT, amended
 from bot.services.minutes.minutes import update_draft
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at, unfit_at
 from bot.services.people.confidence import decision_told
-from bot.services.people.meeting_hours import before_its_time
+from bot.services.people.meeting_hours import before_its_time, is_write_up
+from bot.services.people.stays import ARRIVED
 from bot.services.record.disputes import is_disputed
 from bot.services.record.entries import are_partners_unanimous, is_answerable, list_authors
 from bot.services.record.outcomes import list_stopped_by_corrections
@@ -144,6 +147,15 @@ def count_doubts(tx: Transaction, ident: str, reader: str) -> int:
     return len(list_doubts(tx, earlier, current, reader)) if current else 0
 
 
+def check_settler(tx: Transaction, current: MeetingFacts, person: str) -> Finding | None:
+    """In a write-up, whoever recorded the attendance can't also record these answers, which can release money."""
+    if not is_write_up(current.meeting, current.sitting, tx.now()):
+        return None
+    history = list_history(tx, current.meeting.id)
+    recorders = {row.recorded_by for row in history if row.state in ARRIVED and row.recorded_by != row.person}
+    return not_met(current.terms, "settling-second-person", "meeting") if person in recorders else None
+
+
 def settle_doubt(
     tx: Transaction, command: SettleDoubt, store_copies: StoreCopies | None = None
 ) -> DoubtSettled | Refusal | FieldErrors:
@@ -155,7 +167,7 @@ def settle_doubt(
     if current is None:
         return refuse_at(tx, "item", not_met(earlier.terms, "minutes-next-meeting", "meeting"), earlier)
     finding = unfit_at(tx, "item", current, tx.act.person) or before_its_time(current, tx.now())
-    if finding := finding or inquorate_there(without_unsent(tx, current)):
+    if finding := finding or inquorate_there(without_unsent(tx, current)) or check_settler(tx, current, tx.act.person):
         return refuse_at(tx, "item", finding, current)
     doubt = next((row for row in list_doubts(tx, earlier, current, tx.act.person) if row.key == command.key), None)
     if doubt is None or (command.accepts and not doubt.can_accept):
@@ -173,6 +185,10 @@ def settle_doubt(
     counts = {"votes": command.votes, "voters": doubt.voters, "note": tx.text(note)}
     tx.log(earlier.body.id, "slack:record:settled", data | counts)
     _carry_out_answer(tx, earlier, doubt, replace(command, note=note), by_meeting, store_copies)
+    update_draft(tx, command.meeting, store_copies)
+    update_agendas(tx, earlier.body.id)
+    refresh_panel(tx, earlier)
+    tx.redraw(key=f"meeting-over:{command.meeting}")
     for item in tx.items(by_meeting):
         if (item.kind, item.decision) == (ItemKind.MINUTES, command.meeting):
             amended(tx, current, {item.id: f"{item.note}\n{note}"}, {})
@@ -191,11 +207,12 @@ def _carry_out_answer(  # noqa: PLR0917 - the parts of one command
     waiting, objection = list_waiting(tx, command.meeting), doubt.objection
     if doubt.unconfirmed is not None and (motion := tx.lock_decision(doubt.key, exclusive=True)) is not None:
         settle_entry(tx, load_facts(tx, motion), is_correct=command.accepts)
-        update_draft(tx, command.meeting, store_copies)
     elif doubt.relied is not None:
         hold = None if command.accepts else Hold.REFUSED
         if (answered := notices.set_hold(tx, doubt.relied.id, hold, ending=Hold.RELIED)) is not None:
             notices.tell_result(tx, answered, "stands" if command.accepts else "refused")
+            if not command.accepts and (revived := tx.decision(answered.again_of or "")) is not None:
+                notices.tell_result(tx, revived, "stands")
     elif objection is None and command.accepts:
         carry_out(tx, earlier, waiting, store_copies, before=get_preview(waiting), by_meeting=by_meeting)
     elif objection is None:

@@ -52,6 +52,8 @@ class Options:
     objections: tuple[Objection, ...]
     doubts: tuple[Doubt, ...]
     can_reopen: bool
+    settling_problem: Finding | None = None
+    """Why the reader can't record the answers to `doubts`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -100,10 +100,10 @@ def send_minutes(
 
 
 def update_draft(tx: Transaction, meeting: str, store_copies: StoreCopies | None) -> None:
-    """Store a sent draft again, after something that it gave as to be confirmed has been answered."""
+    """Store a sent draft again, after something that it gave as in doubt has been settled."""
     sitting = tx.sitting(meeting)
     stored = find_stored(tx, sitting.body, meeting) if sitting and sitting.minutes is MinutesState.DRAFT else None
-    if store_copies is not None and stored is not None and stored.unconfirmed:
+    if store_copies is not None and stored is not None and stored.in_doubt:
         store_copies(tx, meeting)
 
 

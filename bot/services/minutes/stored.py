@@ -86,8 +86,8 @@ class StoredMinutes:
     """The requests and answers that existed when the text was written."""
     results: Mapping[str, str]
     """Each decision's result when the text was written, so that a later change can be noted beneath it."""
-    unconfirmed: tuple[str, ...] = ()
-    """The decisions and other entries that the text gives as still to be confirmed."""
+    in_doubt: tuple[str, ...] = ()
+    """The decisions and other entries that the text gives as disputed or to be confirmed."""
     reopened: str = ""
     """When the meeting had last been reopened (ISO), if ever."""
 
@@ -153,6 +153,6 @@ def _parse(data: Mapping[str, Any]) -> StoredMinutes:
         confidential_items=tuple(data["confidential_items"]),
         corrections=tuple(data["corrections"]),
         results=data["results"],
-        unconfirmed=tuple(data.get("unconfirmed", ())),
+        in_doubt=tuple(data.get("in_doubt", ())),
         reopened=data.get("reopened", ""),
     )

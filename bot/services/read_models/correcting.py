@@ -12,7 +12,7 @@ from bot.services.corrections.drafts import check_correctable, join_waiting, lis
 from bot.services.corrections.objections import list_objections
 from bot.services.corrections.options import list_attendance, list_business, list_open_items
 from bot.services.corrections.reopening import check_reopening
-from bot.services.corrections.settling import find_settling_meeting, list_doubts
+from bot.services.corrections.settling import check_settler, find_settling_meeting, list_doubts
 from bot.services.corrections.shown import Correcting, CorrectionSet, Options, ShownCorrection
 from bot.services.corrections.timeline import load_timeline
 from bot.services.corrections.waiting import fingerprint, get_preview, list_waiting
@@ -176,5 +176,6 @@ def _list_options(tx: Transaction, meeting: MeetingFacts, reader: str) -> Option
         budgets=tuple((budget.id, budget.name) for budget in budgets),
         objections=tuple(list_objections(tx, meeting, reader)),
         doubts=tuple(list_doubts(tx, meeting, current, reader)) if current else (),
+        settling_problem=check_settler(tx, current, reader) if current else None,
         can_reopen=check_reopening(tx, meeting) is None,
     )

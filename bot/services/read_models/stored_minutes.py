@@ -10,6 +10,7 @@ from bot.services.common.visibility import Readers
 from bot.services.interests.publication import is_publishable
 from bot.services.minutes.stored import describe_reopening, find_stored, list_confidential_items, load_copy
 from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.record.disputes import is_disputed
 from bot.services.record.meeting_entries import is_waiting, list_entries
 from bot.services.record.outcomes import ended
 from storage.facts import MinutesState
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
     from bot.services.minutes.stored import Copy, Edition, StoredMinutes
     from bot.services.read_models.items import ItemBrief
     from bot.services.record.disputes import Dispute
-    from storage.facts import Sitting
+    from storage.facts import Decision, Sitting
     from storage.transaction import Transaction
 
 ALTERED, NOW_CONFIDENTIAL = "minutes-altered", "minutes-now-confidential"
@@ -81,19 +82,24 @@ def is_current(tx: Transaction, stored: StoredMinutes) -> bool:
         return False
     if stored.reopened != describe_reopening(tx.sitting(stored.meeting)):
         return False
-    if stored.unconfirmed and not set(stored.unconfirmed) <= set(list_unconfirmed(tx, stored.meeting)):
+    if stored.in_doubt and not set(stored.in_doubt) <= set(list_in_doubt(tx, stored.meeting)):
         return False
     part_one = next(edition for edition in stored.editions if not edition.part_two)
     return stored.confidential_items == list_confidential_items(tx, stored.meeting) and _can_read(tx, part_one, "")
 
 
-def list_unconfirmed(tx: Transaction, meeting: str) -> tuple[str, ...]:
-    """Return the IDs of a meeting's decisions and other entries that are still to be confirmed."""
+def list_in_doubt(tx: Transaction, meeting: str) -> tuple[str, ...]:
+    """Return the IDs of a meeting's decisions and other entries that are disputed or still to be confirmed."""
     held = tx.meeting(meeting)
     entries = (entry.id for entry in (list_entries(tx, held) if held else ()) if is_waiting(tx, entry))
     names = (*(row.decision for row in tx.tabled_at(meeting)), *(row.decision for row in tx.items(meeting)))
-    outcomes = ((row.id, ended(tx, row)) for row in map(tx.decision, dict.fromkeys(filter(None, names))) if row)
-    return (*entries, *(name for name, outcome in outcomes if outcome and Waiting.CONFIRMATION in outcome.waiting_for))
+    decisions = filter(None, map(tx.decision, dict.fromkeys(filter(None, names))))
+    return (*entries, *(decision.id for decision in decisions if _is_in_doubt(tx, decision)))
+
+
+def _is_in_doubt(tx: Transaction, decision: Decision) -> bool:
+    outcome = ended(tx, decision)
+    return outcome is not None and (Waiting.CONFIRMATION in outcome.waiting_for or is_disputed(tx, decision))
 
 
 def _can_read(tx: Transaction, edition: Edition, person: str) -> bool:

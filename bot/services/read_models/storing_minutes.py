@@ -26,7 +26,7 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.read_models.issued_minutes import find_issued_minutes
 from bot.services.read_models.meeting import unredacted_brief
 from bot.services.read_models.minutes_editions import list_editions, without_later_disputes
-from bot.services.read_models.stored_minutes import is_current, list_results, list_unconfirmed
+from bot.services.read_models.stored_minutes import is_current, list_in_doubt, list_results
 from bot.services.record.checkpoints import latest_checkpoint
 from storage.facts import Act, Conflict, ItemConflict, MinutesState
 
@@ -213,7 +213,7 @@ def _describe(tx: Transaction, brief: MeetingBrief, editions: list[Edition]) -> 
         confidential_items=list_confidential_items(tx, brief.meeting.id),
         corrections=tuple(correction.id for correction in brief.corrections),
         results=list_results(brief.items),
-        unconfirmed=list_unconfirmed(tx, brief.meeting.id),
+        in_doubt=list_in_doubt(tx, brief.meeting.id),
         reopened=describe_reopening(brief.sitting),
     )
 

@@ -80,6 +80,8 @@ def render_reopened(brief: MeetingBrief, data: Data, words: Words) -> Message:
 def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Say that a result is held, stands or was corrected, and how it stands now."""
     stage, outcome = text_of(data, "stage"), brief.outcome
+    if stage == "stands" and brief.dispute is not None and not brief.dispute.stands:
+        stage = "unchanged"
     is_held = stage in {"held", "relied"}
     lead = Heading(words.say(f"corrected-{stage}"), "🛑" if is_held and involves_spending(brief) else "")
     if stage == "refused":

@@ -27,14 +27,15 @@ CALLBACK, ACCEPT, KEEP = "correct.settle", "accept", "keep"
 def render_doubt(brief: MeetingBrief, doubt: Doubt, words: Words) -> Block:
     prefix, answers = "settle", [ACCEPT, KEEP] if doubt.can_accept else [KEEP]
     if doubt.relied is not None:
-        title = strong(own(doubt.relied.title, MAX_TITLE) or doubt.relied.ref)
-        about, prefix = [section(title, words.say("corrected-relied-why"))], "settle-relied"
+        lines = _describe_motion(doubt.relied, "", words)
+        about, prefix = [section(*lines, words.say("corrected-relied-why"))], "settle-relied"
     elif (motion := doubt.unconfirmed) is not None:
         about, prefix = [section(*describe_unconfirmed(brief, motion, words))], "settle-relied"
     elif doubt.objection is not None:
         about = [section(*describe_objection(brief, doubt.objection, words), words.say("settle-recounts"))]
     else:
         about = render_waiting(brief, words, can_answer=False)
+        about += [section(words.say("settle-partners"))] if doubt.is_partners_own else []
     counts = {"needed": str(doubt.needed), "voters": str(doubt.voters)}
     choices = [(answer, words.say(f"{prefix}-{answer}"), "") for answer in answers]
     fields = [
@@ -48,15 +49,14 @@ def render_doubt(brief: MeetingBrief, doubt: Doubt, words: Words) -> Block:
 
 def describe_unconfirmed(brief: MeetingBrief, motion: Decision, words: Words) -> list[str]:
     put = next(put for item in brief.items for put in item.put if put.decision.id == motion.id)
-    outcome, cost = put.outcome, words.money(motion.amount_pence) if motion.amount_pence else ""
-    figures = ""
+    outcome, figures = put.outcome, words.say("correct-how-agreed")
     if outcome is not None and not put.agreed:
         counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
         figures = words.say("figures-votes", **counts)
-    facts = join_facts(cost, figures or words.say("correct-how-agreed"), motion.ref)
-    return [
-        strong(own(motion.title, MAX_TITLE)),
-        own_lines(motion.text, MAX_QUOTED),
-        facts,
-        words.say("settle-unconfirmed"),
-    ]
+    return [*_describe_motion(motion, figures, words), words.say("settle-unconfirmed")]
+
+
+def _describe_motion(motion: Decision, figures: str, words: Words) -> list[str]:
+    cost = words.money(motion.amount_pence) if motion.amount_pence else ""
+    title = strong(own(motion.title, MAX_TITLE) or motion.ref)
+    return [title, own_lines(motion.text, MAX_QUOTED), join_facts(cost, figures, motion.ref)]

@@ -124,7 +124,7 @@ class NextSteps:
             return (
                 words.say("next-count-unusable", why=words.finding(problem, brief.terms))
                 if problem
-                else words.say("next-not-confirmed")
+                else words.say("corrected-refused-why" if brief.hold else "next-not-confirmed")
             )
         if status == "invalid":
             unmet = next((finding for finding in self.outcome.findings if finding.met is False), None)

@@ -6,7 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.handlers.core.stored_minutes import approve_and_store
+from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
+from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.drafts import AcceptObjection, accept_objection
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.corrections.settling import SettleDoubt, settle_doubt
@@ -30,6 +31,7 @@ from tests.services.corrections.correcting import (
     save,
 )
 from tests.services.meeting_world import HELD, attended, called, matters
+from tests.services.past_meeting_world import read_minutes
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY, refused
 from tests.services.write_up_world import (
@@ -53,8 +55,8 @@ async def check_disputed(world, motion):
     return await world.look(lambda tx: is_disputed(tx, tx.decision(motion)))
 
 
-async def start_next(world, earlier, seats=TEN):
-    accepted(await world.do(send_minutes, SendMinutes, SECRETARY, meeting=earlier))
+async def start_next(world, earlier, seats=TEN, send=send_minutes):
+    accepted(await world.do(send, SendMinutes, SECRETARY, meeting=earlier))
     meeting = await called(world, date="2027-01-14", kind="ordinary")
     world.now = HELD + timedelta(days=42)
     accepted(await world.do(begin, Begin, LEAD, meeting=meeting))
@@ -62,10 +64,10 @@ async def start_next(world, earlier, seats=TEN):
     return meeting
 
 
-async def settle(world, meeting, *, accepts, votes):
+async def settle(world, meeting, by=SECRETARY, *, accepts, votes):
     key = (await read(world, meeting)).options.doubts[0].key
     answer = {"key": key, "accepts": accepts, "votes": votes, "note": "The record was settled."}
-    return await world.do(settle_doubt, SettleDoubt, SECRETARY, meeting=meeting, **answer)
+    return await world.do(settle_doubt, SettleDoubt, by, meeting=meeting, **answer)
 
 
 async def approve(world, meeting):
@@ -203,3 +205,26 @@ async def test_the_next_meeting_settles_a_result_that_no_one_confirmed(world, tm
     accepted(await approve(world, meeting))
     assert await get_result(world, motion) == result
     assert await audit(world, tmp_path) == ""
+
+
+async def test_whoever_writes_up_the_next_meeting_cannot_also_settle_the_record(world):
+    meeting, motion = await hold_meeting(world)
+    accepted(await object_to(world, motion, claim="against"))
+    following = await called(world, date="2027-01-14", kind="ordinary")
+    world.now = HELD + timedelta(days=44)
+    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=following, present=("lead", *TEN)))
+    refused(await settle(world, meeting, accepts=False, votes=9), "settling-second-person")
+    assert await check_disputed(world, motion)
+    accepted(await settle(world, meeting, LEAD, accepts=False, votes=9))
+    assert not await check_disputed(world, motion)
+
+
+async def test_approved_minutes_do_not_say_that_a_settled_result_is_disputed(world):
+    meeting, motion = await hold_meeting(world)
+    accepted(await object_to(world, motion, claim="against"))
+    await start_next(world, meeting, send=send_and_store)
+    assert "DISPUTED" in await read_minutes(world, meeting)
+    accepted(await settle(world, meeting, accepts=False, votes=9))
+    accepted(await approve(world, meeting))
+    minutes = await read_minutes(world, meeting)
+    assert ("RESOLVED (9 for, 1 against)" in minutes, "DISPUTED" in minutes) == (True, False)

@@ -39,7 +39,7 @@ async def test_a_result_that_is_answered_after_the_draft_was_sent_is_updated_in_
     accepted(await past.answer(world, "lead", motion, is_correct=is_correct))
     minutes = await past.read_minutes(world, meeting)
     assert (label in minutes, "TO BE CONFIRMED" in minutes, "Recorded since" in minutes) == (True, False, False)
-    assert (await world.look(lambda tx: find_stored(tx, world.body, meeting))).unconfirmed == ()
+    assert (await world.look(lambda tx: find_stored(tx, world.body, meeting))).in_doubt == ()
 
 
 async def test_a_draft_that_was_sent_while_a_correction_waited_is_updated_if_that_is_refused(world):
