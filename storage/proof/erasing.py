@@ -88,6 +88,7 @@ NOT_TYPED = {
     "decisions": ("outcome",),
     "drafts": ("terms", "fill", "first_attempts"),
     "dutiesdone": ("key",),
+    "unnamed_counts": ("seats",),
     "meetingentries": ("vote",),
     "ratifications": ("vote",),
     "sentups": ("duty",),

@@ -255,6 +255,7 @@ async def test_a_chair_without_slack_starts_a_vote_rules_on_an_interest_and_runs
     assert "Not carried 1 for, 0 against" in await press("Close vote anyway")
     await press("Close meeting")
     await press("Close meeting", fill_in(chair.page))
+    await press("Correct minutes")
     await press("Edit notes")
     await press("Save", {"Winter pressures": "Staffing is the limit."})
     await walk("Meetings and minutes", "Minutes")

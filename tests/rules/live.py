@@ -50,6 +50,7 @@ def on_record(terms, case):
     seeking = remote and case.objects is not None
     statements += [(Said.AGREE, seat, None, "") for seat, choice in votes.items() if seeking and choice is Choice.FOR]
     return DecisionFacts(
+        unnamed=record_of(case, terms).unnamed,
         decision=Decision(
             team="T1",
             id="D1",

@@ -37,6 +37,7 @@ async def test_editing_notes_is_refused_in_the_committees_own_words(workspace):
     while workspace.slack.view(LEAD):
         await workspace.slack.close(LEAD)
     await workspace.slack.command(LEAD, CHANNEL, "/quorate minutes")
+    await workspace.slack.press_view(LEAD, "correct.open")
     await workspace.slack.press_view(LEAD, "minutes.notes")
     await write(workspace, remove_chair)
     await workspace.slack.submit(LEAD, {})

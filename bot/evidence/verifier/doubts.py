@@ -30,6 +30,10 @@ def decided(terms: Terms, record: Any) -> Ended:
     ended = whoever_voted(terms, record) if record.get("unnamed") else whatever(terms, record, QUESTIONS)
     if ended is None or record.get("entry") == "refused":
         return Ended("undetermined")
+    if record.get("casting_ended") == "corrected" and ended.result == "lost":
+        without_end = decided(terms, {**record, "casting_ended": None, "entry": None})
+        if without_end.result != "lost":  # A correction revealed the tie, so nothing is decided.
+            return ended._replace(result="undetermined", waiting=frozenset())
     if record.get("entry") == "without-notice":
         return ended._replace(result="undetermined", waiting=frozenset())
     if record.get("entry") and not ended.waiting & {"ruling", "member", "casting-vote"}:

@@ -32,6 +32,7 @@ OTHER_FIELDS = {
     """,
     Draft: "decision_class channel amount_pence closes_at entered zone budget project opened_by holders matter",
     Decision: """
+        agreed correction hold
         team id ref body decision_class channel opened_by opened_at terms text_sha electorate_sha amount_pence attempt
         again_of closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts money_class
         committed_pence committed_at
@@ -110,6 +111,6 @@ def test_a_deferred_agenda_item_keeps_every_field_that_its_proposer_wrote(monkey
     not_copied = """
         team id body meeting place kind proposed_by proposed_at late state note settled_at notified_at
         left_off_by translated standing renamed_at proposed_title progress motion_text motion_cost papers_withdrawn
-        first_settled_at
+        first_settled_at deferred_until
     """
     assert {name for name in field_names(AgendaItem) if passed.get(name) != name} == set(not_copied.split())

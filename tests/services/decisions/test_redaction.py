@@ -81,9 +81,10 @@ def test_every_part_of_a_meeting_that_can_hold_a_confidential_matter_is_redacted
     redacted |= {"around.views", "around.partners_away.positions", "around.hanging", "around.marks"}
     without_text = {"around.invitations", "own_entries"}
     never_confidential = {"budgets.unbudgeted", "reader_budgets.unbudgeted"}  # These are loaded for `EVERYONE`.
-    assert set(paths_to_matters(MeetingBrief)) == redacted | without_text | never_confidential, (
-        "Redact the new part in `told_to`"
-    )
+    # Only their own read models fill these in, and redact them. See `tests/services/corrections` and the write-ups.
+    added_later = ("correcting.", "entries_to_confirm", "motions_to_confirm")
+    paths = {path for path in paths_to_matters(MeetingBrief) if not path.startswith(added_later)}
+    assert paths == redacted | without_text | never_confidential, "Redact the new part in `told_to`"
 
 
 @pytest.mark.parametrize("cls", [Decision, DecisionBrief, DecisionLine, AgendaItem, ItemBrief, PutBrief])

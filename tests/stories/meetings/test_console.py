@@ -385,7 +385,7 @@ async def test_a_motion_whose_result_is_disputed_can_be_put_again_at_the_meeting
     assert "Carried" in await chair.submit()
     await chair.submit()
     await workspace.answer("U0DENTAL", "recorded your vote", "vote.object")
-    await workspace.fill_in("U0DENTAL", words="I voted against.")
+    await workspace.fill_in("U0DENTAL", claim="against", words="I voted against.")
     await workspace.slack.close(LEAD)
     await workspace.answer(LEAD, "I voted against.", "meeting.run")
     assert "Disputed: Winter pressures" in chair.text

@@ -103,7 +103,7 @@ async def test_a_member_whose_hand_was_recorded_wrongly_does_not_lose_their_vote
     await workspace.advance(timedelta(hours=2))  # The write-up is left unfinished, so its receipts are sent.
     for user in (GP, "U0PHARMACY"):
         await workspace.answer(user, f"recorded you {meeting}", "vote.object")
-        await workspace.fill_in(user)
+        await workspace.fill_in(user, claim="against")
         await workspace.told(user, f"Choose how you voted {meeting}")
     await workspace.answer(GP, "Choose how you voted", "vote.against")
     await wait_for_buttons_to_go(workspace, GP)

@@ -23,6 +23,7 @@ async def test_a_write_up_has_the_times_that_the_secretary_enters_and_corrects(w
     assert "2026, 7pm to 10:04pm" in await screen.submit(ended="22:04")
 
     await screen.press("minutes.send")
+    await screen.press("correct.open")
     await screen.press("minutes.notes")
     assert read_presets(screen) == ["19:00", "22:04"]
     minutes = await screen.submit(summary="It ended later.", ended="00:15")

@@ -22,7 +22,7 @@ async def test_a_member_whose_hand_was_recorded_says_that_they_were_absent(works
     assert "Carried" in await chair.submit()
     await workspace.move(seconds=2 * 3600)  # An unfinished write-up's receipts come after two hours.
     await workspace.answer(GP, "Check how", "vote.object")
-    assert (await workspace.fill_in(GP, absent=["absent"])).errors == {}
+    assert (await workspace.fill_in(GP, claim="absent")).errors == {}
     await chair.press("meeting.close")
     minutes = await chair.submit(confirmed="yes")
     assert f"The attendance is disputed: @{GP} may have been absent." in minutes

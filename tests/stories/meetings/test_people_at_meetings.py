@@ -106,6 +106,7 @@ async def test_the_chair_agrees_to_a_late_item_and_sends_the_minutes_from_the_pa
     assert "Late, awaiting agreement from Bethan Rowlands: Parking" in words(workspace.slack.view(LEAD))
     await workspace.slack.close(LEAD)
     await fill_in(workspace, "meeting.close", {"confirmed": "yes"})
+    await workspace.slack.press_view(LEAD, "correct.open")
     said = await fill_in(workspace, "minutes.notes", {})
     assert "Notes saved." in said
     assert "minutes.send" in said

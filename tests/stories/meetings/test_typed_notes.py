@@ -139,6 +139,7 @@ async def test_twenty_thousand_characters_are_kept_and_more_are_refused_in_every
     await chair.close_meeting(confirmed="yes")
     assert "Topic 00000" in chair.text
     assert text[-30:] in chair.text
+    await chair.press("correct.open")
     await chair.press("minutes.notes")
     name = f"note.{(await read_item(workspace, 'Winter pressures')).id}"
     ending = [box for box in list_boxes(chair, name) if box["element"].get("initial_value")][-1]
