@@ -1,8 +1,9 @@
 """Slack handlers: one for each button, form, `/quorate` subcommand and event.
 
 A handler reads an `Interaction`, calls one service and returns an answer. It holds no rules and no queries. Each module
-lists its handlers by name in `ACTIONS`, `VIEWS`, `VERBS` or `EVENTS`, so a search for an action ID finds its handler.
-This file merges those tables, and `listeners.py` connects them to Bolt.
+lists its handlers by name in `ACTIONS`, `VIEWS`, `VERBS` or `EVENTS`. Write each action ID and form ID out in full
+there, so that a search for it finds its handler. This file merges those tables, and `listeners.py` connects them to
+Bolt.
 """
 
 from __future__ import annotations

@@ -228,8 +228,8 @@ def _show_refusal(finding: Finding, words: Words) -> Answer:
 
 ACTIONS = {"setup.activate": activate, "setup.return": ask_reason}
 VIEWS = {
-    approval.EXAMPLES: submit_examples,
-    approval.DIFFERENCES: answer_again,
-    approval.RULES: approve,
-    approval.REASON: send_back,
+    "setup.examples": submit_examples,
+    "setup.differences": answer_again,
+    "setup.approve": approve,
+    "setup.reason": send_back,
 }

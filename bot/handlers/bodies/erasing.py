@@ -55,6 +55,6 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     return {"response_action": "update", "view": erasing.render_preview(preview, entered, words, again=bool(token))}
 
 
-ACTIONS = {ERASE: ask}
-VIEWS = {ERASE: record}
+ACTIONS = {"record.erase": ask}
+VIEWS = {"record.erase": record}
 VERBS = {"erase": ask}

@@ -328,6 +328,7 @@ async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+# These two tables are kept only because their names were released. The app reads `VIEWS`.
 QUESTION_VIEWS = {"setup.questions": carry_ten_answers}
 PEOPLE = {
     "setup.people": submit_people,
@@ -339,7 +340,15 @@ ACTIONS = {
     "setup.new": begin,
     "setup.resume": resume,
     "terms.change": change,
-    **{f"setup.to.{step}": back for step in (*setup.STEPS, *SECOND.values(), "rules")},
+    "setup.to.terms": back,
+    "setup.to.blanks": back,
+    "setup.to.people": back,
+    "setup.to.officers": back,
+    "setup.to.days": back,
+    "setup.to.review": back,
+    "setup.to.own": back,
+    "setup.to.questions": back,
+    "setup.to.rules": back,
     "setup.back": go_back,
     "setup.more": show_more,
     "setup.later": later,
@@ -351,9 +360,12 @@ ACTIONS = {
 VIEWS = {
     "setup.terms": choose,
     "setup.own": paste,
-    **QUESTION_VIEWS,
+    "setup.questions": carry_ten_answers,
     "setup.blanks": fill,
-    **PEOPLE,
+    "setup.people": submit_people,
+    "setup.list": submit_people_list,
+    "setup.officers": submit_officers,
+    "setup.days": submit_first_days,
     "setup.review": send,
 }
 VERBS = {"setup": start, "terms": change}

@@ -219,9 +219,17 @@ async def carry_ten_answers(desk: HandlerContext, tap: Interaction) -> Answer:
     return answer
 
 
-_LINKS = ("back", "add", "replace", "keep", "change", "document", "mark", "previous", "next", "page")
 ACTIONS = {
-    **{f"setup.interview.{link}": show_step for link in _LINKS},
+    "setup.interview.back": show_step,
+    "setup.interview.add": show_step,
+    "setup.interview.replace": show_step,
+    "setup.interview.keep": show_step,
+    "setup.interview.change": show_step,
+    "setup.interview.document": show_step,
+    "setup.interview.mark": show_step,
+    "setup.interview.previous": show_step,
+    "setup.interview.next": show_step,
+    "setup.interview.page": show_step,
     "setup.interview.parts": show_more_parts,
     "setup.interview.refresh": refresh,
 }

@@ -75,7 +75,10 @@ async def _save_language(desk: HandlerContext, tap: Interaction, language: Langu
 
 
 ACTIONS = {
-    **{f"language.{language.value}": choose for language in Language},
-    **{f"channel.language.{language.value}": set_channel for language in ChannelLanguage},
+    "language.en": choose,
+    "language.cy": choose,
+    "channel.language.en": set_channel,
+    "channel.language.cy": set_channel,
+    "channel.language.both": set_channel,
 }
 VERBS = {"language": ask, "iaith": ask}

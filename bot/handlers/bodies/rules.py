@@ -23,7 +23,7 @@ from bot.services.setup.rule_changes import (
     date_change,
     keep_document,
 )
-from bot.views.bodies import rule_clauses, rule_forms, your_rules
+from bot.views.bodies import rule_clauses, rule_forms
 from bot.views.components import pages
 
 if TYPE_CHECKING:
@@ -137,4 +137,4 @@ async def submit_document(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 ACTIONS = {"rules.change": open_form, "rules.find": find, "rules.document": ask_for_document}
-VIEWS = {your_rules.PAGE: leave_page, rule_forms.FORM: save_form, rule_clauses.UPLOAD: submit_document}
+VIEWS = {"setup.rules": leave_page, "setup.rule": save_form, "setup.rules-document": submit_document}

@@ -44,6 +44,6 @@ async def enter(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_form(desk, tap, result, "guidance-done")
 
 
-ACTIONS = {READ: read, "guidance.enter": ask}
+ACTIONS = {"terms.read": read, "guidance.enter": ask}
 VIEWS = {"guidance.enter": enter}
 VERBS = {"clauses": read}

@@ -10,7 +10,7 @@ from bot.handlers.core.slack_people import fetch_person_if_unknown
 from bot.rules.parsing.addresses import email_typed
 from bot.services.bodies.new_people import ForNewPerson, NewPersonRefusedError, run_for_new_person
 from bot.text import own
-from bot.views.components.person_field import EMAIL, SWAP, swap_fields
+from bot.views.components.person_field import EMAIL, swap_fields
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
@@ -67,4 +67,4 @@ async def on_swap(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-ACTIONS = {SWAP: on_swap}
+ACTIONS = {"person.swap": on_swap}

@@ -71,7 +71,8 @@ def _make_chair_command(kind: StepKind, handler: Handler) -> Handler:
 ask_confirmation = make_modal_handler(statement_forms.confirm_result)
 
 ACTIONS = {
-    **dict.fromkeys(_CHOICES, give),
+    "casting.for": give,
+    "casting.against": give,
     "casting.decline": decline,
     "result.confirm": ask_confirmation,
     "entry.confirm": answer_entry,

@@ -20,9 +20,9 @@ from bot.services.petitions.single_requests import (
 from bot.services.read_models.register import BodiesQuery
 from bot.views.components import pages
 from bot.views.components.blocks import Block
-from bot.views.decisions.new_decision import CHOOSER, URGENT_SUFFIX, render_chooser
+from bot.views.decisions.new_decision import URGENT_SUFFIX, render_chooser
 from bot.views.meetings import forms as meeting_forms
-from bot.views.votes.meeting_requests import DECLINE, render_decline_form
+from bot.views.votes.meeting_requests import render_decline_form
 from bot.views.votes.petitions import render_request_form
 
 
@@ -93,10 +93,10 @@ async def _render(desk: HandlerContext, tap: Interaction, body: str) -> Block:
 
 
 ACTIONS = {
-    CHOOSER: open_chooser,
+    "decision.new": open_chooser,
     "new.body": change_committee,
     "meeting.call-extra": open_meeting_form,
     "meeting.request": open_request_form,
-    DECLINE: open_decline_form,
+    "meeting.decline-request": open_decline_form,
 }
-VIEWS = {"meeting.request": send_request, DECLINE: send_decline}
+VIEWS = {"meeting.request": send_request, "meeting.decline-request": send_decline}

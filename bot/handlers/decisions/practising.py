@@ -49,7 +49,9 @@ async def _show_refusal(desk: HandlerContext, tap: Interaction, result: object) 
 
 ACTIONS = {
     "practice.begin": begin,
-    **dict.fromkeys((f"practice.{choice}" for choice in Choice), vote),
+    "practice.for": vote,
+    "practice.against": vote,
+    "practice.abstain": vote,
     "practice.end": end,
 }
 VERBS = {"practice": begin}

@@ -42,9 +42,8 @@ from bot.views.components.boxes import TYPING, add_spare_boxes, restore_boxes
 from bot.views.console import forms
 from bot.views.console.business import PRESENT, WELCOME, list_apologies
 from bot.views.console.motions import HANDS_FORM, NAMES, NUMBERS
-from bot.views.console.parts import CHANGED
 from bot.views.console.screen import CALLBACK, NOTES, has_long_menu, read_step
-from bot.views.meetings import left_rules, pages, show_of_hands
+from bot.views.meetings import left_rules, pages
 from bot.views.minutes.notes import OTHER_ITEM, show_other_item
 
 if TYPE_CHECKING:
@@ -310,19 +309,21 @@ async def go_to_item(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 ACTIONS = {
-    CALLBACK: open_console,
-    CHANGED: redraw,
-    TYPING: change_notes,
-    show_of_hands.CHANGED: redraw,
+    "meeting.run": open_console,
+    "console.changed": redraw,
+    "notes": change_notes,
+    "hands.changed": redraw,
     "console.everyone": tick_everyone,
     "console.names": switch_hands_form,
     "console.numbers": switch_hands_form,
     "console.others": ask_about_others,
     "console.recount": enter_count_again,
     "console.supporters": ask_about_supporters,
-    **dict.fromkeys(_STAGE_BY_ACTION, change_stage),
+    "console.discuss": change_stage,
+    "console.hands": change_stage,
+    "console.slack": change_stage,
     "console.agenda": make_meeting_handler(forms.render_agenda, "item"),
     "console.left": make_meeting_handler(left_rules.render_page),
 }
-VIEWS = {CALLBACK: submit, "console.agenda": go_to_item}
+VIEWS = {"meeting.run": submit, "console.agenda": go_to_item}
 VERBS = {"run": on_run_command}

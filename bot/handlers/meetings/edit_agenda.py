@@ -196,7 +196,8 @@ ACTIONS = {
     "agenda.part-two": _make_form_opener(views.move_to_part_two),
     "agenda.part-one": _make_form_opener(views.move_to_part_one),
     "agenda.remove": ask_to_remove,
-    **dict.fromkeys(_STEPS, move),
+    "agenda.move-up": move,
+    "agenda.move-down": move,
     "agenda.send": send,
 }
 VIEWS = {

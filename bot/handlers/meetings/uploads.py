@@ -92,7 +92,9 @@ async def erase(desk: HandlerContext, tap: Interaction) -> Answer:
 
 ACTIONS = {
     "papers.show": show,
-    **dict.fromkeys(("papers.get", "papers.pack", "papers.pack-both"), download),
+    "papers.get": download,
+    "papers.pack": download,
+    "papers.pack-both": download,
     "papers.remove": remove,
     "papers.erase": choose_to_erase,
 }

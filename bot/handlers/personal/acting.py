@@ -154,7 +154,9 @@ ACTIONS = {
     "return.ask": ask_return,
     "return.agree": answer_leave,
     "return.refuse": answer_leave,
-    **dict.fromkeys(_CHOICES, choose),
+    "proxyvote.for": choose,
+    "proxyvote.against": choose,
+    "proxyvote.abstain": choose,
 }
 VIEWS = {"acting.name-alternate": send_alternate, "acting.proxy-for-a-time": send_proxy}
 VERBS = {"acting": show}

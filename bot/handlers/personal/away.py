@@ -40,11 +40,6 @@ from bot.views.components.blocks import Block, Message, note
 from bot.views.components.fields import AUTHORITY, FREE
 from bot.views.components.person_field import EMAIL
 from bot.views.people.away import (
-    CHANGE,
-    END,
-    FORM,
-    NAMING,
-    NAMING_CHANGE,
     UNTIL_BACK,
     VIEWS_ONLY,
     render_confirmation,
@@ -269,11 +264,11 @@ open_for_vote_views = _make_opener(VOTE, VIEWS_ONLY, names_target=True)
 
 ACTIONS = {
     "away.open": _make_opener(),
-    CHANGE: redraw_form,
-    END: end_cover,
+    "away.change": redraw_form,
+    "away.end": end_cover,
     "away.back": on_back,
-    NAMING: open_naming,
-    NAMING_CHANGE: redraw_naming,
+    "deputy.name": open_naming,
+    "deputy.committee": redraw_naming,
     "away.cancel": cancel_request,
     "acting.name": open_for_deputy,
     "acting.proxy": open_for_proxy,
@@ -283,7 +278,7 @@ ACTIONS = {
     "view.share": open_for_vote_views,
     "meeting.share-view": _make_opener(MEETING, VIEWS_ONLY, names_target=True),
 }
-VIEWS = {FORM: submit_form, NAMING: submit_naming}
+VIEWS = {"away.send": submit_form, "deputy.name": submit_naming}
 VERBS = {
     "alternate": open_naming,
     "proxy": _make_opener(VOTE, PROXY),

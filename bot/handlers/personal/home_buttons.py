@@ -99,4 +99,16 @@ async def page(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-ACTIONS = {**dict.fromkeys((*_HANDLER_BY_ACTION, GO), page), "home.admin": open_admin}
+ACTIONS = {
+    "home.duties": page,
+    "home.meetings": page,
+    "home.calendar": page,
+    "home.acting": page,
+    "home.votes": page,
+    "home.interests": page,
+    "home.members": page,
+    "home.decisions": page,
+    "home.help": page,
+    "home.go": page,
+    "home.admin": open_admin,
+}

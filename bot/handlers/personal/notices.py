@@ -26,5 +26,5 @@ async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-ACTIONS = {f"notices.{level.value}": choose for level in Notices}
+ACTIONS = {"notices.all": choose, "notices.owed": choose, "notices.digest": choose}
 VERBS = {"notify": ask}

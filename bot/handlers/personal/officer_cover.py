@@ -53,5 +53,5 @@ async def submit_ending(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_form(desk, tap, await desk.run(end_cover_as_officer, command), "ending-done")
 
 
-ACTIONS = {RECORD: open_form, END: open_form}
-VIEWS = {RECORD: submit_absence, END: submit_ending}
+ACTIONS = {"absence.record": open_form, "cover.end": open_form}
+VIEWS = {"absence.record": submit_absence, "cover.end": submit_ending}

@@ -15,7 +15,6 @@ from bot.views.components import home_pages
 from bot.views.components.blocks import note
 from bot.views.components.form import modal
 from bot.views.duties import pages, task
-from bot.views.duties.buttons import OPEN_TASK, REMIND
 from bot.views.messages import render
 
 if TYPE_CHECKING:
@@ -101,4 +100,4 @@ async def remind(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-ACTIONS = {OPEN_TASK: open_task, REMIND: remind}
+ACTIONS = {"task.open": open_task, "task.remind": remind}

@@ -26,7 +26,7 @@ from bot.services.read_models.register import BriefQuery, brief
 from bot.text import own, person
 from bot.views.components import pages
 from bot.views.components.blocks import note
-from bot.views.decisions.in_error import AGREE, ASK, REFUSE
+from bot.views.decisions.in_error import AGREE
 from bot.views.people.declaration_form import MEETING
 from bot.views.votes import abstaining, earlier_rulings
 from storage.facts import InError
@@ -141,10 +141,18 @@ async def abstain(desk: HandlerContext, tap: Interaction) -> Answer:
 
 ACTIONS = {
     "abstain.ask": ask_abstain,
-    **dict.fromkeys(_RULINGS, rule),
+    "conflict.rule.take-part": rule,
+    "conflict.rule.speak": rule,
+    "conflict.rule.withdraw": rule,
+    "conflict.rule.send-alternate": rule,
+    "item.rule.take-part": rule,
+    "item.rule.speak": rule,
+    "item.rule.withdraw": rule,
+    "item.rule.send-alternate": rule,
     "item.conflict": ask_for_item,
-    ASK: ask_to_withdraw,
-    **dict.fromkeys((AGREE, REFUSE), answer_request_to_withdraw),
+    "conflict.in-error": ask_to_withdraw,
+    "conflict.in-error.agree": answer_request_to_withdraw,
+    "conflict.in-error.refuse": answer_request_to_withdraw,
     "ruling.change": open_ruling_form,
 }
 VIEWS = {

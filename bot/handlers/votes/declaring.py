@@ -253,6 +253,13 @@ def _describe_entry(result: InterestDeclared | Refusal | FieldErrors, entry: Ent
 
 ACTIONS = {
     "conflict.declare": open_for_vote,
-    **dict.fromkeys(("interest.body", "interest.about", "interest.register"), redraw),
+    "interest.body": redraw,
+    "interest.about": redraw,
+    "interest.register": redraw,
 }
-VIEWS = dict.fromkeys((CALLBACK, "conflict.declare", "item.declare", "interest.declare"), submit)
+VIEWS = {
+    "interest.submit": submit,
+    "conflict.declare": submit,
+    "item.declare": submit,
+    "interest.declare": submit,
+}

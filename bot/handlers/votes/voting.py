@@ -46,6 +46,12 @@ async def on_vote_command(desk: HandlerContext, tap: Interaction) -> Answer:
     return await make_message_command("nudge" if is_like_a_vote(tap.text) else "card")(desk, tap)
 
 
-ACTIONS = {**dict.fromkeys(_CHOICES, on_vote_button), "vote.check": on_check_vote, "vote.change": on_change_vote}
+ACTIONS = {
+    "vote.for": on_vote_button,
+    "vote.against": on_vote_button,
+    "vote.abstain": on_vote_button,
+    "vote.check": on_check_vote,
+    "vote.change": on_change_vote,
+}
 VIEWS = {"vote.against": on_against_form}
 VERBS = {"vote": on_vote_command}
