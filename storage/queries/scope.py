@@ -19,6 +19,7 @@ from storage.facts import Act
 from storage.queries.row_mapper import RowMapper
 
 F = TypeVar("F")
+S = TypeVar("S")
 _CROCKFORD = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ" * 8
 """Maps a byte to Crockford's base 32, which has no look-alike characters. Each character is equally likely."""
 
@@ -79,6 +80,18 @@ class TransactionScope:
         """Prefetch queries about IDs that were passed to `together`. On PostgreSQL they share one round trip."""
         if (first := next(iter(of), None)) is not None:
             self._link.at_once(partial(question, first) for question in questions)
+
+    def derive_once(self, derive: Callable[[Any, S], F], ident: str, source: S) -> F:
+        """Return `derive(self, source)`. While reads are batched nothing can change, so the answer is remembered.
+
+        `ident` is the source's ID. An altered copy of the source is derived again.
+        """
+        if not self._link.remembers:
+            return derive(self, source)
+        known: tuple[S, F] | None = self._listed.get((derive, ident))
+        if known is None or known[0] is not source:
+            known = self._listed[derive, ident] = source, derive(self, source)
+        return known[1]
 
     def new_id(self) -> str:
         """Return a random, opaque ID of ten characters."""

@@ -6,6 +6,7 @@ import statistics
 import time
 from datetime import UTC, datetime, timedelta
 
+from bot.app import tune_python
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.adoption import AdoptBody, adopt_body
 from bot.services.common.fields import FieldErrors
@@ -77,6 +78,7 @@ def time_preview(database: Database, meeting: str, motions: int) -> float:
 def show() -> None:
     for motions in SIZES:
         database, meeting = hold_meeting(motions)
+        tune_python()
         seconds = statistics.median(time_preview(database, meeting, motions) for _ in range(REPEATS))
         print(f"  {f'preview, {MEMBERS} members and {motions} motions':<60}{seconds * 1000:>10.0f} ms")
 

@@ -3,6 +3,8 @@
 No limit is above what 0.2.0 ran. Lower one when a change saves a statement.
 """
 
+from dataclasses import replace
+
 import pytest
 
 from bot.rules.facts.record import Choice
@@ -13,6 +15,7 @@ from bot.services.alternates.nominations import (
     nominate_alternate,
 )
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.record.rules_input import load_facts
 from bot.services.votes.ballots import BallotCast
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
@@ -127,3 +130,14 @@ async def test_home_runs_no_more_statements_to_offer_a_way_back(world, statement
         statements.clear()
         assert (await world.ask(home_of, HomeQuery, DENTIST, tab_only=True)).absences
         assert 0 < len(statements) <= limit, "\n".join(statements)
+
+
+async def test_a_decisions_facts_are_loaded_once_while_reads_are_batched(world, decision):
+    def load_thrice(tx):
+        tx.together("decisions", [decision])
+        stored = tx.decision(decision)
+        return load_facts(tx, stored), load_facts(tx, stored), load_facts(tx, replace(stored, title="Altered"))
+
+    first, second, altered = await world.look(load_thrice)
+    assert second is first
+    assert altered.decision.title == "Altered"

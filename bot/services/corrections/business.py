@@ -104,12 +104,18 @@ def list_voters(terms: Terms, facts: DecisionFacts, keeping: set[str]) -> tuple[
     return voters, facts
 
 
-def list_hands(tx: Transaction, facts: DecisionFacts) -> tuple[Hand, ...]:
-    """Return the list for a motion's show of hands, without anyone who voted personally."""
+def list_hands(
+    tx: Transaction, facts: DecisionFacts, *, everyone: tuple[list[Voter], DecisionFacts] | None = None
+) -> tuple[Hand, ...]:
+    """Return the list for a motion's show of hands, without anyone who voted personally.
+
+    `everyone` is what `list_voters` returns when no vote is kept, if the caller has it already.
+    """
     terms = tx.terms_on(facts.decision)
     if not allows_show_of_hands(terms):
         return ()
-    voters, unvoted = list_voters(terms, facts, list_own_votes(tx, facts))
+    own = list_own_votes(tx, facts)
+    voters, unvoted = everyone if everyone and not own else list_voters(terms, facts, own)
     return group_hands(terms, unvoted, voters)
 
 

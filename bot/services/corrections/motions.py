@@ -45,17 +45,20 @@ class Poll:
     facts: DecisionFacts
     able: frozenset[_Voter]
     hands: tuple[Hand, ...]
-
-    @property
-    def listed(self) -> frozenset[_Voter]:
-        return frozenset((voter.seat, voter.person) for hand in self.hands for voter in hand.voters)
+    listed: frozenset[_Voter]
 
 
 def take_poll(tx: Transaction, motion: Decision, correction: str) -> Poll:
     """Load a motion as a correction counts it, which is without regard to the result that was announced."""
     facts = load_facts(tx, replace(motion, outcome=None, hold=None, correction=correction))
-    able, _ = list_voters(tx.terms_on(motion), facts, set())
-    return Poll(facts=facts, able=frozenset((voter.seat, voter.person) for voter in able), hands=list_hands(tx, facts))
+    able, unvoted = list_voters(tx.terms_on(motion), facts, set())
+    hands = list_hands(tx, facts, everyone=(able, unvoted))
+    return Poll(
+        facts=facts,
+        able=frozenset((voter.seat, voter.person) for voter in able),
+        hands=hands,
+        listed=frozenset((voter.seat, voter.person) for hand in hands for voter in hand.voters),
+    )
 
 
 def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits, moved: Collection[str]) -> Recount:
@@ -175,7 +178,8 @@ def _record_votes(tx: Transaction, before: Poll, after: Poll, edits: Edits) -> t
         store_count(tx, motion, count, by=edits.author)
     if is_agreed or count is not None:
         return ()
-    cast, missing = map_choices(load_facts(tx, motion)), []
+    cast = {(vote.seat, vote.cast_by) for votes in (tx.ballots, tx.proxy_votes) for vote in votes(motion.id)}
+    missing = []
     at = min(motion.opened_at, (motion.closed_at or motion.opened_at) - JUST_AFTER)
     for hand in after.hands:
         for voter in (voter for voter in hand.voters if (voter.seat, voter.person) not in cast):

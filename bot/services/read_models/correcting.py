@@ -58,6 +58,7 @@ def read_correcting(tx: Transaction, query: CorrectingQuery) -> MeetingBrief | N
     """
     if (held := tx.decision(query.meeting)) is not None and (found := find_waiting(tx, held)):
         query = replace(query, meeting=found[-1].meeting)
+    tx.together("decisions", [tabled.decision for tabled in tx.tabled_at(query.meeting)])
     brief, reader = meeting_brief(tx, query), query.reader or ""
     current = load_meeting(tx, query.meeting, lock=False)
     if brief is None or current is None:

@@ -57,6 +57,10 @@ if TYPE_CHECKING:
 
 def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
     """Load everything that is stored about a decision."""
+    return tx.derive_once(_load_facts, decision.id, decision)
+
+
+def _load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
     terms, electorate = tx.terms_on(decision), tx.electorate(decision.id)
     conflicts, proxies = tx.conflicts(decision.id), tx.proxies(decision.id)
     statements, steps = tx.statements(decision.id), tx.steps(decision.id)
