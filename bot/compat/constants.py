@@ -1,4 +1,4 @@
-"""Constants of the first release, with their old values. The product no longer reads any of them."""
+"""Constants of earlier releases, with their old values. The product no longer reads any of them."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ MAX_HOME_DECISIONS_SCANNED = 50
 MAX_WAITING_DECISIONS_SCANNED = 100
 MAX_PAST_MEETINGS_SCANNED = 3
 MAX_DUTY_AGE = timedelta(days=1200)
+DIGEST_CACHE_AGE = timedelta(minutes=1)
 GUEST_ITEMS_AHEAD = 2
 MAX_MINUTED_TEXT_LENGTH, MAX_TITLE_LENGTH, MAX_NATURE_LENGTH = 2900, 150, 500
 

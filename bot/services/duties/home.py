@@ -14,7 +14,7 @@ from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.duties.home_sections import HomeMeeting, HomeRole, list_meetings, list_open_votes, list_roles
 from bot.services.duties.lists import build_lines, list_task_bodies, load_names, merge_owners, select_for_home
 from bot.services.duties.owners import is_chair_or_secretary
-from bot.services.duties.task_cache import load_tasks
+from bot.services.duties.task_cache import load_tasks, prepare_tasks
 from bot.services.people.away import find_uncovered_absence
 from bot.services.people.in_body import acting_in, bodies_for, bodies_of, members
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
@@ -183,10 +183,8 @@ def home_of(tx: Transaction, query: HomeQuery) -> HomeBrief:
 
 
 def prepare_home(tx: Transaction, query: HomeQuery) -> None:
-    """Bring a person's cached tasks up to date, so that their next visit to Home does not have to."""
-    person = query.act.person
-    bodies = list_task_bodies(tx, person)
-    load_tasks(tx, bodies, _select_chased(tx, list_roles(tx, bodies, person), person))
+    """Bring the cached tasks of a person's committees up to date, so that Home and the task list do not have to."""
+    prepare_tasks(tx, list_task_bodies(tx, query.act.person))
 
 
 def _select_chased(tx: Transaction, roles: Iterable[HomeRole], person: str) -> set[str]:

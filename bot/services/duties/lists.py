@@ -10,9 +10,10 @@ from bot.rules.terms.titles import titled
 from bot.services.common.visibility import Shown, can_see
 from bot.services.duties.body_that_day import DUTY_DONE
 from bot.services.duties.drafts import on_drafts
-from bot.services.duties.owed import all_missed, is_missed, to_do
+from bot.services.duties.owed import AT_HOME, SOON, all_missed, is_missed, select_tasks, to_do
 from bot.services.duties.reading_ahead import read_ahead, read_places
 from bot.services.duties.settled import PERSONAL
+from bot.services.duties.task_cache import load_all_tasks
 from bot.services.duties.telling import held_on
 from bot.services.people.in_body import bodies_of
 from bot.services.people.parents import parent_here
@@ -28,8 +29,6 @@ if TYPE_CHECKING:
     from storage.facts.duties import DutyDone
     from storage.transaction import Transaction
 
-SOON = timedelta(days=31)
-AT_HOME = timedelta(days=14)
 LATELY = timedelta(days=31)
 SAYABLE = timedelta(days=92)
 """A duty can be marked as done this long before it is due."""
@@ -103,8 +102,10 @@ def duties_of(tx: Transaction, query: DutiesQuery) -> DutiesBrief:
     mine: list[DutyLine] = []
     managed: list[BodyDuties] = []
     completed: list[SaidLine] = []
-    for body in (channel_body,) if channel_body else _load_bodies(tx, person):
-        all_lines = _load_lines(tx, body, person, now, SOON)
+    bodies = (channel_body,) if channel_body else list_task_bodies(tx, person)
+    duties = load_all_tasks(tx, bodies)
+    for body in bodies:
+        all_lines = build_lines(select_tasks(tx, duties[body.id], now, now + SOON, person), body, person, now)
         mine += [line for line in all_lines if line.mine]
         lines = tuple(line for line in all_lines if line.owed.due <= now + SOON)
         if _can_see_all(tx, body, person):

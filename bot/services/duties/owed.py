@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.services.duties.body_that_day import DUTY_DONE, body_that_day
@@ -21,9 +22,15 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator, Mapping
     from datetime import datetime
 
+    from bot.rules.terms.parts import Terms
     from bot.services.duties.body_that_day import BodyThatDay
     from storage.facts import Body
     from storage.transaction import Transaction
+
+AT_HOME, SOON = timedelta(days=14), timedelta(days=31)
+"""How far ahead Home and the task list look."""
+_SHIFTED = 10
+"""Days by which a reminder can move forward to the start of its week, plus those that a check looks ahead."""
 
 _SOURCES = (
     by_calendar,
@@ -54,13 +61,34 @@ def to_do(
 
     If `only` names a person, other people's duties may be left out. `with_overdue` keeps those that are overdue.
     """
+    duties = derive_tasks(tx, body, now, until, only=only, with_overdue=with_overdue)
+    return select_tasks(tx, duties, now, until, only or tx.act.person)
+
+
+def derive_tasks(
+    tx: Transaction, body: Body, now: datetime, until: datetime, *, only: str = "", with_overdue: bool = False
+) -> tuple[Duty, ...]:
+    """Return at least what `to_do` does, earliest first. Pass the result through `select_tasks` before showing it."""
     here = body_that_day(tx, body, now, until)
     if only:
         here = replace(
             here, reader=only, with_overdue=with_overdue, aside=only if _is_bystander(tx, body, only) else ""
         )
-    duties = (duty for duty in _in_order(here, _SOURCES) if duty.due <= until or duty.can_be_done(now))
-    return tuple(duty for duty in duties if can_know_of(tx, duty, only or tx.act.person))
+    return _in_order(here, _SOURCES)
+
+
+def select_tasks(
+    tx: Transaction, duties: Iterable[Duty], now: datetime, until: datetime, reader: str
+) -> tuple[Duty, ...]:
+    """Return the duties that are due by `until` or can already be done, and that the reader may know of."""
+    near = (duty for duty in duties if duty.due <= until or duty.can_be_done(now))
+    return tuple(duty for duty in near if can_know_of(tx, duty, reader))
+
+
+def horizon(terms: Terms, now: datetime) -> datetime:
+    """Return the latest deadline for which a reminder could be sent now or within a day."""
+    before = (day for ladder in (terms.ladder, *terms.ladders.values()) for day in ladder.before)
+    return now + timedelta(days=max(before, default=0) + _SHIFTED)
 
 
 def can_know_of(tx: Transaction, duty: Duty, person: str) -> bool:

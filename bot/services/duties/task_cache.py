@@ -1,4 +1,7 @@
-"""Keep a reader's tasks between visits to Home, so that only the committees that have changed are worked out again."""
+"""Keep each committee's tasks for Home, the task list and digests, so that only those that change are worked out again.
+
+An entry has everyone's tasks, or one reader's. Home uses either, and works out the second because that is quicker.
+"""
 
 from __future__ import annotations
 
@@ -10,8 +13,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.local_times import day_of, ends
 from bot.services.alternates.applied_mandates import beginnings
 from bot.services.common.batch_reads import read_bodies
-from bot.services.duties.lists import AT_HOME
-from bot.services.duties.owed import to_do
+from bot.services.duties.owed import AT_HOME, SOON, derive_tasks, horizon, select_tasks
 from bot.services.duties.reading_ahead import read_ahead
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.parents import parent_here
@@ -27,7 +29,10 @@ if TYPE_CHECKING:
 
 MAX_AGE = timedelta(hours=1)
 """The limit for what no audit log records, such as a person's new name in Slack."""
+RENEWED_AT = MAX_AGE - timedelta(minutes=5)
+"""An entry that is prepared in advance is replaced at this age, so that no reader finds it expired."""
 _NAME = "tasks"
+_EVERYONE = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,26 +44,58 @@ class _Entry:
 
 
 def load_tasks(tx: Transaction, bodies: Collection[Body], chased: Collection[str]) -> dict[str, tuple[Duty, ...]]:
-    """Return the reader's tasks by body ID. For the IDs in `chased`, everyone's overdue tasks are included.
+    """Return the reader's tasks for Home, by body ID. For the IDs in `chased`, everyone's overdue tasks are included.
 
-    An entry is used until time could have changed a task, or something is logged in the body or in one above it.
+    Other people's tasks may or may not be among them, so a caller must not rely on either.
     """
     person, now = tx.act.person, tx.now()
+    loaded = _load(tx, bodies, person, chased)
+    return {body: select_tasks(tx, duties, now, now + AT_HOME, person) for body, duties in loaded.items()}
+
+
+def load_all_tasks(tx: Transaction, bodies: Collection[Body]) -> dict[str, tuple[Duty, ...]]:
+    """Return everyone's tasks by body ID, at least as far ahead as the task list and reminders look.
+
+    They include tasks that the reader may not know of.
+    """
+    return _load(tx, bodies, _EVERYONE, ())
+
+
+def prepare_tasks(tx: Transaction, bodies: Collection[Body]) -> None:
+    _load(tx, bodies, _EVERYONE, (), since=tx.now() - RENEWED_AT)
+
+
+def _load(
+    tx: Transaction, bodies: Collection[Body], reader: str, chased: Collection[str], *, since: datetime | None = None
+) -> dict[str, tuple[Duty, ...]]:
+    """An entry is used until time could have changed a task, or something is logged in the body or in one above it.
+
+    With `since`, it must also have been made after that time.
+    """
+    now = tx.now()
     read_bodies(tx, bodies)
     above = {body.id: _list_bodies_above(tx, body) for body in bodies}
     tx.together("heads", [tx.origin(logged) for body, others in above.items() for logged in (body, *others)])
     heads = {body: tuple(map(tx.audit_head, others)) for body, others in above.items()}
     caches: dict[str, dict[str, _Entry]] = {body.id: tx.cached_for(body.id, _NAME) or {} for body in bodies}
-    if stale := [body for body in bodies if not _is_valid(caches[body.id].get(person), now, heads[body.id])]:
-        read_ahead(tx, stale, person)
+    loaded = {
+        body: cache[key].duties
+        for body, cache in caches.items()
+        for key in (_EVERYONE, reader)
+        if _is_valid(cache.get(key), now, heads[body]) and (since is None or cache[key].starts > since)
+    }
+    if stale := [body for body in bodies if body.id not in loaded]:
+        read_ahead(tx, stale, reader)
         for body in stale:
-            duties = to_do(tx, body, now, now + AT_HOME + MAX_AGE, only=person, with_overdue=body.id in chased)
+            until = now + AT_HOME if reader else max(now + SOON, horizon(tx.terms(body.terms), now))
+            duties = derive_tasks(tx, body, now, until + MAX_AGE, only=reader, with_overdue=body.id in chased)
             expires = min(moment for moment in _list_changes(tx, body, duties) if moment is not None and moment > now)
             entry = _Entry(starts=now, expires=expires, heads_above=heads[body.id], duties=duties)
-            caches[body.id] = {**caches[body.id], person: entry}  # Other threads may be reading the old dictionary.
-            tx.cache_for(body.id, caches[body.id], _NAME)
+            # Other threads may be reading the old dictionary.
+            tx.cache_for(body.id, {**caches[body.id], reader: entry}, _NAME)
+            loaded[body.id] = duties
         read_bodies(tx, bodies)
-    return {body.id: caches[body.id][person].duties for body in bodies}
+    return loaded
 
 
 def _list_bodies_above(tx: Transaction, body: Body) -> list[str]:

@@ -3,26 +3,24 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
-from datetime import date, timedelta
+from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.rules.days.hours import is_quiet, next_morning
 from bot.rules.days.ladder import RungKind
-from bot.services.common.batch_reads import read_bodies
 from bot.services.duties.duty import once_owed
 from bot.services.duties.lists import load_names
-from bot.services.duties.owed import missed_alike
-from bot.services.duties.reading_ahead import read_ahead
+from bot.services.duties.owed import horizon, missed_alike
+from bot.services.duties.task_cache import load_all_tasks
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import clocks_of
 from bot.services.reminders.became import DONE, Ended, what_became
 from bot.services.reminders.own_messages import asked_since
-from bot.services.reminders.reminders import digest_key, has_weekly_list, not_gone, owed_now, recipients
+from bot.services.reminders.reminders import digest_key, has_weekly_list, not_gone, recipients
 from storage.facts import Act
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator, Mapping
-    from datetime import datetime
     from zoneinfo import ZoneInfo
 
     from bot.services.duties.duty import Duty
@@ -32,7 +30,6 @@ if TYPE_CHECKING:
 
 _ORDER = tuple(RungKind)
 MAX_NAMES = 6
-A_MINUTE = timedelta(minutes=1)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -184,25 +181,11 @@ def _find_zone(tx: Transaction, person: str, bodies: tuple[str, ...]) -> ZoneInf
 
 
 def _owed_in(tx: Transaction, bodies: Collection[Body]) -> Iterator[tuple[Body, tuple[Duty, ...]]]:
-    """Return each body's outstanding duties, cached for all the digests rendered in the same minute."""
-    now = tx.now()
-    read_bodies(tx, bodies)
-    cached = {body.id: _get_if_fresh(tx.cached_for(body.id), now) for body in bodies}
-    if changed := [body for body in bodies if cached[body.id] is None]:
-        read_ahead(tx, changed)
-        for body in changed:
-            cached[body.id] = owed_now(tx, body, now)
-            tx.cache_for(body.id, (now, cached[body.id]))
-        read_bodies(tx, bodies)
-    return ((body, cached[body.id] or ()) for body in bodies)
-
-
-def _get_if_fresh(cached: tuple[datetime, tuple[Duty, ...]] | None, now: datetime) -> tuple[Duty, ...] | None:
-    """Return the cached duties, or None if they are over a minute old or one has since fallen due."""
-    if cached is None or not timedelta() <= now - cached[0] < A_MINUTE:
-        return None
-    cached_at, owed = cached
-    return None if any(cached_at < duty.due <= now for duty in owed) else owed
+    """Yield each body with its outstanding duties that are near enough to need a reminder."""
+    duties = load_all_tasks(tx, bodies)
+    for body in bodies:
+        until = horizon(tx.terms(body.terms), tx.now())
+        yield body, tuple(duty for duty in duties[body.id] if duty.due <= until)
 
 
 def _build_lines(

@@ -16,7 +16,7 @@ from bot.rules.days.local_times import day_of
 from bot.rules.terms.interests import Confirms
 from bot.services.duties.around_meetings import HELD
 from bot.services.duties.duty import line_of
-from bot.services.duties.owed import all_missed, can_know_of, owed_by
+from bot.services.duties.owed import all_missed, can_know_of, horizon, owed_by
 from bot.services.duties.owners import is_chair_or_secretary
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import clocks_of
@@ -54,8 +54,6 @@ LONG_LATE = 30 * DAY
 """Reminders of annual confirmations stop this long after the due date. The Chair has the list."""
 LONG_OVERDUE = 30 * DAY
 """After this long, an overdue task is repeated to officers half as often."""
-_SHIFTED = 10
-"""Days by which a reminder can move forward to the start of its week, plus those that a check looks ahead."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -178,12 +176,6 @@ def _list_extras(tx: Transaction, body: Body, duties: Sequence[Duty], call: Call
                 if not _is_redundant(tx, duty, replace(rung, on=day)):
                     yield replace(call, owed=duty, kind=rung.kind, rung_on=day)
                 break
-
-
-def horizon(terms: Terms, now: datetime) -> datetime:
-    """Return the latest deadline for which a reminder could be sent now or within a day."""
-    before = (day for ladder in (terms.ladder, *terms.ladders.values()) for day in ladder.before)
-    return now + timedelta(days=max(before, default=0) + _SHIFTED)
 
 
 def owed_now(tx: Transaction, body: Body, now: datetime) -> tuple[Duty, ...]:

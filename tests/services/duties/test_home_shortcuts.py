@@ -31,7 +31,7 @@ async def compare(world, person):
     brief = await load(world, person)
     with (
         patch.object(task_cache, "_is_valid", lambda *_: False),
-        patch.object(task_cache, "to_do", lambda tx, body, now, until, **_: to_do(tx, body, now, until)),
+        patch.object(task_cache, "derive_tasks", lambda tx, body, now, until, **_: to_do(tx, body, now, until)),
         patch.object(BatchReadConnection, "together", lambda *_: None),
     ):
         assert brief == await load(world, person), person
@@ -108,7 +108,7 @@ async def test_a_member_pays_for_neither_other_committees_nor_the_tasks_of_offic
     await world.adopt(key="north", channel="C0NORTH", name="North", seats={**PEOPLE, "gp": "U77"})
     await carried(world)
     with (
-        patch.object(task_cache, "to_do", wraps=to_do) as bodies,
+        patch.object(task_cache, "derive_tasks", wraps=task_cache.derive_tasks) as bodies,
         patch.object(closed_decisions, "load_facts", wraps=closed_decisions.load_facts) as closed,
     ):
         await load(world, GP)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import timedelta
 from unittest.mock import patch
 
@@ -11,6 +12,9 @@ from bot import jobs
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.duties import task_cache
+from bot.services.duties.lists import DutiesQuery, duties_of
+from bot.services.duties.owed import SOON, horizon, select_tasks, to_do
+from bot.services.reminders.reminders import owed_now
 from tests.services import reminded
 from tests.services.duties.test_home_shortcuts import GP, LEAD, load
 from tests.services.duties.test_years import busy, carried
@@ -32,13 +36,13 @@ async def work_out_tasks(world, person):
 async def test_only_a_committee_that_has_changed_is_worked_out_again(either):
     await either.adopt(key="north", channel="C0NORTH", name="North", meetings=())
     await load(either, SECRETARY)
-    with patch.object(task_cache, "to_do", wraps=task_cache.to_do) as to_do:
+    with patch.object(task_cache, "derive_tasks", wraps=task_cache.derive_tasks) as derive:
         await load(either, SECRETARY)
         key = await reminded.give(either, SECRETARY)
         assert key in str(await list_tasks(either, SECRETARY))
         await reminded.done(either)
         assert key not in str(await list_tasks(either, SECRETARY))
-    assert [call.args[1].id for call in to_do.call_args_list] == [either.body] * 2
+    assert [call.args[1].id for call in derive.call_args_list] == [either.body] * 2
 
 
 async def test_a_task_follows_a_new_chair_in_the_committee_above(world):
@@ -55,9 +59,9 @@ async def test_a_task_follows_a_new_chair_in_the_committee_above(world):
 async def test_nothing_is_kept_for_more_than_an_hour(world, age, calls):
     await load(world, GP)
     world.now += age
-    with patch.object(task_cache, "to_do", wraps=task_cache.to_do) as to_do:
+    with patch.object(task_cache, "derive_tasks", wraps=task_cache.derive_tasks) as derive:
         await load(world, GP)
-    assert to_do.call_count == calls
+    assert derive.call_count == calls
 
 
 @pytest.mark.parametrize(("limit", "calls"), [(1, 0), (2, 2), (3, 2)])
@@ -67,11 +71,34 @@ async def test_an_officer_of_many_committees_finds_their_tasks_worked_out(either
     await reminded.give(either, GP)
     either.now += timedelta(days=40)
     await jobs.prepare_homes(either.store)
-    with patch.object(task_cache, "to_do", wraps=task_cache.to_do) as to_do:
+    with patch.object(task_cache, "derive_tasks", wraps=task_cache.derive_tasks) as derive:
         tasks = await list_tasks(either, SECRETARY)
-    assert to_do.call_count == calls
+    assert derive.call_count == calls
     assert (GP,) in [owners for _, _, owners, _ in tasks]
     assert tasks == await work_out_tasks(either, SECRETARY)
+
+
+@pytest.mark.parametrize(("minutes", "calls"), [(54, 1), (55, 0), (56, 0)])
+async def test_prepared_tasks_are_renewed_before_they_expire(world, monkeypatch, minutes, calls):
+    monkeypatch.setattr(jobs, "FEW_BODIES", 0)
+    for step in (0, minutes):
+        world.now += timedelta(minutes=step)
+        await jobs.prepare_homes(world.store)
+    world.now += timedelta(minutes=10)
+    with patch.object(task_cache, "derive_tasks", wraps=task_cache.derive_tasks) as derive:
+        await load(world, SECRETARY)
+    assert derive.call_count == calls
+
+
+async def test_the_task_list_and_every_home_share_one_entry(world):
+    await busy(world)
+    alone = [await work_out_tasks(world, person) for person in (GP, LEAD, SECRETARY)]
+    await world.look(lambda tx: tx.cache_for(world.body, None, "tasks"))
+    with patch.object(task_cache, "derive_tasks", wraps=task_cache.derive_tasks) as derive:
+        for person in (SECRETARY, GP):
+            assert (await world.ask(duties_of, DutiesQuery, person)).mine
+        assert [await list_tasks(world, person) for person in (GP, LEAD, SECRETARY)] == alone
+    assert derive.call_count == 1
 
 
 async def leave_unattended(world):
@@ -102,3 +129,28 @@ async def test_no_task_changes_while_an_entry_is_in_use(world, monkeypatch, scen
         seen.add(str(cached))
         world.now = expires
     assert len(seen) > 1
+
+
+@pytest.mark.e2e
+@pytest.mark.parametrize("scene", [busy, leave_unattended])
+async def test_no_task_of_anyone_changes_while_the_shared_entry_is_in_use(world, monkeypatch, scene):
+    def describe(duties, now):
+        """Some tasks can be done from the moment at which they are worked out."""
+        return [(replace(duty, since=None), duty.can_be_done(now)) for duty in duties]
+
+    def compare(tx):
+        body, now = tx.body(world.body), tx.now()
+        cached, until = task_cache.load_all_tasks(tx, [body])[body.id], horizon(tx.terms(body.terms), now)
+        listed, reminded_of = select_tasks(tx, cached, now, now + SOON, ""), [row for row in cached if row.due <= until]
+        assert describe(listed, now) == describe(to_do(tx, body, now, now + SOON), now), now
+        assert describe(reminded_of, now) == describe(owed_now(tx, body, now), now), now
+        return tx.cached_for(body.id, "tasks")[""].expires
+
+    monkeypatch.setattr(task_cache, "MAX_AGE", timedelta(days=2))
+    await scene(world)
+    end = world.now + timedelta(days=40)
+    while world.now < end:
+        expires = await world.look(compare)
+        world.now = expires - timedelta.resolution
+        assert await world.look(compare) == expires
+        world.now = expires
