@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, cast
 from bot.page_links import can_serve_pages, get_home_path
 from bot.papers import Paper
 from bot.papers.kept import alike, packed, unpacked
+from bot.services.agenda.pack_contents import NotePackGaps, note_pack_gaps
 from bot.services.common.files import ORIGINAL
 from bot.services.read_models.documents import Document
 from bot.services.read_models.issuing import (
@@ -43,9 +44,6 @@ if TYPE_CHECKING:
     from storage.facts import Act
     from storage.store import Store
 
-MAX_JOINED_BYTES = 50 * 2**20
-"""The total size of the PDFs that go into one pack. The pack lists any others."""
-
 
 @dataclass(frozen=True, kw_only=True)
 class MadeFile:
@@ -60,6 +58,9 @@ class MadeFile:
     """Whether it is a PDF with letters that no installed font can show."""
     pdfs_left_out: int = 0
     """How many uploaded PDFs a pack lists for separate download, although it would normally contain them."""
+    not_copied: tuple[str, ...] = ()
+    not_joined: tuple[str, ...] = ()
+    """The IDs of the PDFs that were meant for a pack but failed, as in `NotePackGaps`."""
 
     @cached_property
     def sha256(self) -> str:
@@ -90,8 +91,8 @@ async def make_file(
     total = sum(paper.upload.ending == "pdf" for paper in brief.uploads)
 
     def write_pack(pdfs: dict[str, bytes]) -> MadeFile:
-        file, count = _write_with_pdfs(write, pdfs)
-        file = replace(file, pdfs_left_out=total - count)
+        file = _write_with_pdfs(write, pdfs)
+        file = replace(file, pdfs_left_out=total - len(pdfs) + len(file.not_copied) + len(file.not_joined))
         _ = file.sha256  # Hashing 50 MB later, on the event loop, would hold up votes.
         return file
 
@@ -109,30 +110,35 @@ async def _read_upload(store: Store, act: Act, brief: DocumentBrief, language: s
 
 
 async def _read_pdfs(store: Store, act: Act, brief: DocumentBrief) -> dict[str, bytes]:
-    """Return the PDFs that fit into a pack, by ID and in the pack's order."""
-    pdfs, room = {}, MAX_JOINED_BYTES
-    for upload in (paper.upload for paper in sorted(brief.uploads, key=lambda paper: not paper.is_open)):
-        fits = upload.pages and upload.size <= room
-        if fits and (data := await store.read(upload_data, UploadQuery(act=act, upload=upload.id))):
-            pdfs[upload.id], room = data, room - upload.size
+    """Return the PDFs that go into a pack, by ID and in the pack's order."""
+    pdfs = {}
+    for paper in sorted(brief.uploads, key=lambda paper: not paper.is_open):
+        if paper.is_in_pack and (data := await store.read(upload_data, UploadQuery(act=act, upload=paper.upload.id))):
+            pdfs[paper.upload.id] = data
     return pdfs
 
 
-def _write_with_pdfs(write: Callable[..., MadeFile], pdfs: dict[str, bytes]) -> tuple[MadeFile, int]:
-    """Write a file with these PDFs in it, and count those that went in.
-
-    If that fails, the file lists the ones that can't be copied instead, or else all of them.
-    """
+def _write_with_pdfs(write: Callable[..., MadeFile], pdfs: dict[str, bytes]) -> MadeFile:
+    """Write a file with these PDFs in it. If that fails, it lists those that can't be copied instead, or else all."""
     if not pdfs:
-        return write(joined=()), 0
+        return write(joined=())
     with suppress(UnfitPaperError):
         file = write(joined=pdfs)
-        return replace(file, data=join_pdfs(file.data, list(pdfs.values()))), len(pdfs)
-    readable: dict[str, bytes] = {}
-    for ident, data in pdfs.items():
-        with suppress(UnfitPaperError):
-            readable |= {ident: data} if check_paper("pdf", data) else {}
-    return _write_with_pdfs(write, readable if len(readable) < len(pdfs) else {})
+        return replace(file, data=join_pdfs(file.data, list(pdfs.values())))
+    checks = {ident: _can_copy(data) for ident, data in pdfs.items()}
+    readable = {} if all(checks.values()) else {ident: data for ident, data in pdfs.items() if checks[ident]}
+    file = _write_with_pdfs(write, readable)
+    unfit = tuple(ident for ident in pdfs if checks[ident] is False)
+    others = tuple(ident for ident in pdfs if ident not in readable and ident not in unfit)
+    return replace(file, not_copied=file.not_copied + unfit, not_joined=file.not_joined + others)
+
+
+def _can_copy(data: bytes) -> bool | None:
+    """Return whether a PDF can go into a pack, or None if the check failed, as it can on a busy host."""
+    try:
+        return check_paper("pdf", data) > 0
+    except UnfitPaperError:
+        return None
 
 
 async def _make_evidence_file(store: Store, act: Act, brief: DocumentBrief, language: str) -> MadeFile:
@@ -152,6 +158,11 @@ async def issue(store: Store, act: Act, brief: DocumentBrief, file: MadeFile, pe
         form=file.form, tree=packed(file.document), sha256=file.sha256, person=person,
     )  # fmt: skip
     await store.run(issue_file, command)
+    if file.pdfs_left_out and isinstance(brief.about, MeetingBrief):
+        gaps = {"not_copied": file.not_copied, "not_joined": file.not_joined}
+        await store.run(
+            note_pack_gaps, NotePackGaps(act=replace(act, request=""), meeting=brief.about.meeting.id, **gaps)
+        )
 
 
 def _write_file(

@@ -37,6 +37,9 @@ class UploadQueries(TransactionScope):
     def upload(self, upload: str) -> Upload | None:
         return self._find(UPLOADS, upload)
 
+    def update_upload(self, upload: str, *, pages: int) -> None:
+        UPLOADS.update(self._link, self.team, upload, {"pages": pages})
+
     def uploads(self, body: str) -> tuple[Upload, ...]:
         """Return a body's papers, oldest first, including those that were removed from an agenda."""
         return self._all(UPLOADS, _SELECT_UPLOADS, body=body)

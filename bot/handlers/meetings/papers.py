@@ -64,9 +64,9 @@ async def _upload(desk: HandlerContext, tap: Interaction, file: Mapping[str, Any
     item, title = tap.entered("item"), tap.entered("title")
     command = UploadPaper(act=tap.act, item=item, title=title, ending=ending, data=data, pages=count)
     result = await desk.run(upload_paper, command)
-    if ending == "pdf" and not count and isinstance(result, PaperAdded):
+    if isinstance(result, PaperAdded) and result.left_out:
         await refresh_parent_modal(desk, tap, words.say("paper-added-done"))
-        lines = [words.say("upload-added-separately"), words.say("upload-not-copied")]
+        lines = [words.say("upload-added-separately"), words.say(f"upload-{result.left_out}")]
         return {"response_action": "update", "view": pages.page(words, "paper", lines)}
     return await respond_to_meeting_form(desk, tap, result, "paper-added-done")
 

@@ -54,6 +54,8 @@ class AddPaper:
 class PaperAdded:
     item: str
     meeting: str
+    left_out: str = ""
+    """Why an uploaded PDF is not in the pack, if it is not."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,4 +1,4 @@
-"""Upload papers for agenda items and remove them, and decide who may read each one."""
+"""Upload papers for agenda items, and remove them."""
 
 from __future__ import annotations
 
@@ -7,13 +7,11 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.agenda.items import is_withdrawn
+from bot.services.agenda.pack_contents import alert_secretaries, find_left_out
 from bot.services.agenda.paper_changes import note_paper_change
 from bot.services.agenda.papers import PaperAdded, load_item_for_papers
+from bot.services.agenda.upload_readers import can_read_upload
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.people.at_meeting import tell_at
-from bot.services.people.confidence import can_read_shared_paper
-from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act
 from storage.facts.uploads import Upload
 
@@ -61,16 +59,17 @@ def upload_paper(tx: Transaction, command: UploadPaper) -> PaperAdded | Refusal 
         team=tx.team, id=tx.new_id(), body=item.body, meeting=item.meeting, item=item.id, title=title,
         mark=tx.text(title), ending=command.ending, size=len(command.data), pages=command.pages, added_at=tx.now(),
     )  # fmt: skip
+    before = find_left_out(tx, item.meeting)
     tx.add_upload(upload, command.data)
     tx.update_item(item.id, uploads=f"{item.uploads} {upload.id}".strip())
     data = {"item": item.id, "upload": upload.id, "title": upload.mark, "form": upload.ending}
     tx.log(item.body, "slack:agenda:paper-uploaded", {**data, "sha256": hashlib.sha256(command.data).hexdigest()})
     note_paper_change(tx, meeting, item)
-    if upload.ending == "pdf" and not upload.pages:
-        for person in tx.officers(item.body, SECRETARIAT):
-            if person != tx.act.person and can_read_upload(tx, upload, person):
-                tell_at(tx, "paper-not-in-pack", meeting, person, upload.id)
-    return PaperAdded(item=item.id, meeting=item.meeting)
+    left_out = {ident: why for ident, why in find_left_out(tx, item.meeting).items() if ident not in before}
+    why = left_out.pop(upload.id, None)
+    alert_secretaries(tx, meeting, {upload.id: why} if why else {}, but=tx.act.person)  # The form tells its sender.
+    alert_secretaries(tx, meeting, left_out)
+    return PaperAdded(item=item.id, meeting=item.meeting, left_out=why.value if why else "")
 
 
 def remove_paper(tx: Transaction, command: RemovePaper) -> PaperAdded | Refusal:
@@ -88,16 +87,3 @@ def remove_paper(tx: Transaction, command: RemovePaper) -> PaperAdded | Refusal:
 
 def detach_upload(tx: Transaction, item: AgendaItem, upload: Upload) -> None:
     tx.update_item(item.id, uploads=" ".join(ident for ident in item.uploads.split() if ident != upload.id))
-
-
-def list_items_with(tx: Transaction, upload: Upload) -> list[AgendaItem]:
-    """Return the items that have a paper. There are several if its business went on to a later meeting."""
-    first = tx.item(upload.item)
-    return [item for item in tx.matter_items(first.matter) if upload.id in item.uploads.split()] if first else []
-
-
-def can_read_upload(tx: Transaction, upload: Upload, person: str) -> bool:
-    """Return whether `person`, who is empty for an audience of anyone, may read a paper."""
-    current: list[AgendaItem | None] = [item for item in list_items_with(tx, upload) if not is_withdrawn(item)]
-    items = current or [tx.item(upload.item)]
-    return None not in items and can_read_shared_paper(tx, filter(None, items), person)

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 from bot.papers.kept import said_in, unpacked
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.paper_changes import note_paper_change
-from bot.services.agenda.uploads import GONE, can_read_upload, detach_upload, list_items_with
+from bot.services.agenda.upload_readers import can_read_upload, list_items_with
+from bot.services.agenda.uploads import GONE, detach_upload
 from bot.services.bodies.erasure import WordsErased, check_authority
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_in, refuse_unknown

@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.uploads import can_read_upload
+from bot.services.agenda.pack_contents import LeftOut, find_left_out
+from bot.services.agenda.upload_readers import can_read_upload
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
@@ -23,6 +24,11 @@ class ItemPaper:
     item: str
     upload: Upload
     is_open: bool
+    left_out: LeftOut | None = None
+
+    @property
+    def is_in_pack(self) -> bool:
+        return bool(self.upload.pages) and self.left_out is None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,7 +39,7 @@ class UploadQuery:
 
 def list_uploads(tx: Transaction, brief: MeetingBrief, person: str) -> tuple[ItemPaper, ...]:
     """Return the papers that `person` may read, of the items in a brief that was made for them."""
-    papers = []
+    papers, left_out = [], find_left_out(tx, brief.meeting.id)
     for entry in brief.items:
         is_listed = entry.item.uploads and entry.item.state != "not-taken" and not entry.is_withheld
         if not is_listed or item_told(tx, entry.item, person) is not entry.item:
@@ -41,7 +47,9 @@ def list_uploads(tx: Transaction, brief: MeetingBrief, person: str) -> tuple[Ite
         for upload in filter(None, map(tx.upload, entry.item.uploads.split())):
             is_open = entry.confidential is None and can_read_upload(tx, upload, "")
             if can_read_upload(tx, upload, person):
-                papers.append(ItemPaper(item=entry.item.id, upload=upload, is_open=is_open))
+                papers.append(
+                    ItemPaper(item=entry.item.id, upload=upload, is_open=is_open, left_out=left_out.get(upload.id))
+                )
     return tuple(papers)
 
 

@@ -223,7 +223,7 @@ TABLE: tuple[Told, ...] = (
         kinds=("papers-changed",),
     ),
     Told(
-        what="Someone else uploads a PDF that can't go into the pack",
+        what="A PDF is left out of the pack",
         who="the secretary",
         when=AT_ONCE,
         weight=Weight.ALWAYS,

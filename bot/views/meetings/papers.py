@@ -127,7 +127,8 @@ def render_papers_changed(brief: MeetingBrief, _data: Mapping[str, object], word
     return render_message(brief, words, headline, [words.say("papers-not-told")], buttons)
 
 
-def render_not_in_pack(brief: MeetingBrief, _data: Mapping[str, object], words: Words) -> Message:
+def render_not_in_pack(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> Message:
     """Tell the secretary that a PDF can't go into the pack. The Papers page names it, to those who may read it."""
     papers = button("papers.show", words.say("title-page-papers"), brief.meeting.id)
-    return render_message(brief, words, words.say("headline-not-in-pack"), [words.say("upload-not-copied")], [papers])
+    why = words.say(f"upload-{data.get('why', 'not-copied')}")
+    return render_message(brief, words, words.say("headline-not-in-pack"), [why], [papers])

@@ -43,7 +43,8 @@ def render_papers(brief: MeetingBrief, papers: Sequence[ItemPaper], words: Words
 
 def _render_paper(brief: MeetingBrief, paper: ItemPaper, words: Words) -> list[Block]:
     title, value = own(paper.upload.title, TITLE), f"{brief.meeting.id} {paper.item} {paper.upload.id}"
-    apart = "" if paper.upload.pages else words.say("upload-not-in-pack")
+    apart = "upload-not-in-pack.no-room" if paper.left_out == "no-room" else "upload-not-in-pack"
+    apart = "" if paper.is_in_pack else words.say(apart)
     facts = join_facts(_describe_file(paper.upload, words), describe_added(paper.upload.added_at, brief, words), apart)
     lines = [title, facts, "" if paper.is_open else words.say("upload-confidential")]
     download = row_button("papers.get", "button-file", value, title, words)

@@ -19,6 +19,7 @@ from bot.evidence.verifier.main import verify
 from bot.papers.kept import said_in, unpacked
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
+from bot.services.agenda import pack_contents
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.invitations import Invite, invite
 from bot.services.agenda.uploads import MAX_UPLOADS, RemovePaper, UploadPaper, remove_paper, upload_paper
@@ -30,6 +31,9 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.uploads import meeting_uploads
+from bot.text import words
+from bot.views.meetings.uploads import render_papers
+from bot.writers import uploads as pdf_checks
 from tests.services.meeting_world import HELD, LEAD, add, called, gathered, matters
 from tests.services.secrecy.months import accepted
 from tests.services.world import ATTENDING, GUEST, PEOPLE, SECRETARY, refused
@@ -176,6 +180,42 @@ async def test_a_form_that_an_earlier_version_accepted_is_listed_and_not_blanked
     text = " ".join(read_pages(file))
     assert "Grant form (PDF, download" in text
     assert ("Amount requested" in text, "Rota one" in text, file.pdfs_left_out) == (False, True, 1)
+    await download(world, GP, meeting, Document.PACK)
+    assert await read_gaps(world, meeting) == (["Grant form"], ["not-copied"])
+    assert not (await world.look(lambda tx: tx.compare_with_log())).problems
+
+
+async def read_gaps(world, meeting):
+    """Return the titles that Papers marks as not in the pack, and the reasons that the secretary was given."""
+    found = await world.ask(meeting_uploads, MeetingQuery, SECRETARY, meeting=meeting, reader=SECRETARY)
+    texts = [block["text"]["text"] for block in render_papers(*found, words())["blocks"] if block["type"] == "section"]
+    marked = [text.partition("\n")[0] for text in texts if "Not in the pack" in text]
+    return marked, [message["data"]["why"] for message in await world.parcels("paper-not-in-pack")]
+
+
+@pytest.mark.parametrize("is_full_at_upload", [True, False])
+async def test_a_pdf_that_the_pack_has_no_room_for_is_marked_and_reported_once(
+    world, item, monkeypatch, is_full_at_upload
+):
+    meeting = (await world.look(lambda tx: tx.item(item))).meeting
+    await upload(world, (await add(world, meeting, title="Parking")).item, "First")
+    world.now += timedelta(minutes=1)
+    monkeypatch.setattr(pack_contents, "MAX_JOINED_BYTES", 2 * len(ROTA) - is_full_at_upload)
+    await upload(world, item, "Second", by=GP)
+    expected = (["Second"], ["no-room"])
+    assert await read_gaps(world, meeting) == (expected if is_full_at_upload else ([], []))
+    monkeypatch.setattr(pack_contents, "MAX_JOINED_BYTES", len(ROTA))
+    text = " ".join(read_pages(await download(world, DENTIST, meeting, Document.PACK)))
+    assert ("First (in this pack)" in text, "Second (PDF, download" in text) == (True, True)
+    assert await read_gaps(world, meeting) == expected
+
+
+async def test_a_busy_host_is_reported_but_marks_no_pdf_as_unfit(world, item, monkeypatch):
+    meeting = (await upload(world, item)).split()[0]
+    for name in ("CHECK_SECONDS", "JOIN_SECONDS"):
+        monkeypatch.setattr(pdf_checks, name, 0)
+    assert (await download(world, DENTIST, meeting, Document.PACK)).pdfs_left_out == 1
+    assert await read_gaps(world, meeting) == ([], ["not-joined"])
 
 
 async def test_the_secretary_is_told_when_someone_else_adds_a_pdf_that_stays_out_of_the_pack(world, item):

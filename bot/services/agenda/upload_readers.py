@@ -1,0 +1,26 @@
+"""Decides who may read an uploaded paper."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.agenda.items import is_withdrawn
+from bot.services.people.confidence import can_read_shared_paper
+
+if TYPE_CHECKING:
+    from storage.facts import AgendaItem
+    from storage.facts.uploads import Upload
+    from storage.transaction import Transaction
+
+
+def list_items_with(tx: Transaction, upload: Upload) -> list[AgendaItem]:
+    """Return the items that have a paper. There are several if its business went on to a later meeting."""
+    first = tx.item(upload.item)
+    return [item for item in tx.matter_items(first.matter) if upload.id in item.uploads.split()] if first else []
+
+
+def can_read_upload(tx: Transaction, upload: Upload, person: str) -> bool:
+    """Return whether `person`, who is empty for an audience of anyone, may read a paper."""
+    current: list[AgendaItem | None] = [item for item in list_items_with(tx, upload) if not is_withdrawn(item)]
+    items = current or [tx.item(upload.item)]
+    return None not in items and can_read_shared_paper(tx, filter(None, items), person)
