@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from bot.portal.page import ENTERED, UNSENT, NotOfferedError, list_controls
+from bot.portal.page import ENTERED, OFFERED, UNSENT, NotOfferedError, list_controls
 from bot.portal.questions import cut_to_page, is_answered
 from bot.views.components.blocks import MENU
 from bot.views.components.boxes import is_box
@@ -30,6 +31,8 @@ STATE_KEYS = {
 """Each type of field that the page has, with the key under which Slack reports its value."""
 SLACK_ONLY = frozenset({"conversations_select", "file_input"})
 TYPED = {"plain_text_input": "text", "datepicker": "date", "timepicker": "time"}
+_PERIODS = (("first", "last"), ("starts_on", "ends_on"), ("since", "until"), ("begins", "ends"))
+"""The block IDs of the pairs of dates that start and end a period."""
 _TIME = re.compile(r"([01][0-9]|2[0-3]):[0-5][0-9]")
 
 
@@ -52,10 +55,16 @@ def sends_changes(control: Control) -> bool:
 
 
 def list_options(control: Control, page: Page) -> list[dict[str, Any]]:
-    """Return a field's options. A field for people has no options in Block Kit, so it gets the page's."""
-    if is_for_people(control):
-        return [{"value": ident, "text": {"type": "plain_text", "text": name}} for ident, name in page.people]
-    return list(control.element["options"])
+    """Return a field's options. A field for people gets the page's list unless it has its own."""
+    if not is_for_people(control):
+        return list(control.element["options"])
+    people = control.element.get(OFFERED, page.people)
+    counts = Counter(name for _, name in people)
+    labels = (
+        (ident, f"{name} ({page.roles[ident]})" if counts[name] > 1 and ident in page.roles else name)
+        for ident, name in people
+    )
+    return [{"value": ident, "text": {"type": "plain_text", "text": label}} for ident, label in labels]
 
 
 def get_values(control: Control, view: View) -> list[str]:
@@ -116,6 +125,21 @@ def check_fields(view: View, words: Words, *, is_submitted: bool) -> dict[str, s
         elif values and (error := _check_typed(control.element, values[0], words, is_submitted=is_submitted)):
             errors[control.block_id] = error
     return errors
+
+
+def check_period(view: View, words: Words) -> dict[str, str]:
+    """Return an error if a period ends before it starts. Its service would say so, but only after the last page."""
+    days = {
+        control.block_id: value
+        for control in list_controls(view)
+        if control.element["type"] == "datepicker"
+        for value in get_values(control, view)
+    }
+    for start, end in _PERIODS:
+        if start in days and end in days and days[end] < days[start]:
+            first = words.day(date.fromisoformat(days[start]))
+            return {end: words.say("finding-last-day-before-first", first=first)}
+    return {}
 
 
 def _check_typed(element: dict[str, Any], value: str, words: Words, *, is_submitted: bool) -> str:

@@ -100,13 +100,13 @@ def render_page(
     default = CONTINUE if find_page_end(view) else SUBMIT
     # The question goes above the page and not in front of it, so that it never stands between a link and a vote.
     asks_language = not visitor.has_chosen_language and visitor.is_fresh and not page.has_form and not page.confirming
-    # A form can't be redrawn in another language without losing its answers.
-    offers_language = not asks_language and "submit" not in view and not page.confirming
     form = h.form(method="post", action=f"{home}{get_address(page)}", novalidate=True)[
         # Enter presses a form's first button.
         render_button("", default, tabindex=-1, aria_hidden="true", id="default") if has_submit else None,
         sealed,
-        h.header[h.strong[body_name], h.nav[_render_navigation(visitor, home, words, offers_language=offers_language)]],
+        h.header[
+            h.strong[body_name], h.nav[_render_navigation(visitor, home, words, offers_language=not asks_language)]
+        ],
         _render_language_question() if asks_language else None,
         h.main(id="main")[h.h1(class_={"caption": is_caption})[title], content],
         h.footer[

@@ -21,6 +21,8 @@ ANSWERED = "answered"
 """The key in a view that lists the fields on its earlier pages. See `questions`."""
 UNSENT = "unsent"
 """The key in a view that lists the changed fields that its handlers have not yet heard of."""
+OFFERED = "offered"
+"""The key in a field for people that lists the ID and name of those who can be chosen, if its view has said."""
 ORIGIN = "origin"
 """The key in a view that says how to reach it again. See `addresses`."""
 
@@ -40,6 +42,8 @@ class Page:
     views: list[View] = field(default_factory=lambda: [{"type": "message", "blocks": []}])
     people: list[tuple[str, str]] = field(default_factory=list)
     """The ID and name of everyone whom a field for people offers."""
+    roles: dict[str, str] = field(default_factory=dict)
+    """What tells each person from a namesake, by ID."""
     confirming: str = ""
     """The control that is waiting for "Are you sure?" to be answered."""
 

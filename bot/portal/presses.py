@@ -84,6 +84,7 @@ class Press:
         if await self._check_and_report(changed):
             shown = questions.cut_to_page(view)
             self.errors = fields.check_fields(shown, self.words, is_submitted=True)
+            self.errors = self.errors or fields.check_period(shown, self.words)
             if not self.errors and self.page.view.get("callback_id") == view.get("callback_id"):
                 self.page.view[ANSWERED] = [item.key for item in list_controls(shown) if fields.is_field(item)]
 

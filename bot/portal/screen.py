@@ -9,11 +9,12 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.handlers.core.context import HandlerContext
-from bot.portal.page import ANSWERED, ENTERED, ORIGIN, list_controls
+from bot.portal.page import ANSWERED, ENTERED, OFFERED, ORIGIN, list_controls
 from bot.services.decisions.casting_vote import decline_casting_vote, give_casting_vote
 from bot.services.decisions.signature import sign
 from bot.services.web.address_changes import change_own_address
 from bot.services.web.slack_accounts import issue_link_code
+from bot.views.components.form import NarrowedPicker
 from storage.store import Command
 
 if TYPE_CHECKING:
@@ -93,7 +94,7 @@ class Screen(AsyncWebClient):
         below = self.page.view.get("id") if self.page.has_form else None
         self.page.views[0]["blocks"] = []
         own: View = {"id": f"V{secrets.token_hex(8)}", "previous_view_id": below}
-        self.page.views.append({**view, **own, ANSWERED: [], ORIGIN: self.page.view.get(ORIGIN, {})})
+        self.page.views.append({**_keep_offered(view), **own, ANSWERED: [], ORIGIN: self.page.view.get(ORIGIN, {})})
         self.has_changed = True
 
     def update(self, view_id: str, view: Mapping[str, Any]) -> None:
@@ -108,11 +109,22 @@ class Screen(AsyncWebClient):
                 is_same_form = view.get("callback_id") == before.get("callback_id")
                 answered = [key for key in before.get(ANSWERED, ()) if is_same_form and key in keys]
                 kept |= {ANSWERED: answered, ORIGIN: before.get(ORIGIN, {})}
-                self.page.views[index] = {**view, **kept}
+                self.page.views[index] = {**_keep_offered(view), **kept}
                 self.has_changed = True
 
     def note(self, text: str, blocks: Sequence[Block] | None = None) -> None:
         self.notes += blocks or [{"type": "section", "text": {"type": "mrkdwn", "text": text}}]
+
+
+def _keep_offered(view: Mapping[str, Any]) -> View:
+    """Copy each picker's list of people into its element, so that it travels with the page."""
+    blocks = [
+        {**block, "element": {**picker, OFFERED: picker.people}}
+        if isinstance(picker := block.get("element"), NarrowedPicker)
+        else block
+        for block in view["blocks"]
+    ]
+    return {**view, "blocks": blocks}
 
 
 @dataclass(slots=True)

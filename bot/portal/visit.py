@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections import defaultdict
+from copy import deepcopy
 from dataclasses import dataclass, replace
 from itertools import product
 from typing import TYPE_CHECKING, cast
@@ -21,11 +22,13 @@ from bot.portal.people import list_people
 from bot.portal.presses import Press
 from bot.portal.reading import CHANGE_VOTE, DOWNLOAD, REFUSALS, Reader
 from bot.portal.screen import GuardedStore, Screen, WebContext
+from bot.portal.translating import copy_answers, rebuild_form
 from bot.services.bodies.known_people import LanguageQuery, language_of
 from bot.services.bodies.languages import ChooseLanguage, Language, choose_language
 from bot.services.common.files import FILE, forms_of, languages_of
 from bot.services.people.addresses import NamesQuery, read_names
 from bot.services.web.own_messages import OwnMessageQuery, find_own_message
+from bot.services.web.parts import OwnQuery, describe_roles
 from bot.text import words as get_words
 from bot.views.components.blocks import section
 from bot.web.file_downloads import describe_download, make_download
@@ -151,9 +154,7 @@ class Visit:
     async def press(self, page: Page, pressed: str, posted: MultiDict[str]) -> web.Response | None:
         """Handle a press. Return None if it needs a fresh code, in which case nothing was recorded."""
         if pressed in {LANGUAGE + language.value for language in Language}:
-            chosen = Language(pressed.removeprefix(LANGUAGE))
-            await self.desk.store.run(choose_language, ChooseLanguage(act=self.act, language=chosen))
-            return self._redirect(get_address(page))
+            return await self._change_language(page, Language(pressed.removeprefix(LANGUAGE)), posted)
         for control in list_controls(page.view):
             if control.name == pressed and control.element["action_id"] == DOWNLOAD:
                 return await self._download(*control.element["value"].split())
@@ -165,6 +166,26 @@ class Visit:
             press.step = ""  # An address can't hold what was entered in the form.
         language = await self.desk.store.read(language_of, LanguageQuery(act=self.act))
         return await replace(self, words=get_words(language).at(self.visitor.now).away())._show_outcome(press)  # noqa: SLF001
+
+    async def _change_language(self, page: Page, language: Language, posted: MultiDict[str]) -> web.Response:
+        """Show the same page in another language. A form keeps its answers, and none of them is acted on."""
+        is_asking, as_shown = "submit" in page.view or bool(page.confirming), deepcopy(page)
+        if is_asking and not page.confirming:
+            fields.read_fields(page, posted)
+        steps = get_steps(page.view)
+        before = await self._follow(page.path, steps) if is_asking else None
+        await self.desk.store.run(choose_language, ChooseLanguage(act=self.act, language=language))
+        if not is_asking or await self._reader.load(page.path) is None:
+            return self._redirect(get_address(page))
+        visit = replace(self, words=get_words(language.value).at(self.visitor.now).away())
+        if (fresh := await visit._follow(page.path, steps)) is not None:  # noqa: SLF001
+            origin = fresh.view[ORIGIN]
+            if await rebuild_form(visit._start_press(fresh, is_read_only=True), as_shown):  # noqa: SLF001
+                copy_answers(page, fresh)
+                return await visit._keep(Outcome(fresh))  # noqa: SLF001
+            if before and hash_content(before.view) == page.view.get(ORIGIN, {}).get("digest"):
+                page.view[ORIGIN]["digest"] = origin["digest"]  # Reload must not take the new wording for a change.
+        return await visit._keep(Outcome(page, notices=[section(visit.words.say("web-language-later"))]))  # noqa: SLF001
 
     async def _show_outcome(self, press: Press) -> web.Response:
         """Lead to what Slack would show: the open form, any private note, and the message that the press has queued."""
@@ -279,6 +300,7 @@ class Visit:
             )
         preset = {person: names[person] for person in chosen}
         page.people = await list_people(self.desk.store, self.act, page.view, preset) if pickers else []
+        page.roles = await self.desk.store.read(describe_roles, OwnQuery(act=self.act)) if pickers else {}
         renderer = Renderer(page=page, words=self.words, names=names, errors=errors or {})
         banner = self.sign_in.render_code_prompt(is_own=self.visitor.browser.own_device)
         return render_page(renderer, self.visitor, self.home, notices, banner)

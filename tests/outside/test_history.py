@@ -12,7 +12,7 @@ import pytest
 from playwright.async_api import expect
 
 from bot.handlers import ACTIONS
-from bot.portal import screen
+from bot.portal import screen, visit
 from bot.portal.addresses import Address, name_step
 from bot.portal.kept_pages import KeptPages
 from bot.portal.page import Control
@@ -20,6 +20,7 @@ from bot.portal.reading import Reader
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.views.components.blocks import button
+from bot.web.slack_http import MAX_BYTES
 from storage.database.failures import NotStoredError
 from tests.browsers import TIMEOUT_SECONDS, browser
 from tests.outside.pages import act_of, count_rows, demo, find_decision, find_huw, frozen, phone, run, sign_in_as
@@ -89,9 +90,9 @@ async def test_a_form_asks_the_questions_that_each_answer_leads_to_and_can_be_ch
     second = await phone.press("Continue")
     assert (second.options("What will you miss?"), second.options("Deputy")) == ([], [])
     third = await phone.press("Continue", {"Who will cover": "A proxy"})
-    assert [button.label for button in third.buttons[:-1]] == ["Change", "Change", "Ask proxy", "Cancel"]
+    assert [button.label for button in third.buttons[2:-1]] == ["Change", "Change", "Ask proxy", "Cancel"]
     assert "Anita Desai" in str(list_labels(third, "Proxy"))
-    await phone.press(third.buttons[1], {"Proxy": "Anita Desai"})
+    await phone.press(third.buttons[3], {"Proxy": "Anita Desai"})
     assert [option.label for option in phone.page.options("Who") if "checked" in option.attributes] == ["A proxy"]
     await phone.press("Continue")
     assert count_rows(demo, "proxies") == {"proxies": 0}
@@ -246,13 +247,83 @@ async def test_a_bookmark_leads_to_its_vote_or_meeting_once_the_button_has_gone(
     assert {(page.status, page.text) for page in pages} == {(404, pages[-1].text)}
 
 
-async def test_reload_keeps_the_buttons_of_change_vote_and_a_form_offers_no_other_language(demo, phone):
+async def test_reload_keeps_the_buttons_of_change_vote(demo, phone):
     await phone.press("For")
     change = await phone.press("Change vote")
     assert (await phone.open(change.url)).text == change.text
     receipt = await phone.press("Against")
     assert "You voted Against" in receipt.text
-    assert ["Cymraeg" in page.text for page in (receipt, await phone.press("Declare an interest"))] == [True, False]
+
+
+async def test_a_form_changes_language_with_its_answers_and_is_still_one_request(demo, phone):
+    await phone.press("I’m away")
+    await phone.press("Continue")
+    english = await phone.press("Continue", {"Who will cover": "A proxy"})
+    entries, before = {"Proxy": "Anita Desai", "How": "Against"}, count_rows(demo, "proxies", "ballots")
+    welsh = await phone.press("Cymraeg", entries)
+    assert count_rows(demo, *before) == before
+    assert ("Ask proxy" in welsh.text, "Who will cover" in welsh.text, 'lang="cy"' in welsh.html) == (
+        False,
+        False,
+        True,
+    )
+    assert (await phone.open(welsh.url)).text == welsh.text
+    again = await phone.press("English")
+    chosen = [item.label for item in again.items if {"checked", "selected"} & item.attributes.keys()]
+    assert (again.text, [label[:7] for label in chosen]) == (
+        english.text.replace(" English ", " "),
+        ["Anita D", "Against"],
+    )
+    await phone.press("Ask proxy")
+    await phone.press("Ask proxy", entries, english)
+    assert count_rows(demo, "proxies") == {"proxies": 1}
+
+
+async def test_a_choice_that_was_not_yet_sent_survives_a_change_of_language(phone):
+    await phone.press("I’m away")
+    await phone.press("Continue")
+    await phone.press("Cymraeg", {"Who will cover": "A proxy"})
+    await phone.press("English")
+    assert (await phone.press("Continue")).options("Proxy")
+
+
+async def test_a_form_that_cannot_be_translated_keeps_its_answers_and_says_so(demo, phone, monkeypatch):
+    await phone.press("Declare an interest")
+    await phone.press("Continue")
+    monkeypatch.setattr(visit, "rebuild_form", AsyncMock(return_value=False))
+    kept = await phone.press("Cymraeg", INTEREST)
+    assert "Cymraeg yw eich iaith nawr" in kept.text
+    assert "I own the room." in (await phone.open(kept.url)).text
+    assert count_rows(demo, "conflicts") == {"conflicts": 0}
+
+
+async def test_an_end_before_the_start_does_not_pass_continue(phone):
+    await phone.open()
+    await phone.press("I’m away")
+    await phone.press("Continue", {"What will": list_labels(phone.page, "What will")[-1]})
+    start, end = (item.group for item in phone.page.items if item.attributes.get("type") == "date")
+    assert "can’t be before the start" in (await phone.press("Continue", {start: "2027-01-12", end: "2027-01-11"})).text
+    assert (await phone.press("Continue", {end: "2027-01-12"})).options("Deputy")
+
+
+@pytest.mark.parametrize("cause", ["namesakes", "too many"])
+async def test_a_list_that_slack_cannot_show_still_offers_only_those_who_can_be_chosen(demo, phone, monkeypatch, cause):
+    async def list_proxies():
+        await phone.open(f"decision/{demo.demo.opened}")
+        await phone.press("I’m away")
+        await phone.press("Continue")
+        return list_labels(await phone.press("Continue", {"Who will cover": "A proxy"}), "Proxy")
+
+    before = await list_proxies()
+    if cause == "too many":
+        monkeypatch.setattr("bot.views.components.form._is_listable", lambda _people: False)
+    else:
+        monkeypatch.setattr("bot.views.components.fields.carrier", lambda *_: "Sam Jones")
+    labels = await list_proxies()
+    assert len(set(labels)) == len(labels) == len(before)
+    assert labels == before if cause == "too many" else all(label.startswith("Sam Jones (") for label in labels)
+    await phone.press("Ask proxy", {"Proxy": labels[0], "How": "Against"})
+    assert count_rows(demo, "proxies") == {"proxies": 1}
 
 
 async def test_the_language_is_asked_after_signing_in_and_never_once_it_is_chosen(demo, frozen, phone):
@@ -319,9 +390,10 @@ async def test_back_and_reload_in_a_browser_and_its_error_pages(demo, phone, bro
     assert all("Page not found Open the link in your latest email." in error.text for error in errors)
     errors += [await phone.open(path) for path in ("nothing", "view/00000000")]
     errors += [await phone.request("POST", phone.home, [], Origin=origin) for origin in (None, phone.origin)]
+    errors.append(await phone.request("POST", phone.home, [("page", "x" * 3 * MAX_BYTES)]))
     monkeypatch.setattr(Reader, "load", AsyncMock(side_effect=RuntimeError))
     errors.append(await phone.open())
-    assert [error.status for error in errors] == [404] * 5 + [403, 400, 500]
+    assert [error.status for error in errors] == [404] * 5 + [403, 400, 413, 500]
     await context.close()
     if axe := os.environ.get("QUORATE_AXE"):
         page = await browser.new_page()

@@ -10,6 +10,7 @@ from bot.services.common.cover import list_asked_deputies
 from bot.services.people.in_body import bodies_of, list_bodies_with, may_sit
 from bot.services.people.names import plain_name
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.outside_people import find_people_of
 from storage.facts import Act, AppointmentState, OfferState, PersonKind
 
 if TYPE_CHECKING:
@@ -50,6 +51,12 @@ def list_offered_people(tx: Transaction, query: OwnQuery) -> list[tuple[str, str
         people |= {person.id: person for person in tx.everybody() if person.kind is not PersonKind.OUTSIDE}
     ordered = sorted(filter(may_sit, people.values()), key=lambda person: (plain_name(person.name), person.id))
     return [(person.id, person.name) for person in ordered]
+
+
+def describe_roles(tx: Transaction, query: OwnQuery) -> dict[str, str]:
+    """Return the role of everyone in the person's bodies, by ID."""
+    reader = query.act.person
+    return {person: role for body in bodies_of(tx, reader) for person, role in find_people_of(tx, body, reader).items()}
 
 
 def list_barred_at_meeting(tx: Transaction, query: MeetingQuery) -> frozenset[str]:

@@ -14,6 +14,7 @@ web-continue = Parhau
 web-change = Newid
 web-not-answered = Heb ei ateb
 web-choose-language = Dewiswch iaith
+web-language-later = Cymraeg yw eich iaith nawr. Mae’r ffurflen hon yn aros fel yr oedd, er mwyn cadw eich atebion.
 web-optional = { $label } (dewisol)
 web-slack-only = Dim ond yn Slack y gellir llenwi hwn.
 web-review = Heb ei anfon eto. Mae eich ateb wedi newid y ffurflen hon, felly gwiriwch hi yn gyntaf.

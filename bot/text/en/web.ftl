@@ -14,6 +14,7 @@ web-continue = Continue
 web-change = Change
 web-not-answered = Not answered
 web-choose-language = Choose a language
+web-language-later = Your language is now English. This form stays as it was, to keep your answers.
 web-optional = { $label } (optional)
 web-slack-only = This can only be filled in from Slack.
 web-review = Not sent yet. Your answer has changed this form, so check it first.

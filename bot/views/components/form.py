@@ -45,6 +45,14 @@ class Field:
     """The action ID, for a field whose changes are handled immediately. It defaults to the field's name."""
 
 
+class NarrowedPicker(dict[str, Any]):
+    """A user picker in place of a list that Slack can't show. The web page lists `people` instead."""
+
+    def __init__(self, element: Block, people: Sequence[tuple[str, str]]) -> None:
+        super().__init__(element)
+        self.people = [(ident, one_line(name)) for ident, name in people]
+
+
 def question(
     name: str,
     key: str,
@@ -188,15 +196,19 @@ def one_of(field: Field, people: Sequence[tuple[str, str]], *, entered: str = ""
     Fall back to the workspace's user picker if the list is empty, too long or has duplicate names.
     """
     if not _is_listable(people):
-        return somebody(field, entered=entered)
+        return _narrow(somebody(field, entered=entered), people)
     return chosen(field, [(ident, one_line(name)) for ident, name in people], entered=entered)
 
 
 def some_of(field: Field, people: Sequence[tuple[str, str]]) -> Block:
     """Render a multi-select of `people`, with the same fallback to a user picker as `one_of`."""
     if not _is_listable(people):
-        return somebodies(field)
+        return _narrow(somebodies(field), people)
     return several(field, [(ident, one_line(name)) for ident, name in people])
+
+
+def _narrow(picker: Block, people: Sequence[tuple[str, str]]) -> Block:
+    return {**picker, "element": NarrowedPicker(picker["element"], people)} if people else picker
 
 
 def _is_listable(people: Sequence[tuple[str, str]]) -> bool:
