@@ -32,9 +32,11 @@ from bot.services.reminders.emails import (
     ReportTrouble,
     Trouble,
     is_stale_welcome,
+    list_ended_outages,
     note_accepted,
     queue_welcome,
     read_envelope,
+    report_resumed,
     report_trouble,
 )
 from bot.services.reminders.notification_policy import WEIGHT, Weight
@@ -146,7 +148,7 @@ class MemberMail:
         texts = tuple((words, text) for words in languages if (text := views.write_text(kind, about, data, words)))
         is_overtaken = message.tried_at and views.is_overtaken(kind, about, data, message.tried_at, self.clock.now())
         is_needless = views.is_superfluous(kind, about, data) or is_stale_welcome(message, envelope.address)
-        if not texts or is_overtaken or is_needless:
+        if not texts or is_overtaken or is_needless or envelope.is_unasked:
             await self.store.mark_sent(message, "", "")
             return None
         return Draft(message=message, envelope=envelope, texts=texts, location=location, about=about)
@@ -164,8 +166,11 @@ class MemberMail:
             self._accepted.append(ident)
         for brief, file in files:
             await issue(self.store, _act(message), brief, file, message.to)
+        query = EmailQuery(act=_act(message), message=message)
         if address.failing and not address.ended_at:
-            await self.store.run(note_accepted, EmailQuery(act=_act(message), message=message))
+            await self.store.run(note_accepted, query)
+        if await self.store.read(list_ended_outages, query):
+            await self.store.run(report_resumed, query)
         if address.proven_at is None and message.kind in {"reminder", "matter-told"}:
             await self._report(message, Trouble.NEVER_SIGNED_IN)
         await self._mark_sent(draft)

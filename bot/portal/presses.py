@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import hashlib
+import json
 import secrets
 import time
 from contextlib import suppress
@@ -172,7 +174,8 @@ class Press:
             shown["blocks"] = [{"block_id": str(position), **block} for position, block in enumerate(view["blocks"])]
             body["view"] = {**shown, "state": {"values": fields.build_state(view)}}
         tap = parse(body, {"team_id": self.act.team})
-        tap = replace(tap, act=replace(tap.act, browser=self.act.browser))
+        request = _name_submission(view, self.act) if tap.act.via == "form" else tap.act.request
+        tap = replace(tap, act=replace(tap.act, browser=self.act.browser, request=request))
         answer: dict[str, Any] = {}
 
         async def acknowledge(**sent: Any) -> None:
@@ -196,6 +199,13 @@ class Press:
                 return None
 
         return handle
+
+
+def _name_submission(view: View, act: Act) -> str:
+    """Return a form's idempotency key. Slack's would include the options' labels, which change with the language."""
+    values = {item.key: sorted(fields.get_values(item, view)) for item in list_controls(view) if fields.is_field(item)}
+    parts = [act.team, act.person, view["id"], view.get("hash"), view.get("private_metadata"), values]
+    return hashlib.sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()
 
 
 def find_control(view: View, name: str) -> tuple[Control, dict[str, Any] | None]:

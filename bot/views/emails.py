@@ -19,7 +19,7 @@ from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief
 from bot.services.reminders.calendar_invitations import INVITING
 from bot.services.reminders.digests import DigestBrief
-from bot.services.reminders.emails import OUTAGES, WELCOME
+from bot.services.reminders.emails import OUTAGES, WELCOME, Trouble
 from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.text import cut, escape, own, own_lines, words
 from bot.text.marks import as_text
@@ -29,6 +29,7 @@ from bot.views.decisions.titles import sitting
 from bot.views.decisions.translation import read_in
 from bot.views.decisions.vote_blocks import format_title, summarise, summarise_proposal
 from bot.views.duties.naming import WITHOUT_DAY
+from bot.views.email_subjects import shorten
 from bot.views.meetings.confidences import redact_for_email
 from bot.views.messages import render
 from storage.facts import DecisionState
@@ -118,6 +119,8 @@ def describe_news(kind: str, about: Subject, data: Data) -> str:
     if kind == "result-notice" and isinstance(about, DecisionBrief) and about.outcome is not None:
         waits, signed = sorted(about.outcome.waiting_for), about.signature and about.signature.signed
         return f"{about.outcome.result} {waits} {signed} {about.dispute is None or about.dispute.stands}"
+    if kind == "person-alert":
+        return Trouble.RESUMED.value if data.get("trouble") == Trouble.RESUMED else ""
     if kind not in ASKED_AGAIN | TOLD_AGAIN or (message := render(kind, about, data, (words(),))) is None:
         return ""
     if kind in TOLD_AGAIN:
@@ -269,6 +272,10 @@ def compose(
     headline, label = _merge(headlines, "\n"), " / ".join(labels)
     parts = [headline, f"{label}:\n{link}" if link else "", *("\n".join(lines) for lines in details)]
     parts += [_write_small_print(kind, envelope, language, has_link=bool(link)) for language, _ in texts]
+    if len(texts) > 1:
+        languages = [language for language, _ in texts]
+        titles = [_name_vote(about, language) for language in languages]
+        subjects = shorten(kind, list(zip(languages, subjects, strict=True)), about, titles)
     subject = _merge([cut(line, MAX_HEADLINE_LENGTH) for line in subjects], " / ")
     return Email(subject=subject, text="\n\n".join(filter(None, parts)), headlines=(headline,), link_label=label)
 
@@ -281,6 +288,14 @@ def _shorten_subject(kind: str, headline: str, request: str, about: Subject, wor
         return headline
     label = words.say("email-vote.urgent" if about.periods.is_urgent else "email-vote")
     return headline.removesuffix(f" · {request}").replace(f"{request}: ", f"{label}: ", 1)
+
+
+def _name_vote(about: Subject, words: Words) -> str:
+    """Return a vote's title as an email may give it, or "" if this is not a vote."""
+    if not isinstance(about, DecisionBrief):
+        return ""
+    title = as_text(format_title(read_in(about, words), words))
+    return about.ref if about.confidential is not None else _to_plain(title, words, {}, has_link=True)
 
 
 def _get_title(about: Subject, envelope: Envelope, words: Words) -> str:

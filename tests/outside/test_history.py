@@ -274,9 +274,10 @@ async def test_a_form_changes_language_with_its_answers_and_is_still_one_request
         english.text.replace(" English ", " "),
         ["Anita D", "Against"],
     )
-    await phone.press("Ask proxy")
-    await phone.press("Ask proxy", entries, english)
-    assert count_rows(demo, "proxies") == {"proxies": 1}
+    await phone.press(welsh.buttons[-3], page=welsh)
+    sent = count_rows(demo, "events", "proxies")
+    repeat = await phone.press("Ask proxy", entries, english)
+    assert (count_rows(demo, *sent), sent["proxies"], "Request sent to Anita" in repeat.text) == (sent, 1, True)
 
 
 async def test_a_choice_that_was_not_yet_sent_survives_a_change_of_language(phone):

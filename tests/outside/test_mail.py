@@ -39,7 +39,7 @@ from bot.services.reminders.notices import ChooseNotices, choose_notices
 from bot.services.reminders.reminders import owed_now
 from bot.services.web import address_changes as changes
 from bot.text import BOTH, tongues
-from bot.views import emails
+from bot.views import email_subjects, emails
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from storage.facts import Notices, PersonKind
 from storage.proof.erasing import AFTER_ERASURE
@@ -143,6 +143,15 @@ async def test_a_withdrawal_is_emailed_once(room, has_voted):
     await room.world.do(withdraw_decision, WithdrawDecision, LEAD, decision=decision, reason="No rooms")
     (subject,) = await room.subjects()
     assert subject.startswith("Person U01 has withdrawn this proposal")
+
+
+async def test_a_withdrawal_is_not_emailed_to_someone_who_was_never_sent_the_request(room):
+    room.box.replies = {"MAIL": "550 5.7.1 Not you"}
+    decision = await room.world.opened()
+    await room.deliver()
+    await room.world.do(withdraw_decision, WithdrawDecision, LEAD, decision=decision, reason="No rooms")
+    room.box.replies = {}
+    assert await room.subjects(hours=1) == []
 
 
 @pytest.mark.parametrize("moves_to_slack", [False, True])
@@ -359,8 +368,29 @@ async def test_rule_10_a_proposal_that_becomes_confidential_is_not_named(room):
 
 def test_each_fixed_phrase_and_short_subject_fits_a_phone_in_two_languages():
     keys = [f"email-about-{kind}" for kind in emails.DESCRIBED]
+    keys += [f"email-topic-{topic}" for topic in email_subjects.TOPICS.values()]
+    assert email_subjects.TOPICS.keys() <= emails.IN_FULL
     for key in keys + [f"email-subject-{kind}" for kind in emails.SHORT_SUBJECTS]:
         assert len(" / ".join(words.say(key) for words in tongues(BOTH))) <= 70, key
+
+
+async def test_two_languages_name_a_meeting_and_its_date_once(bare):
+    await bare.move_outside(NIA, both_languages=True)
+    await bare.welcome()
+    meeting = await called(bare.world)
+    subjects = await bare.subjects()
+    for person in (LEAD, DEVELOPMENT_MANAGER):
+        await agree(bare.world, meeting, person)
+    assert subjects + await bare.subjects() == [
+        "Cyfarfod ychwanegol / Additional meeting: Cwm Taf North Cluster, 3/12/2026",
+        "Agenda wedi’i chytuno / Agenda agreed: Cwm Taf North Cluster, 3/12/2026",
+    ]
+
+
+def test_rule_10_a_short_subject_does_not_say_what_waits_on_a_confidential_vote():
+    brief = replace(every.decisions("Zebra")[0], confidential="Zebra")
+    lines = [(words, f"{words.say('email-asks')}: {brief.ref}") for words in tongues(BOTH)]
+    assert email_subjects.shorten("conflict-ruling", lines, brief, [brief.ref] * 2) == [line for _, line in lines]
 
 
 async def test_two_languages_leave_dates_out_of_the_subject_and_give_a_reason_once(bare):
@@ -380,6 +410,7 @@ async def test_two_languages_leave_dates_out_of_the_subject_and_give_a_reason_on
     assert (await bare.subjects())[0].startswith("Pleidlais / Vote: Wound clinic at the hub")
     await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=decision, reason="No rooms.\nTry in May")
     (email,) = await bare.deliver()
+    assert email["Subject"] == "Wedi’i dynnu’n ôl / Withdrawn: Wound clinic at the hub, £12,500"
     assert re.findall(".*(?:rooms|May).*", text_of(email)) == ["No rooms.", "Try in May."]
 
 
@@ -566,6 +597,30 @@ async def test_after_a_repair_only_what_is_still_current_goes_out(room, seconds,
     subjects = await room.subjects(seconds=seconds)
     assert VOTE not in subjects
     assert (len(subjects), sum(" meeting on Thu 3 Dec" in subject for subject in subjects)) == (1 + notices, notices)
+
+
+@pytest.mark.parametrize(
+    ("reply", "trouble"), [("550 5.1.8 Sender", "paused"), ("550 Relay denied", "domain-paused"), ("451 Busy", "late")]
+)
+async def test_an_alert_says_when_email_goes_again_and_a_second_outage_gets_its_own(room, reply, trouble):
+    async def fail_for_a_while():
+        room.box.answers = [reply] * 9
+        await do(room, lambda tx: tx.post("member-stops", body=room.world.body, to=NIA, key=str(room.world.now)))
+        for minutes in (0, 15):
+            await room.deliver(minutes=minutes)
+
+    async def update(*, text, **_):
+        updates.append(text)
+
+    room.slack.chat_update, updates = update, []
+    await fail_for_a_while()
+    assert (await room.alerts(), updates) == ([trouble], [])
+    room.box.answers = []
+    room.restart()
+    assert len(await room.deliver(minutes=15)) == 1
+    assert [text.startswith(f"Emails are going out again. The problem affected <@{NIA}>") for text in updates] == [True]
+    await fail_for_a_while()
+    assert sorted(await room.alerts()) == sorted(["resumed", trouble])
 
 
 async def test_the_chair_hears_of_a_pause_that_keeps_it_from_the_secretary(room):

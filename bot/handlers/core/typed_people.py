@@ -35,9 +35,9 @@ def read_typed_person(
     return ForNewPerson(act=command.act, field=field, name=name, email=email, service=service, command=command)
 
 
-def describe_typed_address(tap: Interaction, words: Words) -> str:
+def describe_typed_address(tap: Interaction, words: Words, field: str = "person") -> str:
     """Repeat the address that was typed, so that a mistake is seen. Return "" if the person was chosen from a list."""
-    email = email_typed(tap.entered(f"person{EMAIL}"))
+    email = email_typed(tap.entered(field + EMAIL))
     return words.say("appoint-emailed", email=own(email.lower(), 254)) if email else ""
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction, Payload
 from bot.handlers.core.meeting_answers import refresh_run_modal, refuse_if_forbidden, respond_to_meeting_form
-from bot.handlers.core.typed_people import run_for_person
+from bot.handlers.core.typed_people import describe_typed_address, run_for_person
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
@@ -68,9 +68,10 @@ def _find_element(tap: Interaction, name: str) -> Payload:
 async def acting(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record that someone is deputising for a member at a meeting."""
     command = NoteActing(act=tap.act, meeting=tap.value, seat=tap.entered("seat"), person=tap.entered("person"))
-    return await respond_to_meeting_form(
-        desk, tap, await run_for_person(desk, tap, note_acting, command), "acting-done"
-    )
+    result = await run_for_person(desk, tap, note_acting, command)
+    if address := describe_typed_address(tap, await desk.words(tap)):
+        return await respond_to_meeting_form(desk, tap, result, "acting-done.by-email", address=address)
+    return await respond_to_meeting_form(desk, tap, result, "acting-done")
 
 
 async def everybody(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -9,7 +9,7 @@ from bot.handlers.core.answers import read_matter_answers
 from bot.handlers.core.console_answers import read_entered, render_current
 from bot.handlers.core.context import mark_origin
 from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
-from bot.handlers.core.typed_people import read_typed_person, run_for_person
+from bot.handlers.core.typed_people import describe_typed_address, read_typed_person, run_for_person
 from bot.rules.facts.findings import Refusal, Result
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.rules.terms.by_class import as_for
@@ -202,7 +202,8 @@ async def _render_next(desk: HandlerContext, tap: Interaction, result: object) -
         key = "ratification-waits-done" if result.waits else "ratification-recorded-done"
         return await render_current(desk, tap, done=words.say(key, ratified="yes" if result.ratified else "no"))
     done = _NOTICES.get(type(result))
-    return await render_current(desk, tap, result, done=words.say(done) if done else "")
+    address = "" if isinstance(result, Refusal) else describe_typed_address(tap, words, "deputy")
+    return await render_current(desk, tap, result, done=words.say(done) if done else address)
 
 
 def _show_errors(tap: Interaction, errors: Mapping[str, str], *, has_saved_notes: bool) -> Answer:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import timedelta
 from enum import StrEnum
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from bot.services.bodies.channels import ALERTS
 from bot.services.bodies.contacts import REPLIES
@@ -18,11 +18,13 @@ from bot.services.reminders.calendar_invitations import build_invitation
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
     from datetime import datetime
 
     from bot.services.reminders.calendar_entries import Entry
     from storage.facts import Act, Body, OutboxMessage
     from storage.facts.addresses import Address
+    from storage.queries.feeds import MessageSummary
     from storage.transaction import Transaction
 
 WELCOME = "welcome"
@@ -42,6 +44,8 @@ class Trouble(StrEnum):
     GIVEN_UP = "given-up"
     NO_SERVER = "no-server"
     NEVER_SIGNED_IN = "never-signed-in"
+    RESUMED = "resumed"
+    """What an alert about an outage becomes once it is over."""
 
 
 OUTAGES = frozenset({Trouble.PAUSED, Trouble.DOMAIN_PAUSED, Trouble.LATE})
@@ -79,6 +83,8 @@ class Envelope:
     meeting: Entry | None
     needs_welcome: bool
     due_at: datetime
+    is_unasked: bool = False
+    """Whether this withdraws a vote about which the reader was sent nothing."""
 
 
 def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
@@ -102,7 +108,14 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
         meeting=build_invitation(tx, body, message) if body else None,
         needs_welcome=not is_old and body is not None and tx.posted_at(f"{WELCOME}:{address.id}:{message.to}") is None,
         due_at=tx.posted_at(message.key) or tx.now(),
+        is_unasked=message.kind == "withdrawn" and not _has_heard_of_vote(tx, message),
     )
+
+
+def _has_heard_of_vote(tx: Transaction, message: OutboxMessage) -> bool:
+    """Return whether the reader was sent anything about a vote, or has voted on it from their page."""
+    others = tx.messages_to(message.to, message.body or "", message.decision)
+    return any(other.sent_ts or other.kind.endswith("receipt") for other in others)
 
 
 def queue_welcome(tx: Transaction, query: EmailQuery) -> None:
@@ -148,11 +161,55 @@ def report_trouble(tx: Transaction, command: ReportTrouble) -> None:
         data |= {"body": body.id} if command.trouble in {Trouble.REFUSED, Trouble.NO_ADDRESS} else {}
         data |= {"said": command.said} if command.said else {}
         about = f"{body.id}:{command.trouble}:{about}"
+        if command.trouble in OUTAGES:
+            data["waiting"] = message.to
+            about = _name_outage(tx, body, about)
         tell_those_in_charge(tx, "person-alert", body, about, data)
         chairs, secretaries = in_charge(tx, body.id, tx.terms(body.terms))
         if command.trouble in OUTAGES and secretaries <= set(select_outside(tx, secretaries)):
             for chair in sorted(chairs - set(select_outside(tx, chairs))):
                 notify_about_body(tx, "person-alert", body, chair, about, data=data)
+
+
+def _list_alerts(tx: Transaction, body: Body) -> list[MessageSummary]:
+    chairs, secretaries = in_charge(tx, body.id, tx.terms(body.terms))
+    return tx.summarise_messages(body.id, sorted(chairs | secretaries), ("person-alert",))
+
+
+def _name_outage(tx: Transaction, body: Body, about: str) -> str:
+    """Return what an alert is sent once for. An outage that comes back after it was over gets a new alert."""
+    over = {
+        alert.key.rpartition(":")[0] for alert in _list_alerts(tx, body) if alert.data.get("trouble") == Trouble.RESUMED
+    }
+    while f"person-alert:{about}" in over:
+        about += "+"
+    return about
+
+
+def list_ended_outages(tx: Transaction, query: EmailQuery) -> list[tuple[str, MessageSummary]]:
+    """Return the alerts, each with its body's ID, that are out of date now that this message has been emailed."""
+    alerts = ((body.id, alert) for body in _list_bodies(tx, query.message) for alert in _list_alerts(tx, body))
+    return [(body, alert) for body, alert in alerts if _is_ended_by(tx, alert.data, query.message.to)]
+
+
+def _is_ended_by(tx: Transaction, alert: Mapping[str, Any], recipient: str) -> bool:
+    match alert.get("trouble"):
+        case Trouble.PAUSED:
+            return True
+        case Trouble.LATE:  # A server can be busy for one mailbox alone.
+            return bool(alert.get("waiting", recipient) == recipient)
+        case Trouble.DOMAIN_PAUSED if recipient in alert["people"]:  # A corrected address does nothing for the others.
+            addresses = filter(None, map(tx.address_of, alert["people"]))
+            return len({address.email.rpartition("@")[2] for address in addresses}) == 1
+        case _:
+            return False
+
+
+def report_resumed(tx: Transaction, query: EmailQuery) -> None:
+    """Update the alerts about an outage that this email shows to be over."""
+    for body, alert in list_ended_outages(tx, query):
+        data = {**alert.data, "trouble": Trouble.RESUMED.value, "said": ""}
+        tx.post(alert.kind, body=body, to=alert.to, key=alert.key, data=data, share=True)
 
 
 def _find_concerned(tx: Transaction, body: Body, command: ReportTrouble) -> tuple[str, list[str]]:

@@ -295,6 +295,7 @@ acting-seat = Aelod absennol
 acting-person = { CAP($alternate) }
     .hint = Os nad yw’r aelod wedi enwi’r person hwn, bydd unrhyw ganlyniad sy’n dibynnu arno yn aros i’r aelod gadarnhau.
 acting-done = Wedi’i ychwanegu at y rhestr bresenoldeb. Os nad oedd yr aelod wedi enwi’r person hwn, mae cais i gadarnhau wedi mynd at yr aelod.
+    .by-email = { acting-done } { $address }
 meeting-unconfirmed = Heb gadarnhad gan yr aelod: { $names }.
 meeting-not-sent = Heb gyfrif: { $person }. Mae { $member } yn dweud nad oedd wedi anfon y person hwn fel { $alternate }.
 

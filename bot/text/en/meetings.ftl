@@ -299,6 +299,7 @@ acting-seat = Absent member
 acting-person = { CAP($alternate) }
     .hint = If the member hasn’t named this person, any result that depends on them waits for the member to confirm.
 acting-done = Added to the attendance list. If the member hadn’t named this person, they’ve been asked to confirm.
+    .by-email = { acting-done } { $address }
 meeting-unconfirmed = Not yet confirmed by the member: { $names }.
 meeting-not-sent = Not counted: { $person }. { $member } says they did not send this person as their { $alternate }.
 

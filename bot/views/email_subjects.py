@@ -1,0 +1,74 @@
+"""Shortens an email's subject for a reader who gets two languages. The first lines of the body give it in full."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.services.read_models.meeting import MeetingBrief
+from bot.text import own
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from bot.text import Words
+
+MAX_LEAD_LENGTH = 60
+"""The most that the task or outcome may take in both languages together, so that the title stays in sight."""
+_KINDS_BY_TOPIC = {
+    "ruling-needed": ("conflict-ruling", "interest-after-decision"),
+    "ruling": ("ruling-given", "ruled-after-close", "conflict-ruled"),
+    "deputy": (
+        *("alternate-answered", "alternate-ended", "alternate-noted", "alternate-confirmed", "deputy-voted"),
+        *("deputy-away", "cover-requested", "cover-ended-by-officer", "mandate-answered", "mandate-ended"),
+        *("return-noted", "return-answered", "address-check-news"),
+        *("proxy-answered", "proxy-void", "proxy-at-risk", "proxy-period-at-risk", "proxy-holder-away"),
+    ),
+    "answer": (
+        *("alternate-offer", "proxy-offer", "mandate-offer", "standing-question", "return-asked"),
+        *("handover-asked", "confirmation-prompt", "stand-down-asked"),
+    ),
+    "absence": ("absence-recorded", "absence-ended"),
+    "quorum": ("quorum-warning",),
+    "signature": ("signature-request", "signature-given", "unsigned"),
+    "confirm": ("confirmation-request",),
+    "withdrawn": ("withdrawn",),
+    "address": ("address-changed",),
+    "browser": ("browser-disowned",),
+    "spending": ("money-said", "rule-changed", "entry-refused", "balances-changed"),
+    "check-vote": ("recorded-receipt", "restore-votes"),
+    "terms": ("terms-coming", "terms-in-force", "terms-offer"),
+    "members": ("seat-follows", "handover-answered", "member-stops", "member-missed", "members-changed", "appointed"),
+    "interests": ("confirmations-missing", "publication-notice"),
+    "restore": ("record-restored", "restore-notice", "restore-deadline"),
+    "send-minutes": ("minutes-ready",),
+    "new-draft": ("minutes-redrafted",),
+    "minutes": ("minutes-released",),
+}
+TOPICS = {kind: topic for topic, kinds in _KINDS_BY_TOPIC.items() for kind in kinds}
+"""The short phrase that replaces a long lead. Each is true of every state of its kinds."""
+
+
+def shorten(kind: str, subjects: Sequence[tuple[Words, str]], about: object, titles: Sequence[str]) -> list[str]:
+    """Make each language's subject a short lead and an ending that they can share. `titles` are a vote's."""
+    parts = [_split(subject, about, title, words) for (words, subject), title in zip(subjects, titles, strict=True)]
+    is_withheld = parts[0][0] in map(subjects[0][0].say, ("email-asks", "email-waits", "email-saved"))
+    if kind in TOPICS and not is_withheld and len(" / ".join(lead for lead, _ in parts)) > MAX_LEAD_LENGTH:
+        leads = (words.say(f"email-topic-{TOPICS[kind]}") for words, _ in subjects)
+        parts = [(lead, ending or title) for lead, (_, ending), title in zip(leads, parts, titles, strict=True)]
+    return [f"{lead}: {ending}" if ending else lead for lead, ending in parts]
+
+
+def _split(subject: str, about: object, title: str, words: Words) -> tuple[str, str]:
+    """Split a subject before the vote or meeting that it names. A meeting's date is in digits, to be given once."""
+    if isinstance(about, MeetingBrief):
+        held_at, zone, name = about.meeting.held_at, about.meeting.zone, own(about.body.name, 100)
+        lead = subject.partition(": ")[0]
+        if words.past(held_at, zone) not in subject or name not in subject or name in lead:
+            return subject, ""
+        day = held_at.astimezone(ZoneInfo(zone))
+        lead = re.sub(rf"( on)? {re.escape(words.deadline(held_at, zone))}", "", lead)
+        return lead, f"{name}, {day.day}/{day.month}/{day.year}"
+    match = re.fullmatch(rf"(.+?)[:.] ({re.escape(title)}(?:, £[\d,.]*\d)?)\.?", subject) if title else None
+    return (match[1], match[2]) if match else (subject, "")
