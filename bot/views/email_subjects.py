@@ -45,6 +45,10 @@ _KINDS_BY_TOPIC = {
     "send-minutes": ("minutes-ready",),
     "new-draft": ("minutes-redrafted",),
     "minutes": ("minutes-released",),
+    "corrections": ("correction-request", "correction-settled", "record-corrected"),
+    "declare": ("declare-asked",),
+    "chairing": ("stand-in-named",),
+    "short-notice": ("short-notice",),
 }
 TOPICS = {kind: topic for topic, kinds in _KINDS_BY_TOPIC.items() for kind in kinds}
 """The short phrase that replaces a long lead. Each is true of every state of its kinds."""

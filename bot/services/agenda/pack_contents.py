@@ -85,4 +85,4 @@ def alert_secretaries(tx: Transaction, meeting: MeetingFacts, left_out: dict[str
         about = f"{meeting.meeting.id}:{why}" + ("" if why is LeftOut.NOT_JOINED else f":{upload.id}")
         for person in tx.officers(meeting.body.id, SECRETARIAT):
             if person != but and can_read_upload(tx, upload, person):
-                tell_at(tx, "paper-not-in-pack", meeting, person, about, why=why.value)
+                tell_at(tx, "paper-not-in-pack", meeting, person, about, left_out=why.value)

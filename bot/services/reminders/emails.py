@@ -242,6 +242,8 @@ def _find_concerned(tx: Transaction, body: Body, command: ReportTrouble) -> tupl
             is_change = message.kind in {"meeting-moved", "venue-changed", "meeting-stood-down", "not-ratified"}
             matter = message.decision or str(message.data.get("meeting", ""))
             return message.key.removesuffix(message.to) if is_change else matter, everyone
+        case Trouble.RESUMED:  # `report_resumed` updates the alerts that there are.
+            return "", []
 
 
 def _list_bodies(tx: Transaction, message: OutboxMessage) -> tuple[Body, ...]:

@@ -130,5 +130,5 @@ def render_papers_changed(brief: MeetingBrief, _data: Mapping[str, object], word
 def render_not_in_pack(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> Message:
     """Tell the secretary that a PDF can't go into the pack. The Papers page names it, to those who may read it."""
     papers = button("papers.show", words.say("title-page-papers"), brief.meeting.id)
-    why = words.say(f"upload-{data.get('why', 'not-copied')}")
+    why = words.say(f"upload-{data.get('left_out', 'not-copied')}")
     return render_message(brief, words, words.say("headline-not-in-pack"), [why], [papers])

@@ -190,7 +190,7 @@ async def read_gaps(world, meeting):
     found = await world.ask(meeting_uploads, MeetingQuery, SECRETARY, meeting=meeting, reader=SECRETARY)
     texts = [block["text"]["text"] for block in render_papers(*found, words())["blocks"] if block["type"] == "section"]
     marked = [text.partition("\n")[0] for text in texts if "Not in the pack" in text]
-    return marked, [message["data"]["why"] for message in await world.parcels("paper-not-in-pack")]
+    return marked, [message["data"]["left_out"] for message in await world.parcels("paper-not-in-pack")]
 
 
 @pytest.mark.parametrize("is_full_at_upload", [True, False])
