@@ -47,7 +47,6 @@ _KINDS_BY_TOPIC = {
     "minutes": ("minutes-released",),
     "corrections": ("correction-request", "correction-settled", "record-corrected"),
     "declare": ("declare-asked",),
-    "chairing": ("stand-in-named",),
     "short-notice": ("short-notice",),
 }
 TOPICS = {kind: topic for topic, kinds in _KINDS_BY_TOPIC.items() for kind in kinds}

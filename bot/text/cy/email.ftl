@@ -74,7 +74,6 @@ email-topic-address = Cyfeiriad e-bost aelod
 email-topic-browser = Mewngofnodi anhysbys
 email-topic-corrections = Cywiriadau
 email-topic-declare = Datganwch unrhyw fuddiannau
-email-topic-chairing = Cadeirio cyfarfod
 email-topic-short-notice = Byr rybudd
 email-proposal-sent = Cynnig wedi’i anfon
 email-proposal-started = Pleidlais ar eich cynnig

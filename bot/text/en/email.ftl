@@ -74,7 +74,6 @@ email-topic-address = A member’s email address
 email-topic-browser = Sign-in not recognised
 email-topic-corrections = Corrections
 email-topic-declare = Declare any interests
-email-topic-chairing = Chairing a meeting
 email-topic-short-notice = Short notice
 email-proposal-sent = Proposal sent
 email-proposal-started = Vote started on your proposal
