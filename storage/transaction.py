@@ -16,6 +16,7 @@ from storage.queries.absences import AbsenceQueries
 from storage.queries.addresses import AddressQueries
 from storage.queries.budgets import BudgetQueries
 from storage.queries.channels import ChannelQueries
+from storage.queries.decision_search import DecisionSearchQueries
 from storage.queries.digests import DigestQueries
 from storage.queries.disclosures import DisclosureQueries
 from storage.queries.duties import DutyQueries
@@ -55,6 +56,7 @@ class Transaction(
     AddressQueries,
     AbsenceQueries,
     RecordCorrectionQueries,
+    DecisionSearchQueries,
 ):
     """One service call's access to the database.
 

@@ -8,7 +8,7 @@ from tests.views.reading import buttons, controls
 ENDS = (".show", ".explain", ".needed", ".chosen", ".read")
 LOOKS = frozenset(
     {"vote.check", "away.open", "decision.new", "interest.declare", "conflict.declare", "task.open"}
-    | {action for action in ACTIONS if action.endswith(ENDS) or action.startswith("home.")}
+    | {action for action in ACTIONS if action.endswith(ENDS) or action.startswith(("home.", "committee."))}
 )
 
 

@@ -18,7 +18,7 @@ SIGNPOSTS = {
     *((True, name) for name in ("decision.needed", "home.acting")),
 }
 """The buttons that are pressed again on each run, because what lies behind them changes."""
-READ_ONLY = {"home.decisions", "home.meetings", "home.members", "home.go clauses", "home.go settings"}
+READ_ONLY = {"home.decisions", "home.meetings", "committee.members", "committee.rules", "home.go settings"}
 """Some pages that are only read, and that are always on offer."""
 
 

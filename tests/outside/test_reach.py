@@ -103,7 +103,7 @@ ENDING = frozenset(
 )
 BEYOND_MEETINGS = frozenset(
     {
-        *("decision.new", "away.open", "file.ask", "home.members", "home.interests", "home.duties"),
+        *("decision.new", "away.open", "file.ask", "committee.members", "home.interests", "home.duties"),
         *("form:interest.submit", "form:agenda.add", "vote.for", "vote.against", "vote.abstain"),
         *(f"home.go {page}" for page in ("settings", "clauses", "file", "papers", "risks", "groups", "attendance")),
     }

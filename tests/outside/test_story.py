@@ -146,7 +146,7 @@ async def vote_and_declare(demo, nia):
 async def name_a_deputy(demo, nia):
     page, say = nia.page, nia.words.say
     await page.get_by_role("link", name=say("web-home"), exact=True).click()
-    await nia.sees(say("home-coming"))
+    await nia.sees(say("home-committees"))
     await nia.press("button-away")
     await page.get_by_role("radio", name=re.compile("17 (Dec|Rhag)")).check()
     await nia.press("web-continue")

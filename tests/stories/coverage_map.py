@@ -23,6 +23,11 @@ _STORIES = {
         /web /link access.own access.people account.link address.agree address.change address.change+ address.own
         address.own+ browser.disown browser.end browser.end-all
     """,
+    "test_a_committees_page_leads_to_each_of_its_screens_and_back": """
+        committee.open committee.decisions committee.meetings committee.members committee.duties committee.rules
+        committee.budgets committee.documents
+    """,
+    "test_the_decision_log_is_searched_and_paged": "decisions.search decisions.search+ decisions.older decisions.newest",
     "test_a_chairs_action_is_checked_and_corrected": "decision.correct-action decision.take-action+",
     "test_officers_check_the_address_of_a_deputy": "address.review address.refuse address.confirm",
     "test_an_agenda_is_edited_on_the_page": """

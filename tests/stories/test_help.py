@@ -67,4 +67,4 @@ async def test_each_short_command_opens_its_screen(visit):
     await window.type("/quorate todo")
     await window.type("/quorate help")
     await window.tap(await window.sees("What do you want to do?"), "open-home")
-    await window.page.locator("#home-blocks").get_by_text("Coming up").wait_for()
+    await window.page.locator("#home-blocks").get_by_text("Your committees").wait_for()

@@ -64,7 +64,7 @@ async def test_go_to_opens_each_page_and_is_cleared_so_that_it_works_twice_runni
         titles.append(await choose(workspace, MEMBER, menu, command, home=True))
         await workspace.until(lambda used=menu: find_menu()["block_id"] != used["block_id"], "a new menu")
     assert titles[:2] == ["Decision log"] * 2
-    assert len(set(titles)) == len(commands) == 8
+    assert len(set(titles)) == len(commands) == 6
 
 
 async def test_admin_leads_to_each_of_its_pages_and_is_only_for_officers(workspace):

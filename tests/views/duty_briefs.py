@@ -8,6 +8,8 @@ from datetime import UTC, date, datetime
 from itertools import chain
 
 from bot.rules.days.ladder import Ladder, RungKind
+from bot.services.duties.committee_page import CommitteePage
+from bot.services.duties.committee_summary import CommitteeSummary
 from bot.services.duties.duty import Duty
 from bot.services.duties.home import HomeBrief
 from bot.services.duties.home_sections import Deputising, HomeMeeting, HomeRole
@@ -17,7 +19,7 @@ from bot.services.reminders.digests import DigestBrief, DigestLine
 from bot.services.web.browsers import Access
 from bot.text import words
 from bot.views.components.blocks import Block, Message
-from bot.views.duties import menus, task
+from bot.views.duties import committees, menus, task
 from bot.views.duties.digest import digest
 from bot.views.duties.home import home
 from bot.views.people import access, notices
@@ -98,6 +100,11 @@ def meeting(its_role: HomeRole, **more: object) -> HomeMeeting:
     return HomeMeeting(meeting=held, role=its_role, **more)
 
 
+def committee(own: str = "Rhydfelin Cluster", **more: object) -> CommitteeSummary:
+    facts = {"next_meeting": meeting(role(own)).meeting, **more}
+    return CommitteeSummary(body=b.body(name=own), zone="Europe/London", **facts)
+
+
 def digest_line(owed: Duty = REVIEW, own: str = "Rhydfelin Cluster", *, yours: bool = True) -> DigestLine:
     kind = RungKind.OWNER if yours else RungKind.CHAIR
     return DigestLine(
@@ -142,6 +149,10 @@ def views(own: str) -> Iterator[tuple[str, Block]]:
     deputy = role(own, deputises=(Deputising(member="U0GP", ends_at=b.CLOSES),))
     yield "home of a deputy", home(page(roles=(deputy,), names={"U0GP": own}), SAY)
     yield "home without a committee", home(page(bodies=()), SAY)
+    summary = committee(own, without_minutes=(b.CLOSES,), overdue_signatures=1, overdue_tasks=7, vacancies=2)
+    yield "home of twenty committees", home(page(roles=(secretary,), committees=(summary,) * 20), SAY)
+    yield "your committees", committees.render_list((summary,) * 120, SAY)
+    yield "committee", committees.render_page(CommitteePage(summary=summary, open_votes=1, unsigned=2), SAY)
     yield "admin", menus.render_admin(SAY, is_officer=True)
     yield "settings", menus.render_settings(SAY, has_page=True)
     yield from list_access_views(own)

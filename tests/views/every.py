@@ -9,13 +9,14 @@ from bot.rules.facts.record import Ruling
 from bot.services.decisions.checking_actions import ActionChecked
 from bot.services.decisions.proposal import OpeningBrief
 from bot.services.read_models.decision import RegisterLine
+from bot.services.read_models.decision_log import DecisionLog, Search
 from bot.services.read_models.explanation import Explanation
 from bot.services.record.signatories import Naming
 from bot.services.record.withdrawn_actions import Withdrawal
 from bot.text import words
 from bot.views.components import pages as pages_views
 from bot.views.components.form import MORE
-from bot.views.decisions import opening_form
+from bot.views.decisions import log_search, opening_form
 from bot.views.decisions.plain import explanation_lines
 from bot.views.decisions.register import register
 from bot.views.messages import RENDER
@@ -304,6 +305,9 @@ def views(own: str):
     yield "refusal", pages_views.refusal(NO_VOTE, b.terms(), SAY)
     yield "not found", pages_views.not_found(SAY)
     yield "nothing to open", pages_views.nothing_to_open(SAY)
+    search = Search(body="B0", words=own[:100], after="D0")
+    log = DecisionLog(search=search, body=b.body(name=own), lines=(line(own),) * 10, has_more=True, years=(2026,))
+    yield "decision log", log_search.render_modal(log, SAY)
     yield from duty_briefs.views(own)
     yield from interest_briefs.views(own)
     yield from interest_briefs.publication_views(own)

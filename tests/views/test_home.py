@@ -142,3 +142,33 @@ def test_an_opened_ruling_has_the_declared_words_and_the_rulings(final, rulings)
     blocks = task.render_task(d.waiting("rule-on-conflict", subject="C1", text=b.TEXT, to_rule=asked), SAY)
     assert read(blocks)[-1] == "> My practice would rent the room to the clinic."
     assert [button["value"] for button in buttons(blocks)] == ["C1"] * rulings
+
+
+def test_committees_with_a_problem_come_first_and_the_rest_of_twenty_are_behind_a_button():
+    faults = {"overdue_signatures": 1, "overdue_ratifications": 2, "overdue_reviews": 1, "vacancies": 1}
+    summaries = [d.committee(f"Group {number:02}") for number in range(18)]
+    summaries += [d.committee("Youth", without_minutes=(b.CLOSES,), overdue_tasks=3, **faults)]
+    summaries += [d.committee("Works", next_meeting=None, overdue_tasks=7)]
+    overdue_ones = "1 signature overdue · 2 ratifications overdue · 1 review overdue"
+    blocks = render(roles=(SECRETARY,), committees=tuple(summaries))
+    assert read(blocks)[2:11] == [
+        *(
+            "Your committees",
+            "Works",
+            "No meeting booked",
+            "⚠️ 7 tasks overdue",
+            "Youth",
+            "Next meeting Mon 18 Jan, 2pm",
+        ),
+        f"⚠️ No minutes for 1 Dec · {overdue_ones} · 1 vacancy · 3 other tasks overdue",
+        *("Group 00", "Next meeting Mon 18 Jan, 2pm"),
+    ]
+    assert labels(blocks)[:6] == [*["Open"] * 5, "Show all 20"]
+
+
+@pytest.mark.parametrize(
+    ("is_far_off", "is_away", "is_shown"), [(False, False, True), (True, False, False), (True, True, True)]
+)
+def test_a_distant_meeting_is_coming_up_only_if_the_reader_will_miss_it(is_far_off, is_away, is_shown):
+    blocks = render(meetings=(d.meeting(MEMBER, is_far_off=is_far_off, is_away=is_away),))
+    assert ("Coming up" in read(blocks)) is is_shown

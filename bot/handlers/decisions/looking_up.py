@@ -1,4 +1,4 @@
-"""Slack handlers that only read: a vote's details, how it was decided, the register of decisions, Home and help."""
+"""Slack handlers that only read: a vote's details, how it was decided, Home and help."""
 
 from __future__ import annotations
 
@@ -13,30 +13,16 @@ from bot.handlers.core.answers import make_modal_handler
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral, make_decision_command
-from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.people.in_body import TermsQuery, find_standing
-from bot.services.read_models.register import RegisterQuery, register
-from bot.services.registers.earlier import EarlierQuery, earlier_shown
 from bot.services.votes.typed_votes import is_like_a_vote
 from bot.views.components.blocks import Message, note
 from bot.views.components.help import first as first_help
 from bot.views.components.help import page as help_page
-from bot.views.decisions.register import register as register_message
 from bot.views.duties.home import home
 from bot.views.votes import explanation
 
 log = structlog.get_logger(__name__)
-
-
-async def decisions(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Search the decisions of this channel's committee, or of all the user's (`/quorate decisions WORDS`)."""
-    lines = await desk.read(register, RegisterQuery(act=tap.act, channel=tap.channel, words=tap.text))
-    briefs = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, channel=tap.channel, only_recent=True))
-    budgets = [budget for brief in briefs for budget in brief.budgets]
-    earlier = await desk.read(earlier_shown, EarlierQuery(act=tap.act, channel=tap.channel, words=tap.text))
-    message = register_message(lines, await desk.words(tap), tap.text.strip(), budgets, earlier)
-    return build_ephemeral(message.text, message.blocks)
 
 
 async def open_home(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -91,9 +77,6 @@ explain = make_modal_handler(explanation.explanation)
 
 ACTIONS = {"decision.needed": needed, "decision.explain": explain}
 VERBS = {
-    "decisions": decisions,
-    "register": decisions,
-    "find": decisions,
     "explain": make_decision_command(explain, ended=True, withdrawn=True),
     "help": help_,
 }

@@ -29,6 +29,7 @@ from bot.services.petitions.meeting_requests import AskingQuery, where_to_ask
 from bot.services.read_models.meeting import MeetingBrief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
 from bot.views.components import pages
+from bot.views.components.blocks import Message
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import moving as views
 from bot.views.meetings import pages as meeting_pages
@@ -42,17 +43,22 @@ async def meetings(desk: HandlerContext, tap: Interaction) -> Answer:
     """List the committee's meetings (`/quorate meeting`), or open the form that calls one (`/quorate meeting new`)."""
     if tap.text.lower().startswith("new"):
         return await with_words("meeting", ask_call)(desk, tap)
-    briefs = await desk.read(meetings_listed, MeetingsQuery(act=tap.act, channel=tap.channel))
-    calls = await desk.read(where_to_call, DatesQuery(act=tap.act, channel=tap.channel))
-    calls = calls or await desk.read(find_where_to_enter, DatesQuery(act=tap.act, channel=tap.channel))
-    asks = None if calls else await desk.read(where_to_ask, AskingQuery(act=tap.act, channel=tap.channel))
-    message = meeting_pages.meetings(briefs, await desk.words(tap), calls, asks=asks.body.id if asks else "")
+    message = await render_meetings(desk, tap)
     return build_ephemeral(message.text, message.blocks)
+
+
+async def render_meetings(desk: HandlerContext, tap: Interaction, body: str = "") -> Message:
+    """Render the meetings of `body`, or of the channel's committee, or else of all the user's."""
+    briefs = await desk.read(meetings_listed, MeetingsQuery(act=tap.act, channel=tap.channel, body=body))
+    dates = DatesQuery(act=tap.act, channel=tap.channel, body=body)
+    calls = await desk.read(where_to_call, dates) or await desk.read(find_where_to_enter, dates)
+    asks = None if calls else await desk.read(where_to_ask, AskingQuery(act=tap.act, channel=tap.channel, body=body))
+    return meeting_pages.meetings(briefs, await desk.words(tap), calls, asks=asks.body.id if asks else "")
 
 
 async def ask_call(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the form that calls a meeting. A member who cannot call one gets the form that requests one, if allowed."""
-    brief = await desk.read(calling, CallingQuery(act=tap.act, channel=tap.channel))
+    brief = await desk.read(calling, CallingQuery(act=tap.act, channel=tap.channel, body=tap.value))
     words = await desk.words(tap)
     if brief is not None and brief.refusal is not None:
         may_ask = await desk.read(where_to_ask, AskingQuery(act=tap.act, body=brief.body.id))

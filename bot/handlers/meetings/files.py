@@ -21,7 +21,6 @@ from bot.views.papers.file_form import BOTH_PARTS, PARTS, asking, list_choices, 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the download form, with the button's document selected."""
     about = tap.value.partition(" ")[2]
-    about = "" if about.startswith("=") else about
     await _open_form(desk, tap, OfferQuery(act=tap.act, about=about, channel=tap.channel), tap.value)
     return None
 

@@ -18,7 +18,7 @@ from bot.handlers.bodies import (
     written_terms,
 )
 from bot.handlers.core.context import find_origin
-from bot.handlers.decisions import looking_up
+from bot.handlers.decisions import decision_log, looking_up
 from bot.handlers.meetings import calling, files, running, uploads
 from bot.handlers.personal import acting, attendance, calendars, duties, interests, notices
 from bot.handlers.votes import recording
@@ -54,7 +54,7 @@ _HANDLER_BY_ACTION: Mapping[str, Handler] = {
     "home.votes": recording.votes,
     "home.interests": interests.show,
     "home.members": members.show,
-    "home.decisions": looking_up.decisions,
+    "home.decisions": decision_log.open_log,
     "home.help": looking_up.help_,
 }
 _MODULES = (

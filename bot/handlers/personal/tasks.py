@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.handlers.personal.committees import render_screen, render_tasks
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.duties.single_task import RemindOwners, TaskQuery, find_request, find_task, remind_owners
 from bot.services.people.meeting_facts import MeetingQuery
@@ -79,7 +80,9 @@ def shows_tasks(tap: Interaction) -> bool:
 
 async def refresh_tasks(desk: HandlerContext, tap: Interaction) -> None:
     """Render the open task or list of tasks again, after one of its buttons has been pressed."""
-    if tap.view["callback_id"] == _LIST:
+    if tap.view["callback_id"] == _LIST and tap.view.get("private_metadata"):
+        view = await render_screen(desk, replace(tap, value=tap.view["private_metadata"]), render_tasks)
+    elif tap.view["callback_id"] == _LIST:
         words, tasks = await desk.words(tap), await desk.read(duties_of, DutiesQuery(act=tap.act))
         view = home_pages.page("duties", pages.duties(tasks, words).blocks, words)
     else:

@@ -51,6 +51,11 @@ _LAST_CENTURY = 70
 """A two-digit year from this one onwards is in the 1900s."""
 
 
+def month_typed(text: str) -> int | None:
+    """Return the number of the month that a word names, in English or Welsh, in full or shortened."""
+    return _MONTH.get(text.casefold())
+
+
 def day_typed(text: str) -> date | None:
     """Parse a typed date, reading 01/04 as 1 April.
 

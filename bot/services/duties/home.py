@@ -11,6 +11,7 @@ from bot.rules.terms.interests import NOTHING
 from bot.services.common.batch_reads import read_decisions
 from bot.services.common.cover import list_current_cover
 from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.duties.committee_summary import CommitteeSummary, summarise_committee
 from bot.services.duties.home_sections import HomeMeeting, HomeRole, list_meetings, list_open_votes, list_roles
 from bot.services.duties.lists import build_lines, list_task_bodies, load_names, merge_owners, select_for_home
 from bot.services.duties.owners import is_chair_or_secretary
@@ -60,6 +61,7 @@ class HomeBrief:
     names: Mapping[str, str] = field(default_factory=dict)
     absences: tuple[Absence, ...] = ()
     """The reader's present absences that no one covers, at most one for each body."""
+    committees: tuple[CommitteeSummary, ...] = ()
 
     @property
     def waits(self) -> tuple[Duty, ...]:
@@ -187,7 +189,7 @@ def prepare_home(tx: Transaction, query: HomeQuery) -> None:
     prepare_tasks(tx, list_task_bodies(tx, query.act.person))
 
 
-def _select_chased(tx: Transaction, roles: Iterable[HomeRole], person: str) -> set[str]:
+def select_chased(tx: Transaction, roles: Iterable[HomeRole], person: str) -> set[str]:
     """Return the IDs of the bodies in which the person is shown other people's overdue tasks."""
     return {role.body.id for role in roles if role.is_officer and is_chair_or_secretary(tx, role.body, person)}
 
@@ -206,29 +208,34 @@ def _has_absences(tx: Transaction, body: str, person: str) -> bool:
     return person in absent
 
 
+def _load_votes(
+    tx: Transaction, roles: Iterable[HomeRole], tasks: tuple[DutyLine, ...], person: str, now: datetime
+) -> tuple[DecisionBrief | None, tuple[DecisionBrief, ...]]:
+    """Return the vote to show in full, if any, and the open votes in which the reader has nothing to do."""
+    first = next((tx.decision(line.owed.decision) for line in tasks if line.owed.name in {"vote", "consent"}), None)
+    open_votes = list_open_votes(tx, roles, tasks)
+    read_decisions(tx, [*open_votes, *filter(None, [first])])
+    briefs = tuple(brief_of(tx, decision, person, now, reckon=False) for decision in open_votes)
+    voted_at = (brief.reader.voted_at for brief in briefs if brief.reader and brief.reader.voted_at)
+    has_just_voted = any(timedelta() <= now - moment < JUST_VOTED for moment in voted_at)
+    vote = brief_of(tx, first, person, now, reckon=False, names=True) if first and not has_just_voted else None
+    return vote, briefs
+
+
 def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     bodies, own = list_task_bodies(tx, person), bodies_of(tx, person)
     roles = list_roles(tx, bodies, person)
     covering = [mandate.person for role in roles for mandate in role.given]
     covering += [mandate.given_by for role in roles for mandate in role.proxies_held]
     tx.together("people", [person, *covering])
-    chased = _select_chased(tx, roles, person)
+    chased = select_chased(tx, roles, person)
     duties = load_tasks(tx, bodies, chased)
-    lines = [line for body in bodies for line in build_lines(duties[body.id], body, person, now)]
+    lines_of = {body.id: build_lines(duties[body.id], body, person, now) for body in bodies}
+    lines = [line for body in bodies for line in lines_of[body.id]]
     tasks = tuple(sorted(select_for_home(tx, lines, person, now), key=lambda line: not _is_live_vote(tx, line)))
     overdue = merge_owners(line for line in lines if line.late and not line.mine and line.body.id in chased)
     overdue = tuple(sorted(overdue, key=lambda line: not line.owed.decision))  # These hold up a decision.
-    first_vote = next(
-        (tx.decision(line.owed.decision) for line in tasks if line.owed.name in {"vote", "consent"}), None
-    )
-    open_votes = list_open_votes(tx, roles, tasks)
-    read_decisions(tx, [*open_votes, *filter(None, [first_vote])])
-    briefs = tuple(brief_of(tx, decision, person, now, reckon=False) for decision in open_votes)
-    voted_at = (brief.reader.voted_at for brief in briefs if brief.reader and brief.reader.voted_at)
-    has_just_voted = any(timedelta() <= now - moment < JUST_VOTED for moment in voted_at)
-    vote = (
-        brief_of(tx, first_vote, person, now, reckon=False, names=True) if first_vote and not has_just_voted else None
-    )
+    vote, briefs = _load_votes(tx, roles, tasks, person, now)
     people = [owner for line in overdue[:MAX_OVERDUE] for owner in line.owed.owners]
     people += [cover.member for role in roles for cover in role.deputises]
     people += covering
@@ -250,4 +257,5 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
         meetings=meetings,
         names=load_names(tx, people),
         absences=tuple(filter(None, absences)),
+        committees=tuple(summarise_committee(tx, body, lines_of[body.id], is_chased=body.id in chased) for body in own),
     )

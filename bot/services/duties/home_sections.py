@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.local_times import day_of
 from bot.services.common.cover import is_current, is_in_force
 from bot.services.duties.duty import NO_DAY
+from bot.services.duties.lists import SOON
 from bot.services.meetings.apologies import is_cover_shown
 from bot.services.people.attendance import AttendanceList, load_attendance_list
 from bot.services.people.on_decision import SECRETARIAT
@@ -92,6 +93,8 @@ class HomeMeeting:
     role: HomeRole
     is_now: bool = False
     """Whether it starts within the hour or is under way, and so is the first task."""
+    is_far_off: bool = False
+    """Whether it is over a month away. Unless the reader will miss it, only its committee's row shows it."""
     has_started: bool = False
     can_run: bool = False
     is_present: bool = False
@@ -177,6 +180,7 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
                 meeting=meeting,
                 role=role,
                 is_now=is_now,
+                is_far_off=meeting.held_at > now + SOON,
                 has_started=has_started,
                 can_run=can_run,
                 is_present=tx.act.person in attendance.present.values(),
@@ -201,14 +205,25 @@ def _list_unfinished(
         if not attends_all and all(cover.is_for_one_vote for cover in role.deputises):
             continue
         now, zone = tx.now(), ZoneInfo(role.terms.time_zone)
-        states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(role.body.id)}
-        for meeting in tx.meetings_at_hand(role.body.id):
-            state = states.get(meeting.id, SittingState.CALLED)
-            if state not in (SittingState.CALLED, SittingState.SITTING):
-                continue
+        for meeting, state in _list_not_closed(tx, role.body):
             attends = attends_all or any(cover.covers(meeting) for cover in role.deputises)
             if meeting.id in runs or (attends and day_of(meeting.held_at, zone) >= day_of(now, zone)):
                 yield meeting, role, state is SittingState.SITTING
+
+
+def find_next_meeting(tx: Transaction, body: Body) -> Meeting | None:
+    """Return the body's first meeting of today or later that has not been closed or cancelled."""
+    zone = ZoneInfo(tx.terms(body.terms).time_zone)
+    meetings = (meeting for meeting, _ in _list_not_closed(tx, body))
+    ahead = (meeting for meeting in meetings if day_of(meeting.held_at, zone) >= day_of(tx.now(), zone))
+    return min(ahead, key=lambda meeting: meeting.held_at, default=None)
+
+
+def _list_not_closed(tx: Transaction, body: Body) -> Iterator[tuple[Meeting, SittingState]]:
+    states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(body.id)}
+    for meeting in tx.meetings_at_hand(body.id):
+        if (state := states.get(meeting.id, SittingState.CALLED)) in (SittingState.CALLED, SittingState.SITTING):
+            yield meeting, state
 
 
 def list_open_votes(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[DutyLine]) -> tuple[Decision, ...]:

@@ -15,7 +15,7 @@ from bot.services.duties.reading_ahead import read_ahead, read_places
 from bot.services.duties.settled import PERSONAL
 from bot.services.duties.task_cache import load_all_tasks
 from bot.services.duties.telling import held_on
-from bot.services.people.in_body import bodies_of
+from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.people.parents import parent_here
 from bot.services.people.places import roles_in
 from storage.facts import Act
@@ -36,10 +36,11 @@ SAYABLE = timedelta(days=92)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DutiesQuery:
-    """A query for the tasks of the body in `channel`, or else of all the requester's bodies."""
+    """A query for the tasks of `body`, or of the body in `channel`, or else of all the requester's bodies."""
 
     act: Act
     channel: str = ""
+    body: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -97,7 +98,7 @@ class DutiesBrief:
 
 def duties_of(tx: Transaction, query: DutiesQuery) -> DutiesBrief:
     """Return the reader's tasks that are actionable or due within a month, and everyone's in bodies they run."""
-    channel_body = tx.body_in_channel(query.channel) if query.channel else None
+    channel_body = body_asked(tx, query.body, query.channel)
     person, now = query.act.person, tx.now()
     mine: list[DutyLine] = []
     managed: list[BodyDuties] = []

@@ -11,7 +11,7 @@ from bot.services.common.files import FILE, Tongue, Wanted, send_file
 from bot.services.common.permissions import check_role
 from bot.services.common.visibility import Shown, can_see
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.in_body import bodies_for
+from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.in_body import roles_in as roles_in_body
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.on_decision import SECRETARIAT
@@ -88,7 +88,7 @@ class Offer:
 class OfferQuery:
     """A request to list the documents of the meeting or decision `about`, or else of the body in `channel`.
 
-    With neither, it covers all of the user's bodies.
+    `about` can also be `=` and a body's ID. With neither, it covers all of the user's bodies.
     """
 
     act: Act
@@ -104,14 +104,15 @@ def offered(tx: Transaction, query: OfferQuery) -> tuple[Offer, ...]:
     if decision is not None and (body := tx.body(decision.body)) is not None:
         notice = Offer(document=Document.NOTICE, body=body, about=decision.id, ref=decision.ref)
         return (notice, *_list_body_offers(tx, body, query))
-    if query.about:
+    named = query.about.removeprefix("=") if query.about.startswith("=") else ""
+    if query.about and not named:
         facts = load_meeting(tx, query.about, lock=False)
         return (
             (*_list_meeting_offers(tx, query.about, query), *_list_body_offers(tx, facts.body, query))
             if facts is not None
             else ()
         )
-    channel_body = tx.body_in_channel(query.channel) if query.channel else None
+    channel_body = body_asked(tx, named, query.channel)
     offers: list[Offer] = []
     earlier: list[Offer] = []
     for body in (channel_body,) if channel_body is not None else bodies_for(tx, query.act.person):

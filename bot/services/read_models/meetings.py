@@ -10,7 +10,7 @@ from bot.services.common.looking import list_visible_bodies
 from bot.services.common.visibility import Readers, Shown
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.covered_business import list_covered_meetings
-from bot.services.people.in_body import bodies_for
+from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import (
     brief_of_house,
@@ -54,11 +54,13 @@ class MeetingsQuery:
     channel: str = ""
     ahead: bool = False
     """Whether upcoming meetings are as relevant as one that is in progress."""
+    body: str = ""
+    """Limits `meetings_listed` to the body with this ID."""
 
 
 def meetings_listed(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief, ...]:
     """Return the recent, current and upcoming meetings of the channel's body, or of all the user's bodies."""
-    channel_body = tx.body_in_channel(query.channel) if query.channel else None
+    channel_body = body_asked(tx, query.body, query.channel)
     bodies = (channel_body,) if channel_body else bodies_for(tx, query.act.person)
     return tuple(
         brief_of_house(tx, facts, query.act.person, query.channel)

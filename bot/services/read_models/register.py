@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import unicodedata
 from dataclasses import dataclass
 from datetime import UTC, timedelta
 from typing import TYPE_CHECKING
@@ -10,24 +9,18 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.periods import earliest_close, latest_close, open_for, usual_close, voting_begins
 from bot.rules.facts.record import Channel
-from bot.services.common.batch_reads import read_decisions
 from bot.services.common.looking import find_visible_decision
 from bot.services.decisions.form import zone_of
 from bot.services.decisions.proposal import OpeningBrief
 from bot.services.decisions.proposals import may_open_some
 from bot.services.decisions.vote_reminders import reminder_times
-from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_of, body_asked
-from bot.services.people.meeting_dates import date_decision
 from bot.services.people.on_decision import actors
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
 from bot.services.read_models.decision_for_reader import brief_of
+from bot.services.read_models.decision_log import Search, choose_bodies, find_lines
+from bot.services.read_models.register_lines import build_lines
 from bot.services.record.budgets import budgets_now, find_ended_budget
-from bot.services.record.disputes import dispute_on
-from bot.services.record.outcomes import ended, outcome_now
-from bot.services.record.rules_input import load_facts
-from bot.services.record.spending_reports import find_later_report, with_cost
-from bot.services.record.withdrawn_actions import describe_withdrawal
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, DecisionState
 
@@ -35,9 +28,9 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
     from datetime import datetime
 
-    from bot.rules.facts.findings import Finding, Outcome
+    from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body, Decision
+    from storage.facts import Body
     from storage.transaction import Transaction
 
 LIMIT = 50
@@ -111,11 +104,7 @@ def brief(tx: Transaction, query: BriefQuery) -> DecisionBrief | None:
 
 def register(tx: Transaction, query: RegisterQuery) -> tuple[RegisterLine, ...]:
     """List decisions with their outcomes, newest first, filtered by any search terms."""
-    bodies = _choose_bodies(tx, query)
-    if not query.words.strip():
-        return register_lines(tx, bodies, None, query.limit)
-    matches = decisions_with(tx, [body.id for body in bodies], query.words, query.limit)
-    return _build_lines(tx, bodies, matches)
+    return find_lines(tx, choose_bodies(tx, "", query.channel), Search(words=query.words), query.limit)
 
 
 def bodies_to_open_in(tx: Transaction, query: BodiesQuery) -> tuple[OpeningBrief, ...]:
@@ -145,52 +134,12 @@ def moments(tx: Transaction, query: MomentsQuery) -> tuple[Moment, ...]:  # noqa
     return tuple(sorted((m for m in coming if m.at > now), key=lambda m: (m.at, m.id)))
 
 
-def outcome_of(tx: Transaction, decision: Decision) -> Outcome | None:
-    """Return a decision's current outcome, recomputing it only if the announced one waited for something."""
-    if decision.outcome is None or not decision.outcome.waiting_for:
-        return ended(tx, decision)
-    return outcome_now(tx, load_facts(tx, decision))
-
-
-def _choose_bodies(tx: Transaction, query: RegisterQuery) -> tuple[Body, ...]:
-    channel_body = tx.body_in_channel(query.channel) if query.channel else None
-    return (channel_body,) if channel_body else bodies_of(tx, query.act.person)
-
-
 def register_lines(
     tx: Transaction, bodies: Iterable[Body], state: DecisionState | None, limit: int
 ) -> tuple[RegisterLine, ...]:
     """Return register lines for the newest `limit` decisions across these bodies, loading no others."""
     known = tuple(bodies)
-    return _build_lines(tx, known, tx.latest([body.id for body in known], state, limit=limit))
-
-
-def _build_lines(tx: Transaction, bodies: Iterable[Body], chosen: tuple[Decision, ...]) -> tuple[RegisterLine, ...]:
-    by_id = {body.id: body for body in bodies}
-    read_decisions(tx, chosen)
-    return tuple(
-        RegisterLine(
-            id=decision.id,
-            ref=decision.ref,
-            body=by_id[decision.body],
-            title=decision.title,
-            decision_class=decision.judged_as,
-            class_title=tx.terms_on(decision).classes[decision.judged_as].title,
-            channel=decision.channel,
-            amount_pence=with_cost(tx, decision).amount_pence,
-            state=decision.current_state,
-            withdrawal=describe_withdrawal(tx, decision),
-            opened_at=date_decision(tx, decision, decision.opened_at),
-            closes_at=decision.closes_at,
-            outcome=outcome_of(tx, decision),
-            closed_at=decision.closed_at and date_decision(tx, decision),
-            dispute=dispute_on(tx, decision),
-            corrected_as=decision.corrected_as,
-            is_confidential=decision.confidential is not None,
-            is_unauthorised=decision.confidential is None and find_later_report(tx, decision) is not None,
-        )
-        for decision in (decision_told(tx, stored) for stored in chosen)
-    )
+    return build_lines(tx, known, tx.latest([body.id for body in known], state, limit=limit))
 
 
 def _describe_opening(tx: Transaction, body: Body, person: str, way: Channel, after: str) -> OpeningBrief:
@@ -239,23 +188,3 @@ def _find_earliest_close(terms: Terms, name: str, now: datetime) -> datetime:
     begins = voting_begins(terms, kind, Channel.REMOTE, now, off)
     first = earliest_close(terms, open_for(terms, kind, Channel.REMOTE), begins, off)
     return (first + timedelta(minutes=1)).astimezone(UTC).replace(second=0, microsecond=0)
-
-
-def decisions_with(tx: Transaction, bodies: Iterable[str], words: str, limit: int) -> tuple[Decision, ...]:
-    """Return the newest decisions of these bodies that have every word in their title, text or reference.
-
-    A confidential decision is found only if the user may read it in full.
-    """
-    wanted = _fold_text(words).split()
-    matches: list[Decision] = []
-    for ident, *texts in tx.decision_texts(bodies):
-        haystack = _fold_text(" ".join(texts))
-        if len(matches) < limit and all(word in haystack for word in wanted):
-            decision = tx.decision(ident)
-            matches += [decision] if decision is not None and decision_told(tx, decision) is decision else []
-    return tuple(matches)
-
-
-def _fold_text(text: str) -> str:
-    """Remove accents and case from text, for searching."""
-    return "".join(c for c in unicodedata.normalize("NFKD", text) if not unicodedata.combining(c)).casefold()

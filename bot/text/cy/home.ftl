@@ -22,6 +22,34 @@ home-apologies = Ymddiheuriadau: { $count }
 home-to-ratify = Penderfyniadau i’w cadarnhau: { $count }
 home-present = Rydych wedi’ch nodi’n bresennol
 
+## Your committees, and a committee’s page
+
+home-committees = Eich pwyllgorau
+title-committee = Pwyllgor
+committee-not-yours = Nid ydych ar y pwyllgor hwn. I ymuno, gofynnwch i’w ysgrifennydd eich ychwanegu.
+committee-next-meeting = Cyfarfod nesaf: { $moment }
+committee-no-meeting = Dim cyfarfod wedi’i drefnu
+committee-no-minutes = { $count ->
+    [one] Dim cofnodion ar gyfer { $day }
+   *[other] Cyfarfodydd heb gofnodion: { $count }
+  }
+committee-signatures = Llofnodion hwyr: { $count }
+committee-ratifications = Cadarnhau’n hwyr: { $count }
+committee-reviews = Adolygiadau hwyr: { $count }
+committee-vacancies = Swyddi gwag: { $count }
+committee-tasks = Tasgau hwyr: { $count }
+committee-other-tasks = Tasgau hwyr eraill: { $count }
+committee-open = Pleidleisiau agored: { $count }
+committee-unsigned = Penderfyniadau heb eu llofnodi: { $count }
+button-committee-decisions = Penderfyniadau
+button-committee-meetings = Cyfarfodydd
+button-committee-members = Aelodau
+button-committee-duties = Tasgau
+button-committee-rules = Cylch gorchwyl
+button-committee-budgets = Cyllidebau
+button-committee-documents = Lawrlwytho
+button-committee-back = Yn ôl
+
 ## Roles
 
 home-member = aelod
@@ -48,8 +76,6 @@ button-home-open = Agor
 go-to = Mynd i…
 go-decisions = Log penderfyniadau
 go-meetings = Cyfarfodydd a chofnodion
-go-members = Aelodau
-go-clauses = Cylch gorchwyl
 go-interests = Cofrestr buddiannau
 go-file = Lawrlwytho dogfen
 go-settings = Gosodiadau / Settings

@@ -269,9 +269,25 @@ meeting-deadline = pan fydd y bleidlais yn cau yn y cyfarfod
 
 ## The decision log
 
+log-words = Chwilio
+    .hint = Geiriau, swm neu gyfeirnod.
+log-outcome = Canlyniad
+log-outcome-any = Unrhyw ganlyniad
+log-outcome-open = Pleidlais ar agor
+log-outcome-carried = Derbyniwyd
+log-outcome-not-final = Ddim yn derfynol eto
+log-outcome-not-carried = Ni dderbyniwyd
+log-outcome-not-ratified = Heb ei gadarnhau
+log-outcome-replaced = Disodlwyd neu ddiddymwyd
+log-outcome-withdrawn = Tynnwyd yn ôl
+log-year = Blwyddyn
+log-year-any = Unrhyw flwyddyn
+button-log-search = Chwilio
+button-log-older = Dangos rhai hŷn
+button-log-newest = Dangos y diweddaraf
 register-empty = Nid oes penderfyniadau eto.
 register-found = Penderfyniadau sy’n cyfateb i “{ $sought }”
-register-none-found = Nid oes penderfyniad yn cyfateb. Rhowch gynnig ar lai o eiriau, neu ddechrau gair.
+register-none-found = Nid oes penderfyniad yn cyfateb. Rhowch gynnig ar lai o eiriau neu hidlyddion, neu ddechrau gair.
 register-line = { $ref }, “{ $title }”: { $class }. { $state }
 register-line-money = { $ref }, “{ $title }”: { $class }, { $amount }. { $state }
 register-open = Bydd y bleidlais yn cau { MEDDAL($moment) }.

@@ -37,6 +37,58 @@ home-to-ratify = { $count ->
   }
 home-present = You’re marked as present
 
+## Your committees, and a committee’s page
+
+home-committees = Your committees
+title-committee = Committee
+committee-not-yours = You’re not on this committee. To join it, ask its secretary to add you.
+committee-next-meeting = Next meeting { $moment }
+committee-no-meeting = No meeting booked
+committee-no-minutes = { $count ->
+    [one] No minutes for { $day }
+   *[other] No minutes for { $count } meetings
+  }
+committee-signatures = { $count ->
+    [one] 1 signature overdue
+   *[other] { $count } signatures overdue
+  }
+committee-ratifications = { $count ->
+    [one] 1 ratification overdue
+   *[other] { $count } ratifications overdue
+  }
+committee-reviews = { $count ->
+    [one] 1 review overdue
+   *[other] { $count } reviews overdue
+  }
+committee-vacancies = { $count ->
+    [one] 1 vacancy
+   *[other] { $count } vacancies
+  }
+committee-tasks = { $count ->
+    [one] 1 task overdue
+   *[other] { $count } tasks overdue
+  }
+committee-other-tasks = { $count ->
+    [one] 1 other task overdue
+   *[other] { $count } other tasks overdue
+  }
+committee-open = { $count ->
+    [one] 1 open vote
+   *[other] { $count } open votes
+  }
+committee-unsigned = { $count ->
+    [one] 1 decision unsigned
+   *[other] { $count } decisions unsigned
+  }
+button-committee-decisions = Decisions
+button-committee-meetings = Meetings
+button-committee-members = Members
+button-committee-duties = Tasks
+button-committee-rules = Terms of reference
+button-committee-budgets = Budgets
+button-committee-documents = Download
+button-committee-back = Back
+
 ## Roles
 
 home-member = member
@@ -63,8 +115,6 @@ button-home-open = Open
 go-to = Go to…
 go-decisions = Decision log
 go-meetings = Meetings and minutes
-go-members = Members
-go-clauses = Terms of reference
 go-interests = Register of interests
 go-file = Download a document
 go-settings = Settings / Gosodiadau

@@ -297,9 +297,25 @@ meeting-deadline = the close of the vote at the meeting
 
 ## The decision log
 
+log-words = Search
+    .hint = Words, an amount or a reference.
+log-outcome = Outcome
+log-outcome-any = Any outcome
+log-outcome-open = Voting open
+log-outcome-carried = Carried
+log-outcome-not-final = Not yet final
+log-outcome-not-carried = Not carried
+log-outcome-not-ratified = Not ratified
+log-outcome-replaced = Replaced or rescinded
+log-outcome-withdrawn = Withdrawn
+log-year = Year
+log-year-any = Any year
+button-log-search = Search
+button-log-older = Show older
+button-log-newest = Show newest
 register-empty = There are no decisions yet.
 register-found = Decisions matching “{ $sought }”
-register-none-found = No decisions match. Try fewer words, or the start of a word.
+register-none-found = No decisions match. Try fewer words or filters, or the start of a word.
 register-line = { $ref }, “{ $title }”: { $class }. { $state }
 register-line-money = { $ref }, “{ $title }”: { $class }, { $amount }. { $state }
 register-open = Voting closes { $moment }.

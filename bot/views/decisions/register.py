@@ -42,16 +42,20 @@ def register(
     sought: str = "",
     budgets: Sequence[BudgetBrief] = (),
     earlier: Sequence[EarlierDecision] = (),
+    *,
+    controls: Sequence[Block] = (),
+    is_filtered: bool = False,
 ) -> Message:
     """Render the decision log, with a details button for each entry and the budget balances at the end.
 
-    `sought` is the search text. `earlier` holds decisions from before the committee used Quorate.
+    `sought` is the search text. `earlier` holds decisions from before the committee used Quorate. `controls` go
+    below the entries.
     """
     title = words.say("register-found", sought=own(sought, 60)) if sought else words.say("title-page-decisions")
     if not lines and not earlier:
-        nothing = words.say("register-none-found" if sought else "register-empty")
-        return message([title, nothing], [header(title), section(nothing)])
-    closing_lines, closing = _render_closing(lines, budgets, earlier, words)
+        nothing = words.say("register-none-found" if sought or is_filtered else "register-empty")
+        return message([title, nothing], [header(title), section(nothing), *controls])
+    closing_lines, closing = _render_closing(lines, budgets, earlier, controls, words)
     reserved = [header(title), context(words.say("register-more", count=len(lines))), *closing]
     rows = [_render_row(line, words) for line in lines[:MAX_DECISIONS]]
     rows = fitted(rows, MAX_DECISIONS, TEXT_IN_MESSAGE - sum(map(weight, reserved)), "")
@@ -67,7 +71,11 @@ def _summarise(line: RegisterLine, words: Words) -> str:
 
 
 def _render_closing(
-    lines: Sequence[RegisterLine], budgets: Sequence[BudgetBrief], earlier: Sequence[EarlierDecision], words: Words
+    lines: Sequence[RegisterLine],
+    budgets: Sequence[BudgetBrief],
+    earlier: Sequence[EarlierDecision],
+    controls: Sequence[Block],
+    words: Words,
 ) -> tuple[list[str], list[Block]]:
     """Return the plain lines and the blocks below the rows: earlier decisions, budgets and the download."""
     texts: list[str] = []
@@ -77,12 +85,13 @@ def _render_closing(
         label = words.say("status-before")
         texts += [label, *before]
         blocks += [section(strong(label), *before)]
+    blocks += controls
     if left := list_balances(budgets, words):
         # A notification never has a balance from which a confidential cost could be worked out.
         texts += left_of((brief for brief in budgets if all(used.confidential is None for used in brief.used)), words)
         read = button("budgets.show", words.say("title-page-budgets"), "all")
         blocks += [section(strong(words.say("column-budget")), *left, accessory=read)]
-    bodies = {line.body.id for line in lines}
+    bodies = {line.body.id for line in lines} | {decision.body for decision in earlier}
     blocks.append(as_a_file("decisions", next(iter(bodies)) if len(bodies) == 1 else "", words))
     return texts, blocks
 
@@ -99,7 +108,8 @@ def _list_earlier(earlier: Sequence[EarlierDecision], words: Words) -> list[str]
     for decision in earlier[:MAX_BEFORE]:
         facts = {"title": own(f"{decision.ref} {decision.title}".strip(), 150), "day": words.past(decision.decided_on)}
         result = own(decision.result, 100)
-        lines.append(words.say("register-before-line" if result else "register-before-plain", result=result, **facts))
+        described = words.say("register-before-line" if result else "register-before-plain", result=result, **facts)
+        lines.append(join_facts(described, words.money(decision.amount_pence) if decision.amount_pence else ""))
     omitted = len(earlier) - MAX_BEFORE
     return [*lines, words.say("register-more", count=omitted)] if omitted > 0 else lines
 

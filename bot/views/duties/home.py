@@ -1,4 +1,4 @@
-"""The Home tab: the reader's tasks, open votes and coming meetings, and the buttons for their role."""
+"""The Home tab: the reader's tasks, open votes, coming meetings and committees, and the buttons for their role."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ from bot.views.decisions.titles import by_names, sitting
 from bot.views.decisions.translation import read_in
 from bot.views.decisions.vote_blocks import format_title, render_vote
 from bot.views.duties.buttons import render_remind_button, render_row_button
+from bot.views.duties.committees import render_committees
 from bot.views.duties.naming import MAX_NAME_LENGTH, VOTES, capital
 from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, MAX_ROWS, describe_task, render_row
 
@@ -44,8 +45,8 @@ ANY = "any"
 GO = "home.go"
 """The action that opens a page which has no action of its own. Its value is the page's name."""
 _DESTINATIONS = (
-    *(("home.decisions", "decisions"), ("home.meetings", "meetings"), (GO, "papers"), ("home.members", "members")),
-    *((GO, "clauses"), ("home.interests", "interests"), (GO, "file"), (GO, "settings")),
+    *(("home.decisions", "decisions"), ("home.meetings", "meetings"), (GO, "papers")),
+    *(("home.interests", "interests"), (GO, "file"), (GO, "settings")),
 )
 _COMMAND_PAGES = (("home.duties", "duties"), *((GO, page) for page in ("actions", "risks", "groups", "attendance")))
 """The pages that a member opens by a command in Slack. The web page has no commands, so it adds them to Go to…."""
@@ -77,7 +78,8 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
         "home-cover": cover[:MAX_ROWS],
         "home-overdue": overdue,
         "home-open": [_render_open_vote(read_in(vote, words), words) for vote in brief.open_votes],
-        "home-coming": [_render_meeting(entry, brief.names, words) for entry in brief.meetings if not entry.is_now],
+        "home-coming": [_render_meeting(entry, brief.names, words) for entry in brief.meetings if _is_coming_up(entry)],
+        "home-committees": render_committees(brief.committees, words),
     }
     blocks = _render_to_do(brief, words, several=several)
     for key, rows in sections.items():
@@ -182,6 +184,11 @@ def _describe_vote_cover(vote: DecisionBrief, words: Words) -> list[str]:
     proxies = (p for p in vote.proxies if p.grantor in reader.seats and p.state == "accepted" and not p.mandate)
     cover = [*(("you-vote-by", n.person) for n in deputies), *(("you-lodged", p.holder_person) for p in proxies)]
     return [words.say(key, who=by_names(vote, [who], words)) for key, who in cover]
+
+
+def _is_coming_up(entry: HomeMeeting) -> bool:
+    is_arranged = entry.is_away or bool(entry.cover)
+    return not entry.is_now and (is_arranged or not entry.is_far_off)
 
 
 def _render_meeting(entry: HomeMeeting, names: Mapping[str, str], words: Words) -> Block:

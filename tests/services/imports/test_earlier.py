@@ -20,10 +20,10 @@ from bot.services.imports.taking_in import EarlierTaken, TakeEarlier, take_earli
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import ActionFinished, AddAction, FinishAction, add_action, finish_action
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, approve_minutes
+from bot.services.read_models.decision_log import LogQuery, Search, search_log
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.record.budgets import budgets_of
 from bot.services.registers.asked import Asked
-from bot.services.registers.earlier import EarlierQuery, earlier_shown
 from bot.services.registers.registers import registers
 from bot.text import words
 from bot.views.bodies.earlier import taken as shown
@@ -160,9 +160,9 @@ async def test_registers_show_what_was_recorded_before_and_only_to_the_body(worl
     (budget,) = await world.look(lambda tx: budgets_of(tx, tx.body(world.body)))
     assert (budget.amount, budget.decided, budget.left) == (5_000_000, 1_250_000, 3_750_000)
 
-    shown = await world.ask(earlier_shown, EarlierQuery, "U04", words="saturdays")
+    shown = (await world.ask(search_log, LogQuery, "U04", search=Search(words="saturdays"))).earlier
     assert [(one.ref, one.result, one.amount_pence) for one in shown] == [("12/26", "Agreed by 7 to 2", 1_250_000)]
-    assert not await world.ask(earlier_shown, EarlierQuery, "U41")
+    assert not (await world.ask(search_log, LogQuery, "U41")).earlier
     said = register((), words(), earlier=shown).text
     assert "“12/26 Open the hub on Saturdays”: Agreed by 7 to 2" in said
 
@@ -197,7 +197,7 @@ async def test_what_nobody_can_count_is_left_as_recorded_and_said_so(world, tmp_
 async def test_what_was_brought_can_be_erased(world):
     await take(world)
     await world.do(lambda tx, _: tx.erase(world.body, "Saturdays", "[erased]") and None, Query, SECRETARY)
-    (shown,) = await world.ask(earlier_shown, EarlierQuery, "U04", words="hub")
+    (shown,) = (await world.ask(search_log, LogQuery, "U04", search=Search(words="hub"))).earlier
     assert shown.title == "Open the hub on [erased]"
     assert (await take(world)).taken == {}, "the same workbook brings nothing back"
 

@@ -1,0 +1,110 @@
+"""Open a committee's page, and from it the usual screens, limited to that committee."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.handlers.decisions.decision_log import render_log
+from bot.handlers.meetings.calling import render_meetings
+from bot.services.bodies.members import MembersQuery, members
+from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
+from bot.services.duties.committee_page import CommitteeQuery, find_own_committee, load_committee_page
+from bot.services.duties.home import HomeQuery, home_of
+from bot.services.duties.lists import DutiesQuery, duties_of
+from bot.services.read_models.asking import OfferQuery, offered
+from bot.services.read_models.decision_log import Search
+from bot.views.bodies.budgets import budgets
+from bot.views.bodies.written_terms import written_terms
+from bot.views.components import home_pages, pages
+from bot.views.duties import committees
+from bot.views.duties.pages import duties
+from bot.views.papers.file_form import asking
+from bot.views.people.members import members as members_message
+
+if TYPE_CHECKING:
+    from collections.abc import Awaitable, Callable
+
+    from bot.handlers.core.context import Answer, Handler, HandlerContext
+    from bot.handlers.core.interactions import Interaction
+    from bot.views.components.blocks import Block
+    from storage.facts import Body
+
+    Render = Callable[[HandlerContext, Interaction, Body], Awaitable[Block]]
+
+
+async def open_committee(desk: HandlerContext, tap: Interaction) -> Answer:
+    words = await desk.words(tap)
+    if tap.value == committees.ALL:
+        home = await desk.read(home_of, HomeQuery(act=tap.act, tab_only=True))
+        view = committees.render_list(home.committees, words)
+    else:
+        page = await desk.read(load_committee_page, CommitteeQuery(act=tap.act, body=tap.value))
+        view = committees.render_not_yours(words) if page is None else committees.render_page(page, words)
+    await desk.open_modal(tap, view)
+    return None
+
+
+async def render_screen(desk: HandlerContext, tap: Interaction, render: Render) -> Block:
+    """Render one of the screens of the committee in `tap.value`, if the reader is still on that committee."""
+    body = await desk.read(find_own_committee, CommitteeQuery(act=tap.act, body=tap.value))
+    words = await desk.words(tap)
+    if body is None:
+        return committees.render_not_yours(words)
+    return committees.add_way_back(await render(desk, tap, body), words)
+
+
+def _make_handler(render: Render) -> Handler:
+    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
+        await desk.open_modal(tap, await render_screen(desk, tap, render))
+        return None
+
+    return handle
+
+
+async def _render_decisions(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    return await render_log(desk, tap, Search(body=body.id))
+
+
+async def _render_meetings(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    message = await render_meetings(desk, tap, body.id)
+    return home_pages.page("meetings", message.blocks, await desk.words(tap))
+
+
+async def _render_members(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    briefs, words = await desk.read(members, MembersQuery(act=tap.act, body=body.id)), await desk.words(tap)
+    return home_pages.page("members", members_message(briefs, words).blocks, words)
+
+
+async def render_tasks(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    brief, words = await desk.read(duties_of, DutiesQuery(act=tap.act, body=body.id)), await desk.words(tap)
+    view = home_pages.page("duties", [committees.name_committee(body.name), *duties(brief, words).blocks], words)
+    return {**view, "private_metadata": body.id}
+
+
+async def _render_rules(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    briefs, words = await desk.read(members, MembersQuery(act=tap.act, body=body.id)), await desk.words(tap)
+    return written_terms(briefs[0], words) if briefs else committees.render_not_yours(words)
+
+
+async def _render_budgets(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    briefs = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, body=body.id, only_recent=True))
+    words = await desk.words(tap)
+    return home_pages.page("budgets", budgets(briefs, words).blocks, words)
+
+
+async def _render_documents(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
+    query, words = OfferQuery(act=tap.act, about=f"={body.id}"), await desk.words(tap)
+    offers = await desk.read(offered, query)
+    return asking(offers, words, about=query.about) if offers else pages.page(words, "file", [words.say("file-none")])
+
+
+ACTIONS = {
+    "committee.open": open_committee,
+    "committee.decisions": _make_handler(_render_decisions),
+    "committee.meetings": _make_handler(_render_meetings),
+    "committee.members": _make_handler(_render_members),
+    "committee.duties": _make_handler(render_tasks),
+    "committee.rules": _make_handler(_render_rules),
+    "committee.budgets": _make_handler(_render_budgets),
+    "committee.documents": _make_handler(_render_documents),
+}

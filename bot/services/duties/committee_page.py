@@ -1,0 +1,66 @@
+"""The read model for a committee's page."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Waiting
+from bot.services.common.batch_reads import read_decisions
+from bot.services.duties.committee_summary import CommitteeSummary, summarise_committee
+from bot.services.duties.home import select_chased
+from bot.services.duties.home_sections import list_roles
+from bot.services.duties.lists import build_lines
+from bot.services.duties.task_cache import load_tasks
+from bot.services.people.in_body import bodies_of
+from bot.services.record.disputes import waits_for
+from bot.services.record.rules_input import load_facts
+from storage.facts import Act, DecisionState
+
+if TYPE_CHECKING:
+    from storage.facts import Body
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CommitteeQuery:
+    act: Act
+    body: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CommitteePage:
+    """The counts include confidential decisions, because the decision log shows every reader their status."""
+
+    summary: CommitteeSummary
+    is_secretary: bool = False
+    open_votes: int = 0
+    unsigned: int = 0
+    unratified: int = 0
+
+
+def find_own_committee(tx: Transaction, query: CommitteeQuery) -> Body | None:
+    """Return the body if it is one of the reader's own. An office in its parent committee is not enough."""
+    tx.together("bodies", [body.id for body in tx.bodies()])
+    return next((body for body in bodies_of(tx, query.act.person) if body.id == query.body), None)
+
+
+def load_committee_page(tx: Transaction, query: CommitteeQuery) -> CommitteePage | None:
+    """Return a committee's page, or None if it is not one of the reader's own."""
+    if (body := find_own_committee(tx, query)) is None:
+        return None
+    person = query.act.person
+    roles = list_roles(tx, (body,), person)
+    chased = select_chased(tx, roles, person)
+    lines = build_lines(load_tasks(tx, (body,), chased)[body.id], body, person, tx.now())
+    unsettled = tx.unsettled(body.id)
+    closed = [decision for decision in unsettled if decision.current_state is DecisionState.CLOSED]
+    read_decisions(tx, closed)
+    waits = [(decision, waits_for(tx, load_facts(tx, decision))) for decision in closed]
+    return CommitteePage(
+        summary=summarise_committee(tx, body, lines, is_chased=body.id in chased),
+        is_secretary=any(role.is_secretary for role in roles),
+        open_votes=sum(decision.state is DecisionState.OPEN for decision in unsettled),
+        unsigned=sum(Waiting.SIGNATURE in steps and decision.veto_until is None for decision, steps in waits),
+        unratified=sum(Waiting.RATIFICATION in steps for _, steps in waits),
+    )

@@ -1,0 +1,29 @@
+"""What the decision log can be searched by."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+
+class LogOutcome(StrEnum):
+    """A decision can have two of these, such as carried and not yet final."""
+
+    OPEN = "open"
+    CARRIED = "carried"
+    NOT_FINAL = "not-final"
+    NOT_CARRIED = "not-carried"
+    NOT_RATIFIED = "not-ratified"
+    REPLACED = "replaced"
+    WITHDRAWN = "withdrawn"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Meanings:
+    """Everything that one part of a search could mean. `spellings` are in lower case, without accents."""
+
+    spellings: tuple[str, ...]
+    amount_pence: int | None = None
+    month: int | None = None
+    year: int | None = None
+    outcome: LogOutcome | None = None

@@ -1,0 +1,234 @@
+"""Queries that narrow a search of decisions to candidates, without loading the decisions themselves."""
+
+from __future__ import annotations
+
+import json
+import re
+from datetime import UTC, datetime
+from functools import cache
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from sqlalchemy import (
+    BigInteger,
+    Boolean,
+    FunctionElement,
+    Integer,
+    Text,
+    and_,
+    bindparam,
+    exists,
+    extract,
+    false,
+    func,
+    or_,
+    select,
+    type_coerce,
+)
+from sqlalchemy.ext.compiler import compiles
+
+from storage import tables as t
+from storage.columns import Instant
+from storage.database.batch_reads import among, listed
+from storage.database.connection import Prepared
+from storage.facts.decision_search import LogOutcome, Meanings
+from storage.queries.decisions import DecisionQueries
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator
+
+    from sqlalchemy import ColumnElement
+
+BATCHES = (100, 1_000, 2**30)
+"""How many candidates to read at a time. A batch is read only if the earlier ones did not fill the page."""
+_PLAIN_RUN = re.compile(r"[ -\[\]-~]+")
+_decisions, _tabled, _meetings = map(t.table_of, (t.Decisions, t.TabledDecisions, t.Meetings))
+_row = _decisions.c
+_in_bodies = (_row.team == bindparam("team"), among(_row.body))
+_is_tabled = and_(_tabled.c.team == _row.team, _tabled.c.decision == _row.id)
+_titles = func.coalesce(_row.title_history, _row.title)
+_held_at = (
+    select(_meetings.c.held_at)
+    .where(_is_tabled, _meetings.c.team == _tabled.c.team, _meetings.c.id == _tabled.c.meeting)
+    .scalar_subquery()
+)
+_dated_at = type_coerce(func.coalesce(_held_at, _row.closed_at, _row.opened_at), Instant())
+_SELECT_FIRST = Prepared(
+    select(
+        type_coerce(select(func.min(_row.opened_at)).where(*_in_bodies).scalar_subquery(), Instant()),
+        type_coerce(
+            select(func.min(_meetings.c.held_at))
+            .where(_meetings.c.team == bindparam("team"), among(_meetings.c.body))
+            .scalar_subquery(),
+            Instant(),
+        ),
+    )
+)
+
+
+class Candidate(NamedTuple):
+    """What a search needs of a decision. It is unredacted, so check who may read it before showing a match."""
+
+    id: str
+    body: str
+    ref: str
+    text: str
+    """Every title, the wording and their translations."""
+    amount_pence: int | None
+    has_stated_cost: bool
+    """Whether a member may have named a cost that is not in `amount_pence`."""
+    dated_at: datetime | None
+    """A moment on the day of the decision, if it was asked for. A motion has its meeting's day."""
+
+
+class _IsBeyondAscii(FunctionElement[bool]):
+    """Whether a text has more bytes than characters."""
+
+    inherit_cache = True
+    type = Boolean()
+
+
+@compiles(_IsBeyondAscii)
+def _compile_sqlite(element: Any, compiler: Any, **kwargs: Any) -> str:
+    first, second = (compiler.process(element.clauses, **kwargs) for _ in range(2))
+    return f"(length(CAST({first} AS BLOB)) > length({second}))"
+
+
+@compiles(_IsBeyondAscii, "postgresql")
+def _compile_postgres(element: Any, compiler: Any, **kwargs: Any) -> str:
+    text = compiler.process(element.clauses, **kwargs)
+    return f"(octet_length({text}) > length(convert_to({text}, 'UTF8'), 'UTF8'))"
+
+
+class _Shape(NamedTuple):
+    """The parts of some `Meanings` that affect the SQL."""
+
+    spellings: int
+    has_amount: bool
+    has_month: bool
+    has_year: bool
+    outcome: LogOutcome | None
+
+
+def _may_mean(shape: _Shape) -> ColumnElement[bool]:
+    """Build a condition that holds for every decision that matches a term.
+
+    SQL cannot ignore accents, so any text that may have one is passed on, as is any that has a translation.
+    """
+    text = _row.ref + " " + _titles + " " + _row.text
+    conditions: list[ColumnElement[bool]] = [
+        *(text.ilike(bindparam(f"spelling{index}", type_=Text)) for index in range(shape.spellings)),
+        _IsBeyondAscii(func.replace(func.replace(_titles + _row.text, "£", ""), "’", "")),
+        _row.translated.is_not(None),
+    ]
+    if shape.has_amount:
+        conditions += [_row.amount_pence == bindparam("amount", type_=BigInteger), _row.money_class.is_not(None)]
+    if shape.has_month:  # The time zone can move a decision into the month before or after.
+        months = (bindparam(f"month{index}", type_=Integer) for index in range(3))
+        conditions.append(extract("month", _dated_at).in_(list(months)))
+    if shape.has_year:
+        conditions.append(func.abs(extract("year", _dated_at) - bindparam("year", type_=Integer)) <= 1)
+    return or_(*conditions, *([_may_have(shape.outcome)] if shape.outcome else []))
+
+
+def _bind_meanings(term: Meanings) -> tuple[_Shape, dict[str, object]]:
+    """A spelling is reduced to its longest plain run. Its wildcards, if any, only let more decisions through."""
+    runs = (_PLAIN_RUN.findall(spelling.replace("'", "%")) for spelling in term.spellings)
+    values: dict[str, object] = {f"spelling{i}": f"%{max(run, key=len, default='')}%" for i, run in enumerate(runs)}
+    values |= {f"month{index}": ((term.month or 0) + index - 2) % 12 + 1 for index in range(3)}
+    values |= {"amount": term.amount_pence, "year": term.year}
+    return _Shape(len(term.spellings), bool(term.amount_pence), bool(term.month), bool(term.year), term.outcome), values
+
+
+def _has(table: Any, *conditions: ColumnElement[bool]) -> ColumnElement[bool]:
+    return exists().where(table.c.team == _row.team, table.c.decision == _row.id, *conditions)
+
+
+def _may_have(outcome: LogOutcome) -> ColumnElement[bool]:
+    """Build a condition that holds for every decision with this outcome, and for few others.
+
+    A row stores the result as it was announced, so the condition allows for each later fact that can change one.
+    """
+    tables = (t.Ratifications, t.Signatures, t.Denials, t.RuleAnswers, t.Conflicts, t.Sendings)
+    ratifications, signatures, denials, answers, conflicts, sendings = map(t.table_of, tables)
+    later, announced = _decisions.alias().c, type_coerce(_row.outcome, Text)
+    was_carried, was_final = announced.like('{"result":"carried"%'), announced.like('%"waiting_for":[]%')
+    unsent = select(sendings.c.meeting).where(sendings.c.team == bindparam("team"), sendings.c.sent == false())
+    may_differ = or_(
+        _row.unsettled,
+        _row.hold.is_not(None),
+        _has(signatures, signatures.c.signed == false()),
+        *map(_has, (denials, answers)),
+        _has(conflicts, conflicts.c.ruled_at > _row.closed_at),
+        _has(_tabled, _tabled.c.meeting.in_(unsent)),
+    )
+    was_put_again = exists().where(later.team == _row.team, later.again_of == _row.id)
+    return {
+        LogOutcome.OPEN: _row.state == "open",
+        LogOutcome.CARRIED: or_(was_carried, ~was_final, _row.hold.is_not(None)),
+        LogOutcome.NOT_FINAL: and_(_row.state == "closed", _row.unsettled),
+        LogOutcome.NOT_CARRIED: and_(_row.state == "closed", or_(~was_carried, may_differ)),
+        LogOutcome.NOT_RATIFIED: _has(ratifications, ratifications.c.ratified == false()),
+        LogOutcome.REPLACED: or_(_row.again_of.is_not(None), was_put_again),
+        LogOutcome.WITHDRAWN: or_(_row.state == "withdrawn", _row.withdrawn_at.is_not(None)),
+    }[outcome]
+
+
+@cache
+def _select_candidates(
+    outcome: LogOutcome | None, shape: _Shape | None, *, is_dated: bool, has_period: bool
+) -> Prepared:
+    columns = (_row.id, _row.body, _row.ref, _titles, _row.text, type_coerce(_row.translated, Text))
+    query = select(*columns, _row.amount_pence, _row.money_class, *([_dated_at] if is_dated else []))
+    query = query.where(*_in_bodies, *([_may_have(outcome)] if outcome else []), *([_may_mean(shape)] if shape else []))
+    if has_period:
+        query = query.where(_dated_at.between(bindparam("since", type_=Instant()), bindparam("until", type_=Instant())))
+    query = query.order_by(_row.opened_at.desc(), _row.id.desc())
+    return Prepared(query.limit(bindparam("most", type_=Integer)).offset(bindparam("skip", type_=Integer)))
+
+
+@cache
+def _select_ids(outcome: LogOutcome) -> Prepared:
+    return Prepared(select(_row.id).where(*_in_bodies, _may_have(outcome)))
+
+
+def _list_translation_ids(translated: str) -> list[str]:
+    return [ident for by_language in json.loads(translated).values() for ident in by_language.values()]
+
+
+class DecisionSearchQueries(DecisionQueries):
+    def scan_decisions(
+        self,
+        bodies: Collection[str],
+        outcome: LogOutcome | None,
+        year: int | None,
+        term: Meanings | None,
+        *,
+        is_dated: bool,
+    ) -> Iterator[Candidate]:
+        """Yield the decisions that may have this outcome, be of this year and match this term, newest first."""
+        shape, values = _bind_meanings(term) if term else (None, {})
+        query = _select_candidates(outcome, shape, is_dated=is_dated, has_period=year is not None)
+        values |= {"team": self.team, "alike": listed(bodies)}
+        if year is not None:
+            values |= {"since": datetime(year - 1, 12, 31, tzinfo=UTC), "until": datetime(year + 1, 1, 2, tzinfo=UTC)}
+        for index, most in enumerate(BATCHES):
+            rows = self._link.rows(query, **values, skip=sum(BATCHES[:index]), most=most)
+            translated = {row[0]: _list_translation_ids(row[5]) for row in rows if row[5]}
+            texts = self._translations(ident for ids in translated.values() for ident in ids)
+            for row in rows:
+                ident, body, ref, titles, text, _, amount, money_class = row[:8]
+                if ident in translated:
+                    text = " ".join((text, *(texts[name] for name in translated[ident])))
+                dated_at = row[8] if is_dated else None
+                yield Candidate(ident, body, ref, f"{titles} {text}", amount, money_class is not None, dated_at)
+            if len(rows) < most:
+                return
+
+    def decisions_that_may_be(self, bodies: Collection[str], outcome: LogOutcome) -> frozenset[str]:
+        """Return the IDs of every decision with this outcome, and perhaps of some others."""
+        return frozenset(row[0] for row in self._link.rows(_select_ids(outcome), team=self.team, alike=listed(bodies)))
+
+    def first_business_at(self, bodies: Collection[str]) -> datetime | None:
+        """Return the time of the earliest decision or meeting of these bodies."""
+        row = self._link.row(_SELECT_FIRST, team=self.team, alike=listed(bodies))
+        return min(filter(None, row or ()), default=None)

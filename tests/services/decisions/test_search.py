@@ -1,0 +1,139 @@
+"""Searching the decision log by words, amounts, references, outcomes and dates, without revealing anything."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+
+import pytest
+
+from bot.rules.facts.record import Choice
+from bot.services.read_models import decision_log
+from bot.services.read_models.decision_log import LogQuery, Search, search_log
+from bot.services.read_models.search_terms import fold, parse_search
+from bot.text import words
+from bot.views.decisions.log_search import render_message, render_modal
+from storage.facts.decision_search import LogOutcome
+from storage.queries import decision_search
+from tests.databases import sqlite_url
+from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.imports.test_earlier import take
+from tests.services.world import ATTENDING, CHANNEL, PEOPLE, SEATS, SECRETARY, STRANGER, Query, World
+from tests.views.reading import buttons, read
+
+CAFE = {"title": "Café at Tŷ Gwyn", "text": "That we hire the café from room 300.", "amount": "3600"}
+
+
+async def search(world, person=SECRETARY, channel="", **sought):
+    return await world.ask(search_log, LogQuery, person, search=Search(**sought), channel=channel)
+
+
+async def find(world, typed="", **sought):
+    log = await search(world, words=typed, **sought)
+    return [row.ref for row in (*log.lines, *log.earlier)]
+
+
+async def decide_three(world):
+    """The first is carried and the second lost, in December 2026. The third is open, from January 2027."""
+    first, second = await world.opened(), await world.opened(**CAFE)
+    await world.votes(first, SEATS)
+    await world.votes(second, SEATS, Choice.AGAINST)
+    for decision in (first, second):
+        await world.close(decision)
+    world.now = datetime(2027, 1, 4, 9, tzinfo=UTC)
+    await world.opened(
+        title="Carried forward: parking", text="That we pay for parking.", amount="500", date="2027-01-20"
+    )
+    return first, second
+
+
+async def test_a_decision_is_found_by_words_amount_reference_month_or_outcome(either):
+    await decide_three(either)
+    await take(either)
+    clinic, cafe, parking = "cluster-2026-1", "cluster-2026-2", "cluster-2027-1"
+    expected = {
+        **{typed: [cafe] for typed in ("CAFE", "tŷ gwyn", "hire café", "300", "not carried", "Cluster/2026/02")},
+        **{typed: [clinic, "12/26"] for typed in ("12500", "£12,500", "12.5k", "£ 12,500.00", "hub 12.5k")},
+        **{typed: [cafe, clinic] for typed in ("December", "rhagfyr 2026")},
+        **{typed: [parking] for typed in ("500", "carried forward", "January")},
+        **{typed: [] for typed in ("not ratified", "café parking", "%", "a\\", "9" * 30, "cluster-2026-10")},
+        "saturdays": ["12/26"],
+    }
+    assert {typed: await find(either, typed) for typed in expected} == expected
+    assert await find(either, year=2027) == await find(either, outcome=LogOutcome.OPEN) == [parking]
+    assert await find(either, "hub", outcome=LogOutcome.CARRIED, year=2026) == [clinic, "12/26"]
+    assert await find(either, outcome=LogOutcome.NOT_FINAL) == [clinic]
+    assert (await search(either)).years == (2027, 2026)
+
+
+async def test_pages_list_every_decision_once_and_end_with_the_imported_ones(world, monkeypatch):
+    await decide_three(world)
+    await take(world)
+    everything, found, after = await find(world), [], ""
+    monkeypatch.setattr(decision_log, "PAGE", 2)
+    monkeypatch.setattr(decision_search, "BATCHES", (1, 1, 100))
+    for has_more in (True, True, False):
+        log = await search(world, after=after)
+        found += [row.ref for row in (*log.lines, *log.earlier)]
+        after = (log.earlier or log.lines)[-1].id
+        assert log.has_more is has_more
+    assert (found, len(found)) == (everything, 5)
+
+
+async def test_erased_words_are_not_found_and_an_outsider_finds_only_what_the_channel_saw(world):
+    await decide_three(world)
+    await take(world)
+    await world.do(lambda tx, _: tx.erase(world.body, "parking", "[erased]") and None, Query, SECRETARY)
+    assert await find(world, "parking") == []
+    in_channel = await search(world, STRANGER, CHANNEL, words="hub")
+    assert (len(in_channel.lines), in_channel.earlier) == (1, ())
+    assert (await search(world, STRANGER, body=world.body)).lines == ()
+
+
+SECRETS = (
+    {"title": "Dismiss the caretaker", "text": "That we settle with the caretaker.", "amount": "7000"},
+    {"title": "Buy the café lease", "text": "That we bid for the hub in December.", "amount": "12500"},
+)
+PROBES = ("", "caretaker", "7000", "café", "hub", "12500", "confidential", "cluster-2026-4", "December", "carried")
+
+
+async def look_at_secret(folder, secret):
+    """Return what three people who may not read the secret are shown, and what the secretary finds by its title."""
+    folder.mkdir()
+    world = await World.start(sqlite_url(folder))
+    await world.people()
+    await world.adopt()
+    for facts in ({}, CAFE, {"title": "Hub roof", "text": "That we repair the hub."}):
+        await world.opened(**facts)
+    hidden = await world.opened(**secret, confidential="commercial")
+    await rule(world, await declare(world, hidden))
+    readers, seen = ((PEOPLE["pharmacy"], ""), (ATTENDING["finance"], ""), (STRANGER, CHANNEL)), {}
+    for person, channel in readers:
+        for typed in PROBES:
+            log = await search(world, person, channel, words=typed)
+            screens = (render_modal(log, words()), {"blocks": render_message(log, (), words()).blocks})
+            shown = [(read(s["blocks"]), [button["action_id"] for button in buttons(s["blocks"])]) for s in screens]
+            seen[person, typed] = (shown, log.years, log.has_more)
+    own = await find(world, secret["title"])
+    await world.store.stop()
+    return seen, own
+
+
+async def test_worlds_that_differ_only_in_a_secret_look_the_same(tmp_path, monkeypatch):
+    monkeypatch.setattr(decision_log, "PAGE", 1)
+    (first, own), (second, other) = [await look_at_secret(tmp_path / str(n), s) for n, s in enumerate(SECRETS)]
+    assert first == second
+    assert own == other == ["cluster-2026-4"]
+    assert "A confidential matter" in str(first[PEOPLE["pharmacy"], "cluster-2026-4"])
+
+
+@pytest.mark.parametrize(
+    ("typed", "text", "is_found"),
+    [
+        ("500", "£12,500", False),
+        ("12", "£12,500", False),
+        ("12500", "up to £12,500.", True),
+        ("o'neill", "O’Neill", True),
+    ],
+)
+def test_a_number_is_matched_whole(typed, text, is_found):
+    assert all(term.matches(fold(text), None, None, ()) for term in parse_search(typed)) is is_found

@@ -1,0 +1,60 @@
+"""Each committee's row on Home and its page say what is wrong, as far as the reader may know."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
+from bot.services.duties.home import HomeQuery, home_of
+from tests.services.alternates.naming import answer, name
+from tests.services.alternates.test_alternates import answer as answer_nomination
+from tests.services.alternates.test_alternates import nominate
+from tests.services.duties.test_years import carried
+from tests.services.world import COLLEAGUE, MEETING, PEOPLE, SECRETARY, STRANGER, terms_data
+
+
+async def load_page(world, person, body=""):
+    return await world.ask(load_committee_page, CommitteeQuery, person, body=body or world.body)
+
+
+async def load_rows(world, person):
+    return (await world.ask(home_of, HomeQuery, person, tab_only=True)).committees
+
+
+async def test_the_secretary_sees_what_is_overdue_and_a_member_sees_no_one_elses_tasks(world):
+    await carried(world)
+    page = await load_page(world, PEOPLE["gp"])
+    assert (page.summary.next_meeting.held_at, page.unsigned, page.unratified) == (MEETING, 1, 1)
+    assert not (await load_page(world, SECRETARY)).summary.overdue_signatures
+    world.now = MEETING + timedelta(days=3)
+    (row,) = await load_rows(world, SECRETARY)
+    assert (row.next_meeting, row.without_minutes) == (None, (MEETING,))
+    assert (row.overdue_signatures, row.overdue_ratifications, row.vacancies) == (1, 1, 0)
+    assert (await load_page(world, SECRETARY)).summary == row
+    (row,) = await load_rows(world, PEOPLE["gp"])
+    assert (row.without_minutes, row.overdue_signatures, row.overdue_ratifications) == ((), 0, 0)
+
+
+async def test_every_member_sees_a_vacancy_and_no_one_sees_a_committee_that_they_are_not_on(world):
+    seats = {seat: person for seat, person in PEOPLE.items() if seat != "dental"}
+    other = await world.adopt(key="south", name="South", channel="C0SOUTH", terms=terms_data(), seats=seats)
+    assert [row.vacancies for row in await load_rows(world, PEOPLE["gp"])] == [0, 1]
+    assert [row.body.id for row in await load_rows(world, PEOPLE["dental"])] == [world.body]
+    assert await load_page(world, PEOPLE["dental"], other.body) is None
+    assert await load_page(world, STRANGER) is None
+
+
+async def test_a_deputy_has_the_page_only_while_they_cover_more_than_one_vote(world):
+    await answer_nomination(world, await nominate(world, await world.opened(), by="gp"))
+    assert (await load_rows(world, COLLEAGUE), await load_page(world, COLLEAGUE)) == ((), None)
+    await world.close((await world.look(lambda tx: tx.unsettled(world.body)))[0].id)
+    await answer(world, await name(world, scope="period", last="2026-12-05"))
+    assert await load_page(world, COLLEAGUE) is not None
+    world.now = MEETING
+    assert (await load_rows(world, COLLEAGUE), await load_page(world, COLLEAGUE)) == ((), None)
+
+
+async def test_a_review_is_a_problem_only_once_it_is_overdue(world):
+    assert not (await load_page(world, SECRETARY)).summary.overdue_reviews
+    world.now += timedelta(days=400)
+    assert (await load_page(world, SECRETARY)).summary.overdue_reviews
