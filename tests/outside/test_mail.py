@@ -55,7 +55,10 @@ from tests.services.world import COLLEAGUE, GUEST, PEOPLE, SEATS, SECRETARY, SIG
 from tests.views import every
 
 VOTE = "Vote by Tue 1 Dec, 5pm GMT: Wound clinic at the hub, £12,500"
-SLACK_ONLY = re.compile(r"(?<!/)/quorate|\bchannel\b|\bHome\b|\bsianel\b|\bthe card\b|<@|<!|<#|&(amp|lt|gt);")
+SLACK_ONLY = re.compile(
+    r"(?<!/)/quorate|(?<!-)\bchannel\b(?!-)|\bHome\b|\bsianel\b|\bthe card\b|<@|<!|<#|&(amp|lt|gt);"
+)
+"""A hyphen rules out a verification code, one of whose four random words can be "channel"."""
 
 
 @pytest.fixture(autouse=True)

@@ -109,7 +109,9 @@ BEYOND_MEETINGS = frozenset(
     }
 )
 """What the crawl between meetings has covered, or would change the motion's count."""
-NEEDS_SLACK = re.compile(r"/quorate(?! link)|\bchannel\b|Home tab|only be filled in from Slack|can’t read uploads")
+NEEDS_SLACK = re.compile(
+    r"/quorate(?! link)|(?<!-)\bchannel\b(?!-)|Home tab|only be filled in from Slack|can’t read uploads"
+)
 """Moving to Slack is the one thing for which the page gives a command."""
 
 
