@@ -112,7 +112,7 @@ class Quorate:
     async def _start(self) -> None:
         """Start the parts in order. They stop in reverse order."""
         self.store = open_store(self.settings.database_url, clock=lambda: self.clock.offset)
-        await self._open_store()
+        await start_store(self.store, self.settings.database_url)
         self.clock.by = self.store.time
         self._on_stop(CLOSE_SECONDS, self.store.stop)
         await store_outstanding_minutes(self.store)
@@ -169,15 +169,6 @@ class Quorate:
         socket = self._socket = SocketConnection(self.bolt, token, answered=self.metrics.acknowledged)
         self._on_stop(FINISH_SECONDS, socket.close)
         await socket.open()
-
-    async def _open_store(self) -> None:
-        try:
-            await self.store.start()
-        except SchemaError:
-            if not self.settings.database_url.startswith("sqlite"):
-                raise
-            await asyncio.to_thread(self.store.migrate)
-            await self.store.start()
 
     def _connect(self) -> None:
         self._session = open_session(aiohttp.ClientTimeout(total=CALL_SECONDS, sock_connect=CONNECT_SECONDS))
@@ -242,6 +233,17 @@ class Quorate:
             started = time.perf_counter()
             await sweep(self.store, rest)
             self.metrics.swept(time.perf_counter() - started, self.clock.now())
+
+
+async def start_store(store: Store, url: str) -> None:
+    """Start the store, migrating it first if it is an out-of-date SQLite database."""
+    try:
+        await store.start()
+    except SchemaError:
+        if not url.startswith("sqlite"):
+            raise
+        await asyncio.to_thread(store.migrate)
+        await store.start()
 
 
 async def _cancel(task: asyncio.Task[None]) -> None:

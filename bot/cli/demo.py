@@ -11,8 +11,11 @@ from pathlib import Path
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from bot.app import Quorate
+from bot.app import Quorate, start_store
 from bot.cli.adopt import adopt, read_bodies
+from bot.cli.demo_cast import Cast
+from bot.cli.demo_history import History
+from bot.cli.demo_tours import TourCast
 from bot.clock import Clock
 from bot.handlers.core.slack_people import read_person
 from bot.rules.days.dates import DAY, is_working
@@ -28,6 +31,7 @@ from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.settings import Settings, build_settings
 from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.frontend.guide import read_steps
+from bot.slack_simulator.frontend.tours import Tours, read_tours
 from bot.slack_simulator.workspace.state import Person
 from bot.terms.bank_holidays import bank_holidays
 from bot.terms.strict_yaml import read_yaml
@@ -35,6 +39,7 @@ from bot.web.demo_clock import PATH as CLOCK_PATH
 from bot.web.demo_mailbox import PATH as MAILBOX_PATH
 from bot.web.demo_mailbox import Mailbox
 from storage.facts import Act
+from storage.store import Store, open_store
 
 HERE = Path(__file__).parent
 
@@ -42,6 +47,8 @@ MANIFEST = HERE / "manifest.yml"
 
 STORY = HERE / "demo.yaml"
 GUIDE = HERE / "guide.yaml"
+HISTORY = HERE / "history.yaml"
+TOURS = HERE / "tours.yaml"
 SIGNING_SECRET = "rehearsal-signing-secret"  # noqa: S105  only valid in the local demo
 DENTIST = "U0DENTAL"
 DENTIST_BY_EMAIL = {"name": "Huw Bevan", "email": "huw.bevan@dental.example"}
@@ -68,6 +75,8 @@ class Demo:
     with_email: bool = False
     """Whether emails go to `mailbox`, and the cluster's dentist takes part by email instead of in Slack."""
     mailbox: Mailbox = field(default_factory=Mailbox, init=False)
+    with_history: bool = False
+    """Whether the sample data has two months of past business, and the guide offers its tours."""
 
     @property
     def url(self) -> str:
@@ -88,6 +97,8 @@ class Demo:
         everyone = dict(self.rehearsal.world.people)
         if self.with_email:  # before the bot starts, because it copies Slack's list of people
             del self.rehearsal.world.people[DENTIST]
+        story = self._read_story() if self.story else None
+        is_new = story is not None and self.with_history and await self._add_history(story)
         await self.bot.start()
         stack.push_async_callback(self.bot.stop)
         if self.with_email:
@@ -96,8 +107,12 @@ class Demo:
         if not self.socket:
             self.rehearsal.events_url = self.bot.url + "/slack/events"
         self.rehearsal.clock_url = self.bot.url + CLOCK_PATH
-        if self.story and not await self.bot.store.bodies():
-            await self._load_sample_data(read_yaml(STORY.read_text(encoding="utf-8"), STORY.name).data)
+        if story is not None and not await self.bot.store.bodies():
+            await self._remember_people(self.bot.store)
+            await self._adopt(self.bot.store, story["bodies"])
+            is_new = True
+        if story is not None and is_new:
+            await self._open_story(story["decision"])
 
     async def _settle_dentist(self, account: Person) -> None:
         """Take the dentist out of Slack's channels, unless a database from an earlier demo knows his account."""
@@ -128,30 +143,73 @@ class Demo:
     def _make_act(self, person: str, team: str) -> Act:
         return Act(team=team, person=person, request="", via="story")
 
-    async def _load_sample_data(self, story: dict[str, Any]) -> None:
-        steps = read_yaml(GUIDE.read_text(encoding="utf-8"), GUIDE.name).data
-        steps = [step for step in steps if step.pop("with_email", self.with_email) == self.with_email]
-        self.rehearsal.guide.steps = read_steps(steps)
+    def _read_story(self) -> dict[str, Any]:
+        story: dict[str, Any] = _read_data(STORY)
         if self.with_email:
             story["bodies"][0]["seats"]["dental"] = DENTIST_BY_EMAIL
-        store = self.bot.store
-        team = str((await self.bot.client.auth_test())["team_id"])
-        act = self._make_act("", team)
-        people = [read_person(team, profile) for profile in (await self.bot.client.users_list())["members"]]
+        return story
+
+    async def _add_history(self, story: dict[str, Any]) -> bool:
+        """Set up the committees and their past before the bot starts. Return False if the database is in use."""
+        clock = Clock(self.clock.offset)
+        store = open_store(self.database, clock=lambda: clock.offset)
+        await start_store(store, self.database)
+        try:
+            if await store.bodies():
+                return False
+            clock.by, history = store.time, _read_data(HISTORY)
+            cast = Cast(store, self.rehearsal.world.team_id, clock)
+            past = History(cast, today=self._date_in_days(0))
+            for body in story["bodies"]:
+                changes = history["bodies"][body["key"]]
+                past.travel(changes["set_up"])
+                if body is story["bodies"][0]:
+                    await self._remember_people(store)
+                dates = {name: past.find_day(days).isoformat() for name, days in changes["dates"].items()}
+                meetings = changes.get("meetings", body["meetings"])
+                await self._adopt(store, [body | {"fill": body["fill"] | dates, "meetings": meetings}])
+                await past.play(changes.get("events", ()))
+            await past.discard_messages()
+        finally:
+            await store.stop()
+        return True
+
+    async def _remember_people(self, store: Store) -> None:
+        world = self.rehearsal.world
+        act = self._make_act("", world.team_id)
+        email = self.rehearsal.stage.manifest.grants("users:read.email")
+        profiles = [person.as_user(email=email) for person in world.people.values() if person.kind != "stranger"]
+        people = [read_person(world.team_id, profile) for profile in profiles]
         writes = [store.run(remember_person, RememberPerson(act=act, person=person)) for person in people]
         await asyncio.gather(*writes)  # concurrently, so that they share a commit
+
+    async def _adopt(self, store: Store, bodies: list[dict[str, Any]]) -> None:
         entries = [
             body | {"meetings": [self._build_meeting(meeting, body["fill"]) for meeting in body["meetings"]]}
-            for body in story["bodies"]
+            for body in bodies
         ]
-        adopted: dict[str, str] = {}
-        for result in await adopt(store, team, read_bodies({"bodies": entries}), HERE):
+        for result in await adopt(store, self.rehearsal.world.team_id, read_bodies({"bodies": entries}), HERE):
             if not isinstance(result, Adopted):
                 raise StoryError(str(result))
-            adopted[result.key] = result.body
-        body = adopted[story["decision"]["body"]]
-        await store.run(welcome, Welcome(act=act, body=body))
-        await self._start_sample_vote(story["decision"], team, body)
+
+    def _set_up_guide(self) -> None:
+        guide, options = self.rehearsal.guide, {"with_email": self.with_email, "with_history": self.with_history}
+
+        def select(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+            return [entry for entry in entries if all(entry.pop(name, on) == on for name, on in options.items())]
+
+        steps = select(_read_data(GUIDE))
+        guide.steps = read_steps([step | {"deeds": select(step.get("deeds", []))} for step in steps])
+        if self.with_history:
+            cast = TourCast(Cast(self.bot.store, self.rehearsal.world.team_id, self.clock))
+            guide.tours = Tours(cast, guide.clock, read_tours(_read_data(TOURS)))
+
+    async def _open_story(self, decision: dict[str, Any]) -> None:
+        self._set_up_guide()
+        store, team = self.bot.store, self.rehearsal.world.team_id
+        body = next(body.id for body in await store.bodies() if body.key == decision["body"])
+        await store.run(welcome, Welcome(act=self._make_act("", team), body=body))
+        await self._start_sample_vote(decision, team, body)
 
     async def _start_sample_vote(self, decision: dict[str, Any], team: str, body: str) -> None:
         store = self.bot.store
@@ -180,6 +238,10 @@ class Demo:
 
     def _date_in_days(self, days: int) -> date:
         return self.clock.now().astimezone(ZoneInfo("Europe/London")).date() + timedelta(days=days)
+
+
+def _read_data(path: Path) -> Any:
+    return read_yaml(path.read_text(encoding="utf-8"), path.name).data
 
 
 def meeting_day(first: date, usual: str) -> date:

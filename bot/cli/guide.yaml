@@ -1,6 +1,7 @@
 # The demo's first steps follow one decision from a vote to its ratification. Each says what to do, as whom and where.
 # `says` and `on` are regular expressions, matched against a message's notification text.
-# A step with `with_email` is only for a demo with, or without, a member who takes part by email.
+# A step with `with_email` is only for a demo with, or without, a member who takes part by email. `with_history` works
+# in the same way, and can also mark one of a step's deeds.
 - who: U0PHARMACY
   place: C0CLUSTER
   words: "Quorate runs a committee’s votes and meetings by its terms of reference. You’re Anita Desai, a member. Tap For on the proposal below."
@@ -58,10 +59,16 @@
     - {tap: console.everyone, by: [U0LEAD]}
     - {fills: {}, by: [U0LEAD]}
     - {fills: {interests: none}, by: [U0LEAD]}
+    - {with_history: true, fills: {minutes: approved}, by: [U0LEAD]}
 - who: U0LEAD
   place: C0CLUSTER
   words: "Everyone is present, with no interests to declare. Choose Ratified by consensus, then Record outcome."
   until: {user: U0LEAD, place: C0CLUSTER, says: "Carried and final"}
-- who: U0LEAD
+- with_history: true
+  who: U0LEAD
+  place: C0CLUSTER
+  words: "The decision is carried, signed and ratified. Try a short tour next."
+- with_history: false
+  who: U0LEAD
   place: C0CLUSTER
   words: "The decision is carried, signed and ratified. To explore as someone else, use Acting as at the top."

@@ -56,7 +56,14 @@ async def _run_one_demo(args: argparse.Namespace, database: str, shutdown: Shutd
     """Run until shutdown or a restart from the page. A named database cannot be reset, so it offers no restart."""
     from bot.cli.demo import Demo  # noqa: PLC0415
 
-    demo = Demo(port=args.port, bot_port=args.bot_port, socket=args.socket, database=database, with_email=True)
+    demo = Demo(
+        port=args.port,
+        bot_port=args.bot_port,
+        socket=args.socket,
+        database=database,
+        with_email=True,
+        with_history=True,
+    )
     restart = asyncio.Event()
     async with contextlib.AsyncExitStack() as stack:
         await demo.start(stack)

@@ -150,14 +150,20 @@ class Workspace:
 
 @asynccontextmanager
 async def open_workspace(
-    database: str, *, socket: bool = False, story: bool = True, begins: datetime = START, with_email: bool = False
+    database: str,
+    *,
+    socket: bool = False,
+    story: bool = True,
+    begins: datetime = START,
+    with_email: bool = False,
+    with_history: bool = False,
 ) -> AsyncIterator[Workspace]:
     """Start the demo on free ports and a migrated database. With `story`, wait until its messages are in the channel.
 
-    `with_email` is the demo as the command starts it: the dentist has no Slack account, and there is a mailbox.
+    The command sets both `with_email` (the dentist has no Slack account, and there is a mailbox) and `with_history`.
     """
     demo = _make_demo(database, begins, socket=socket, story=story)
-    demo.with_email = with_email
+    demo.with_email, demo.with_history = with_email, with_history
     async with AsyncExitStack() as stack:
         yield await _start(demo, stack)
 

@@ -1,10 +1,11 @@
-"""The demo's guided tour, which shows the next step and can act for the other members."""
+"""The demo's guide, which shows the next step and can act for the other members."""
 
 from __future__ import annotations
 
+import asyncio
 import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from aiohttp import web
@@ -13,7 +14,10 @@ from bot.slack_simulator.errors import DeskError, Json
 from bot.slack_simulator.frontend.clock import Clock
 from bot.slack_simulator.frontend.hands import Hands
 from bot.slack_simulator.frontend.routes import answering, body
+from bot.slack_simulator.frontend.tours import Tours, TourStep
 from bot.slack_simulator.workspace.state import Message
+
+CHOOSE_A_TOUR = "Choose a tour. Each takes under a minute, and the guide plays the other people."
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +48,12 @@ class Guide:
     reached: int = 0
     begin_anew: Callable[[], None] | None = None
     """A callback that restarts the demo, or None if it cannot be restarted."""
+    tours: Tours | None = None
+    """What is offered after the first steps, if anything."""
+    _has_left: bool = field(default=False, init=False)
+    """Whether the visitor has left the first steps for the tours."""
+    _turn: asyncio.Lock = field(default_factory=asyncio.Lock, init=False)
+    """Held while the guide acts, so that no one is shown a step that it is only passing through."""
 
     def routes(self) -> list[web.RouteDef]:
         return [
@@ -52,30 +62,68 @@ class Guide:
         ]
 
     async def look(self, _request: web.Request) -> Json:
-        """Skip past completed steps and return the current one. `guide` is None if there is no tour."""
-        while self.reached < len(self.steps) and self._is_done(self.steps[self.reached]):
-            self.reached += 1
-        if not self.steps:
-            return {"guide": None}
-        last = min(self.reached, len(self.steps) - 1)
-        step = self.steps[last]
-        place = self.hands.dm_channel(step.who) if step.place == "messages" else step.place
-        progress = {"number": last + 1, "of": len(self.steps), "words": step.words, "button": step.button}
-        progress["mailbox"] = self.hands.stage.mailbox_url if step.mailbox else ""
-        return {"guide": {**progress, "who": step.who, "place": place, "again": self.begin_anew is not None}}
+        """Return the current step, of the first steps or of a tour. `guide` is None if there are no steps."""
+        async with self._turn:
+            return {"guide": await self._describe() if self.steps else None}
 
     async def act(self, request: web.Request) -> Json:
-        """Perform the current step's actions, or restart the demo if `do` is "again". May raise DeskError."""
+        """Perform the current step's actions. May raise DeskError.
+
+        Instead, `do` can be "again" to restart the demo, "tour" to start the one with this `title`, or "leave" to go to
+        the list of tours. An order with the `button` of an earlier step, as from a second window, does nothing.
+        """
         order = await body(request)
         if order.get("do") == "again":
             if self.begin_anew is None:
                 raise DeskError("no_anew", "Stop the demo and start it again.")
             self.begin_anew()
             return {}
-        step = self.steps[min(self.reached, len(self.steps) - 1)]
-        for deed in step.deeds:
-            await self._perform(deed)
+        async with self._turn:
+            await self._obey(order)
         return await self.look(request)
+
+    async def _obey(self, order: Json) -> None:
+        tours = self.tours
+        if tours is not None and order.get("do") in {"tour", "leave"}:
+            self._has_left, tours.current = True, None
+            if order["do"] == "tour":
+                await tours.start(order["title"])
+        elif tours is not None and tours.current is not None:
+            tour_step = await tours.find_step(tours.current)
+            if order.get("button", tour_step.button) == tour_step.button:
+                await tours.perform(tour_step.cues)
+        elif not self._has_left:
+            step = self._find_step()
+            for deed in step.deeds if order.get("button", step.button) == step.button else ():
+                await self._perform(deed)
+
+    async def _describe(self) -> Json:
+        """Describe the current step. `who` is empty if anyone will do, and `tours` lists those on offer now."""
+        tours = self.tours
+        shown: Json = {"title": "", "number": 0, "of": 0, "mailbox": "", "again": self.begin_anew is not None}
+        if tours is not None and (tour := tours.current) is not None:
+            tour_step = await tours.find_step(tour)
+            shown |= {"title": tour.title, "number": tour_step.number, "of": tour.length}
+            shown |= self._describe_step(tour_step)
+        elif self._has_left:
+            shown |= {"words": CHOOSE_A_TOUR, "button": "", "who": "", "place": ""}
+        else:
+            step = self._find_step()
+            shown |= {"number": min(self.reached + 1, len(self.steps)), "of": len(self.steps)}
+            shown |= self._describe_step(step) | {"mailbox": self.hands.stage.mailbox_url if step.mailbox else ""}
+        is_over = not shown["number"] or (not shown["title"] and shown["number"] == shown["of"])
+        choices = tours.list_choices() if tours is not None and is_over else []
+        return shown | {"tours": choices, "can_leave": tours is not None and not is_over}
+
+    def _describe_step(self, step: Step | TourStep) -> Json:
+        place = self.hands.dm_channel(step.who) if step.place == "messages" else step.place
+        return {"words": step.words, "button": step.button, "who": step.who, "place": place}
+
+    def _find_step(self) -> Step:
+        """Skip past the completed first steps, and return the current one."""
+        while self.reached < len(self.steps) and self._is_done(self.steps[self.reached]):
+            self.reached += 1
+        return self.steps[min(self.reached, len(self.steps) - 1)]
 
     def _is_done(self, step: Step) -> bool:
         if step.until is None:

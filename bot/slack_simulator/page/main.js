@@ -127,7 +127,7 @@ function go(change) {
 /** What happened before the stream began, or while it was interrupted, is fetched. */
 async function connected() {
   at("#lost").hidden = true;
-  await Promise.all([refreshState(), refreshRoom(), refreshView(), refreshClock(), refreshHome()]);
+  await Promise.all([refreshState(), refreshRoom(), refreshView(), refreshClock(), refreshHome(), followGuide()]);
 }
 
 /** A direct message that arrives while something else is open is shown whole for a while: refusals end with what to do. */
@@ -137,11 +137,12 @@ function notify({ channel, text, user }) {
 }
 
 const ROOM_EVENTS = new Set(["message", "changed", "deleted", "ephemeral"]);
+const GUIDE_EVENTS = new Set(["message", "changed", "ephemeral", "view", "clock"]);
 
 /** One event of the stream: what it touches is fetched again. */
 function happened(event) {
   if (event.type === "message") refreshMoments();
-  if (event.type === "message" || event.type === "changed") followGuide();
+  if (GUIDE_EVENTS.has(event.type)) followGuide();
   if (ROOM_EVENTS.has(event.type) && event.channel === world.place) refreshRoom();
   else if (ROOM_EVENTS.has(event.type) || event.type === "unread" || event.type === "conversation") {
     refreshState();

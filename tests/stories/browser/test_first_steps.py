@@ -45,5 +45,5 @@ async def test_the_first_steps_can_be_put_away_and_brought_back(page):
     await page.reload()
     await expect(page.locator("html[data-ready]")).to_be_attached()
     await expect(page.locator("#guide")).to_be_hidden()
-    await page.get_by_role("button", name="First steps").click()
+    await page.get_by_role("button", name="Show guide").click()
     await expect(page.locator("#guide")).to_contain_text("Step 1 of 7")

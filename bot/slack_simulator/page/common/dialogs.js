@@ -3,6 +3,19 @@
 import { el, icon, iconButton, rememberFocus, uid } from "./dom.js";
 import { plain, textBlocks } from "./mrkdwn.js";
 
+let instruction = "";
+
+function drawInstruction(node) {
+  if (node.textContent !== instruction) node.textContent = instruction; // the same words again would be read out again
+  node.hidden = !instruction;
+}
+
+/** Repeats the guide's words at the top of every dialog, because a dialog covers the guide. */
+export function showInDialogs(words) {
+  instruction = words;
+  document.querySelectorAll(".dialog-guide").forEach(drawInstruction);
+}
+
 /**
  * A dialog that keeps the focus inside and gives it back. `onEscape` decides what Escape and the cross do.
  * Answers {node, body, foot, heading, shut}.
@@ -13,9 +26,11 @@ export function openDialog({ title, className, onEscape, wrap = "div" }) {
   const body = el("div", { class: "dialog-body" });
   const foot = el("footer", { class: "dialog-foot" });
   const inner = el(wrap, { class: "dialog-inner", novalidate: wrap === "form" });
-  inner.append(el("header", { class: "dialog-head" }, heading, iconButton("close", "Close", () => onEscape())), body, foot);
+  const guide = el("p", { id: uid("dialog-guide"), class: "dialog-guide", "aria-live": "polite" });
+  drawInstruction(guide);
+  inner.append(guide, el("header", { class: "dialog-head" }, heading, iconButton("close", "Close", () => onEscape())), body, foot);
   const toasts = el("div", { class: "toasts", role: "status" });
-  const node = el("dialog", { class: className, "aria-labelledby": titleId }, inner, toasts);
+  const node = el("dialog", { class: className, "aria-labelledby": titleId, "aria-describedby": guide.id }, inner, toasts);
   const giveBack = rememberFocus();
   node.addEventListener("cancel", (event) => {
     if (event.target !== node) return;

@@ -1,7 +1,7 @@
-/** The first steps: what to do next, as whom, with a button for what others would have to do. */
+/** The guide: what to do next, as whom, with a button for what others would have to do. */
 
 import * as desk from "../common/desk.js";
-import { toast } from "../common/dialogs.js";
+import { showInDialogs, toast } from "../common/dialogs.js";
 import { coalesced, el } from "../common/dom.js";
 import { nameOf, world } from "../common/world.js";
 
@@ -10,7 +10,7 @@ const at = (selector) => document.querySelector(selector);
 let known = null;
 let goThere = () => {};
 
-const there = () => known.who === world.me && known.place === world.place;
+const there = () => !known.who || (known.who === world.me && known.place === world.place);
 
 /** A button that waits for its answer. */
 function act(words, does) {
@@ -33,25 +33,73 @@ async function beginAnew() {
   localStorage.removeItem("acting-as");
   localStorage.removeItem(AWAY);
   at("#guide-words").textContent = "Restarting the demo…";
-  const opened = async () => (await desk.guide()).guide?.number === 1;
+  const opened = async () => {
+    const { guide } = await desk.guide();
+    return guide?.number === 1 && !guide.title;
+  };
   while (!(await opened().catch(() => false))) await new Promise((done) => setTimeout(done, 300));
   location.assign("/");
+}
+
+/** Starts a tour, and takes the visitor to where it begins. */
+async function startTour(title) {
+  try {
+    take(await desk.guide({ do: "tour", title }));
+  } catch (problem) {
+    refreshGuide();
+    throw problem;
+  }
+  goThere({ as: known.who, place: known.place });
+}
+
+function listActs() {
+  if (!there()) return [act(known.who === world.me ? "Go there" : `Act as ${nameOf(known.who)}`, () => goThere({ as: known.who, place: known.place }))];
+  const { button, mailbox } = known;
+  const acts = button ? [act(button, async () => take(await desk.guide({ do: "step", button })))] : [];
+  if (mailbox) acts.unshift(el("a", { class: "button primary", href: mailbox, target: "_blank" }, "Open mailbox"));
+  return acts;
+}
+
+function listTours() {
+  return known.tours.map(({ title, done }) => {
+    const node = act(title, () => startTour(title));
+    node.classList.remove("primary");
+    node.dataset.role = "guide-tour";
+    if (done) node.append(el("span", { "aria-hidden": "true" }, " ✓"), el("span", { class: "visually-hidden" }, " (done)"));
+    return node;
+  });
+}
+
+/** Redraws only what has changed, so that a button keeps its focus and a screen reader doesn't repeat itself. */
+function redraw(selector, nodes) {
+  const print = JSON.stringify(nodes.map((node) => node.textContent ?? node));
+  if (at(selector).dataset.print !== print) at(selector).replaceChildren(...nodes);
+  at(selector).dataset.print = print;
+}
+
+/** The words for a dialog, which say so if the next thing to press is behind it. */
+function wordsInDialog() {
+  if (at("#guide").hidden || !(known.title || known.who === world.me)) return "";
+  const behind = known.button || known.tours.length || known.who !== world.me;
+  return `Guide: ${known.words}${behind ? " Close this window to continue." : ""}`;
 }
 
 /** Shows the step that comes next, where somebody is guided and has not put it away. */
 export function drawGuide() {
   at("#guide").hidden = !known || localStorage.getItem(AWAY) !== null;
   at("#guide-back").hidden = !known || !at("#guide").hidden;
+  showInDialogs(wordsInDialog());
   if (!known) return;
-  at("#guide-step").textContent = `Step ${known.number} of ${known.of}`;
-  at("#guide-words").textContent = known.words;
-  const goes = act(known.who === world.me ? "Go there" : `Act as ${nameOf(known.who)}`, () => goThere({ as: known.who, place: known.place }));
-  const acts = known.button ? [act(known.button, async () => take(await desk.guide({ do: "step" })))] : [];
-  if (known.mailbox) acts.unshift(el("a", { class: "button primary", href: known.mailbox, target: "_blank" }, "Open mailbox"));
-  const held = at("#guide-next").contains(document.activeElement);
-  at("#guide-next").replaceChildren(...(there() ? acts : [goes]));
-  if (held) (at("#guide-next button") ?? at("#guide-words")).focus();
+  const focused = at("#guide").contains(document.activeElement) ? document.activeElement : null;
+  const progress = known.number ? `Step ${known.number} of ${known.of}` : "";
+  at("#guide-step").textContent = [known.title, progress].filter(Boolean).join(" · ") || "Tours";
+  redraw("#guide-words", [known.words]);
+  redraw("#guide-next", listActs());
+  redraw("#guide-tours", listTours());
+  at("#guide-tours").hidden = !known.tours.length;
+  Object.assign(at("#guide-leave"), { hidden: !known.can_leave, textContent: known.title ? "Leave tour" : "Skip to the tours" });
   at("#guide-anew").hidden = !known.again;
+  if (focused && (!focused.isConnected || focused.hidden)) (at("#guide-next button") ?? at("#guide-words")).focus();
 }
 
 function putAway() {
@@ -71,7 +119,7 @@ export const refreshGuide = coalesced(async () => {
   try {
     take(await desk.guide());
   } catch {
-    known = null; // the rehearsal is away, and the page says so elsewhere
+    // The demo is away or has a simulated fault, and the page says so elsewhere. The next event asks again.
   }
 });
 
@@ -80,20 +128,21 @@ export function followGuide() {
   if (known) refreshGuide();
 }
 
-/** Who the page opens as, when nobody was chosen yet: whoever takes the first step. */
+/** Who the page opens as, when nobody was chosen yet: whoever takes the first step, or is on a tour. */
 export async function firstInGuide() {
   await refreshGuide();
-  return known?.number === 1 ? known : null;
+  return known?.number === 1 || known?.title ? known : null;
 }
 
 /** `go({as, place})` takes the page there. */
 export function setUpGuide(go) {
   goThere = go;
   at("#guide-anew").addEventListener("click", beginAnew);
+  at("#guide-leave").addEventListener("click", () => desk.guide({ do: "leave" }).then(take, (problem) => toast(problem.message, "trouble")));
   at("#guide-hide").addEventListener("click", putAway);
   at("#guide-back").addEventListener("click", () => {
     localStorage.removeItem(AWAY);
     drawGuide();
-    at("#guide-acts button")?.focus();
+    at("#guide button:not([hidden])")?.focus();
   });
 }

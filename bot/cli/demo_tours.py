@@ -1,0 +1,123 @@
+"""The bot's side of the demo's tours: it plays the other people, and reads what has been recorded."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+
+import structlog
+
+from bot.cli.demo_cast import Cast, RefusedError
+from bot.rules.facts.record import Channel
+from bot.services.console.steps import find_step
+from bot.services.matters.interests import list_interests
+from bot.services.people.at_meeting import load_meeting
+from bot.services.read_models.register import outcome_of
+from bot.slack_simulator.errors import DeskError
+from storage.database.failures import NotStoredError
+from storage.facts import Decision, OfferState
+from storage.transaction import Transaction
+
+log = structlog.get_logger(__name__)
+
+VILLAGES = ("Pentre", "Brynhyfryd", "Tanyrallt", "Maesglas", "Penrhos", "Cwmderwen", "Llwyncelyn", "Glanrafon")
+"""Each tour's business names the next of these, because Quorate takes identical wording to be the same matter."""
+FACTS = (
+    *("title", "state", "closes_at", "result", "for", "needed", "base", "voters", "signature"),
+    *("interest", "cover", "cover_id", "cover_by", "cover_name", "cover_vote", "held_at", "stage", "item"),
+)
+"""What a tour can test and quote. A fact is empty until it has a value."""
+NO_DATABASE = "The tour needs the database. Turn off its fault under Simulated faults, and try again."
+_IN_FORCE = (OfferState.OFFERED, OfferState.ACCEPTED)
+
+
+@dataclass(slots=True)
+class TourCast:
+    """Performs a tour's cues, in which any text can quote a {fact} or the {village}."""
+
+    cast: Cast
+    _runs: int = field(default=0, init=False)
+    _began: datetime = field(init=False)
+
+    async def begin(self) -> None:
+        self._runs += 1
+        self._began = self.cast.clock.now()
+
+    async def perform(self, cue: Mapping[str, Any]) -> None:
+        facts = {"village": VILLAGES[(self._runs - 1) % len(VILLAGES)], **await self.read_facts()}
+
+        def fill(value: Any) -> Any:
+            if isinstance(value, list):
+                return [fill(entry) for entry in value]
+            return value.format_map(facts) if isinstance(value, str) else value
+
+        try:
+            await self.cast.perform({name: fill(value) for name, value in cue.items()})
+        except RefusedError as error:
+            log.info("tour refused", reason=str(error))
+            message = "The committee’s rules or members no longer allow this. Choose another tour, or restart the demo."
+            raise DeskError("tour_refused", message) from error
+        except NotStoredError as error:
+            raise DeskError("no_database", NO_DATABASE) from error
+
+    async def read_facts(self) -> Mapping[str, str]:
+        try:
+            facts = await self.cast.read(self._collect_facts)
+        except NotStoredError as error:
+            raise DeskError("no_database", NO_DATABASE) from error
+        return {name: "" if facts.get(name) is None else str(facts[name]) for name in FACTS}
+
+    def _collect_facts(self, tx: Transaction) -> dict[str, object]:
+        decision = tx.decision(self.cast.decision) if self.cast.decision else self._find_visitors_decision(tx)
+        facts = _describe_meeting(tx, self.cast.meeting) if self.cast.meeting else {}
+        if decision is not None:
+            facts |= _describe_decision(tx, decision) | _describe_cover(tx, decision)
+        return facts
+
+    def _find_visitors_decision(self, tx: Transaction) -> Decision | None:
+        """Return a motion at the tour's meeting or, if it has no meeting, a chair's action taken since it began."""
+        if self.cast.meeting:
+            return next((tx.decision(tabled.decision) for tabled in reversed(tx.tabled_at(self.cast.meeting))), None)
+        latest = tx.latest([self.cast.body], limit=5)
+        return next((row for row in latest if row.channel is Channel.URGENT and row.opened_at >= self._began), None)
+
+
+def _describe_decision(tx: Transaction, decision: Decision) -> dict[str, object]:
+    facts: dict[str, object] = {"title": decision.title, "state": decision.state, "closes_at": decision.closes_at}
+    facts["voters"] = " ".join(f"{ballot.cast_by}:{ballot.choice}" for ballot in tx.ballots(decision.id))
+    if (outcome := outcome_of(tx, decision)) is not None:
+        facts |= {"result": outcome.result, "for": outcome.votes_for}
+        facts |= {"needed": outcome.needed, "base": outcome.base}
+    if (signature := tx.signature(decision.id)) is not None:
+        facts["signature"] = "signed" if signature.signed else "declined"
+    elif decision.amount_pence:
+        facts["signature"] = "awaited"
+    for interest in list_interests(tx, decision.matter)[:1]:
+        facts["interest"] = interest.ruling or "declared"
+    return facts
+
+
+def _describe_cover(tx: Transaction, decision: Decision) -> dict[str, object]:
+    """Describe the latest deputy or proxy who was asked to cover the vote and has not declined, and how they voted."""
+    votes = {ballot.cast_by: ballot.choice for ballot in tx.ballots(decision.id)}
+    requests = [
+        ("deputy", row.state, row.id, row.person, votes.get(row.person)) for row in tx.nominations(decision=decision.id)
+    ]
+    requests += [("proxy", row.state, row.id, row.holder_person, row.instruction) for row in tx.proxies(decision.id)]
+    for kind, state, request, holder, vote in reversed(requests):
+        if state in _IN_FORCE and (person := tx.person(holder)) is not None:
+            facts: dict[str, object] = {"cover": f"{kind} {state}", "cover_id": request, "cover_vote": vote}
+            return facts | {"cover_by": holder, "cover_name": person.name}
+    return {}
+
+
+def _describe_meeting(tx: Transaction, meeting_id: str) -> dict[str, object]:
+    meeting = load_meeting(tx, meeting_id, lock=False)
+    if meeting is None:
+        return {"stage": "over"}
+    step = find_step(tx, meeting)
+    item = tx.item(step.item) if step.item else None
+    facts: dict[str, object] = {"held_at": meeting.meeting.held_at, "stage": step.stage}
+    return facts | {"item": item.kind if item else None}

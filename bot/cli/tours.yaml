@@ -1,0 +1,192 @@
+# The demo's tours. A tour's `cues` create its business, and a step's are performed by its `button`: see demo_cast.py.
+# The guide shows the last step whose `when` matches the facts in demo_tours.py. The patterns are regular expressions.
+# A step with no `number` is an ending. A visitor may not do as told, so an ending claims only what its `when` checks.
+- title: Declare an interest
+  who: U0GP
+  place: C0CLUSTER
+  cues:
+    - {do: choose_committee, key: cluster}
+    - do: start_vote
+      by: U0LEAD
+      days: 2
+      title: Physiotherapy room in {village}
+      text: Spend £7,200 to rent a room for physiotherapy at Dr Pugh’s branch surgery in {village}.
+      amount: "7,200"
+    - {do: vote, choice: for, by: [U0LEAD, U0GP, U0PHARMACY, U0OPTOMETRY, U0NURSING, U0AHP, U0THIRDSECTOR, U0MEDICINES, U0DEVELOPMENTMANAGER]}
+    - {do: vote, choice: against, by: [U0SENIORMANAGER]}
+  steps:
+    - number: 1
+      words: You’re Dr Rhodri Pugh. You voted to rent a room in your own surgery. On “{title}”, tap “Declare an interest”. Choose “Financial”, describe it and tap “Declare”.
+    - number: 2
+      when: {interest: declared}
+      who: U0LEAD
+      place: messages
+      words: Carys Llewellyn is the Chair, so she rules on the interest. As Carys, tap “Must withdraw” in her messages.
+    - number: 3
+      when: {interest: take-part|speak|withdraw|send-alternate}
+      who: U0LEAD
+      words: The ruling is recorded. With Rhodri’s vote, the proposal had the 9 in favour that it needs.
+      button: Skip to the close
+      cues: [{wait_until: closes_at}]
+    - when: {state: closed|withdrawn}
+      is_early: true
+      words: Voting on “{title}” ended before the tour did. Choose the tour again for a new vote.
+    - when: {interest: take-part|speak|withdraw|send-alternate, result: .+}
+      who: U0LEAD
+      words: The vote closed with {for} in favour and {needed} needed. Tap “How this was decided” on the result to see what the ruling did.
+    - when: {interest: speak|withdraw, result: lost, voters: "(?!.*U0GP:).*"}
+      who: U0LEAD
+      words: Not carried. The ruling set Rhodri’s vote aside, which left {for} in favour. Spending needs 75% of the other {base} members, which is {needed}. “How this was decided” gives the clauses.
+
+- title: Name a deputy
+  who: U0OPTOMETRY
+  place: C0CLUSTER
+  cues:
+    - {do: choose_committee, key: cluster}
+    - do: start_vote
+      by: U0LEAD
+      days: 2
+      title: Eye tests at home in {village}
+      text: Spend £3,600 on sight tests for housebound people in {village}.
+      amount: "3,600"
+    - {do: vote, choice: for, by: [U0LEAD, U0GP, U0PHARMACY, U0NURSING, U0AHP, U0THIRDSECTOR, U0MEDICINES, U0DEVELOPMENTMANAGER]}
+  steps:
+    - number: 1
+      words: You’re Siân Maddocks, and you’re going on leave. On “{title}”, tap “I’m away”. Choose “Dr Ffion Morris” as your deputy, and tap “Ask deputy”.
+    - number: 2
+      when: {cover: deputy offered}
+      words: "{cover_name} has been asked, and can’t act for you without accepting."
+      button: Let them accept
+      cues: [{do: accept_as_deputy, nomination: "{cover_id}", by: "{cover_by}"}]
+    - number: 3
+      when: {cover: deputy accepted}
+      words: "{cover_name} is your deputy for this vote, and decides how to vote. Without that vote, the proposal is one short."
+      button: Let them vote, then close
+      cues: [{do: vote, choice: for, by: ["{cover_by}"]}, {wait_until: closes_at}]
+    - when: {state: closed|withdrawn}
+      is_early: true
+      words: Voting on “{title}” ended before the tour did. Choose the tour again for a new vote.
+    - when: {cover: deputy accepted, result: .+}
+      words: The vote closed with {for} in favour and {needed} needed. Tap “How this was decided” on the result to see who counted.
+    - when: {cover: deputy accepted, result: carried, cover_vote: for}
+      words: Carried, with {for} in favour and {needed} needed. {cover_name} took your place, and counted towards both the quorum and the majority. “How this was decided” gives the clauses.
+
+- title: Lodge a proxy
+  who: U0AHP
+  place: C0CLUSTER
+  cues:
+    - {do: choose_committee, key: cluster}
+    - do: start_vote
+      by: U0LEAD
+      days: 2
+      title: Walking group in {village}
+      text: That practices refer patients to the volunteers’ walking group in {village}.
+    - {do: vote, choice: for, by: [U0LEAD, U0GP, U0PHARMACY, U0NURSING, U0THIRDSECTOR, U0DEVELOPMENTMANAGER]}
+    - {do: vote, choice: against, by: [U0SENIORMANAGER, U0MEDICINES]}
+  steps:
+    - number: 1
+      words: You’re Tomos Vaughan, and you’ll miss this vote. On “{title}”, tap “I’m away”. Choose “A proxy”, “Bethan Rowlands” and “For”, then tap “Ask proxy”.
+    - number: 2
+      when: {cover: proxy offered}
+      words: "{cover_name} has been asked. A proxy counts only once it’s accepted."
+      button: Let them accept
+      cues: [{do: accept_proxy, proxy: "{cover_id}", by: "{cover_by}"}]
+    - number: 3
+      when: {cover: proxy accepted}
+      words: "{cover_name} holds your proxy, and still has a vote of their own."
+      button: Skip to the close
+      cues: [{wait_until: closes_at}]
+    - when: {state: closed|withdrawn}
+      is_early: true
+      words: Voting on “{title}” ended before the tour did. Choose the tour again for a new vote.
+    - when: {cover: proxy accepted, result: .+}
+      words: The vote closed with {for} in favour and {needed} needed. Tap “How this was decided” on the result to see who counted.
+    - when: {cover: proxy accepted, result: carried, cover_vote: for, voters: "(?!.*U0AHP:).*"}
+      words: Carried, with {for} in favour and {needed} needed. Your proxy counted as a vote, but not towards the quorum. “How this was decided” gives the clauses.
+
+- title: Decide urgently
+  who: U0LEAD
+  place: C0CLUSTER
+  cues: [{do: choose_committee, key: cluster}]
+  steps:
+    - number: 1
+      words: You’re Carys Llewellyn, the Chair, and a vaccine fridge has failed. Type “/quorate new” and tap “Take action”. Enter a title, the decision, a cost and a reason. Tap “Take action”, check it, and tap “Take action” again.
+    - number: 2
+      when: {signature: awaited}
+      who: U0SIGNATORY
+      place: messages
+      words: The Chair can decide alone, but can’t spend alone. As Alun Griffiths, the signatory, tap “Sign” on “{title}”, then confirm with “Sign”.
+    - when: {state: .+, signature: ""}
+      words: Decided without a vote, and with no cost, so it needs no signature. Members have been told, and the next meeting will note it.
+    - when: {signature: signed}
+      who: U0SIGNATORY
+      place: messages
+      words: Signed, so spending can start. There was no vote, but members have been told why it couldn’t wait, and the next meeting will note it.
+    - when: {signature: declined}
+      words: Alun declined to sign, so nothing can be spent. Carys’s messages say what she can do next.
+    - when: {state: withdrawn}
+      words: The decision was withdrawn. Choose the tour again to take another.
+
+- title: Partners who disagree
+  who: U0CCGCHIEFFINANCEOFFICER
+  place: C0PMG
+  cues:
+    - {do: choose_committee, key: pmg}
+    - {do: close_meeting}
+    - {do: call_meeting, by: U0SECRETARY, days: 1, time: "09:30", place: Civic offices}
+    - {do: add_item, by: U0SECRETARY, title: "Reablement beds in {village}"}
+    - {wait_until: held_at}
+    - {do: start_meeting}
+    - do: put_motion
+      title: Reablement beds in {village}
+      text: That the partners move six reablement beds from the hospital to the care home in {village}.
+    - {do: vote, choice: for, by: [U0COUNCILCHIEFEXECUTIVE]}
+  steps:
+    - number: 1
+      words: You’re Imran Sheikh, who votes for the NHS at this meeting of two partners. The council has voted For. On “{title}”, tap “Against”.
+    - number: 2
+      when: {voters: ".*U0CCGCHIEFFINANCEOFFICER:.*"}
+      words: Both partners have voted. Each has one vote, however many of its people attend.
+      button: Close the meeting
+      cues: [{do: close_meeting}]
+    - when: {state: closed|withdrawn}
+      is_early: true
+      words: Voting on “{title}” ended before the tour did. Choose the tour again for a new vote.
+    - when: {result: carried}
+      words: Carried, because both partners agreed. Choose the tour again and vote Against to see what happens when they don’t.
+    - when: {result: referred}
+      words: The partners must be unanimous, and no one has a casting vote. So Quorate has referred the item to their next meeting. If they disagree again, it becomes a dispute.
+
+- title: Write up a meeting
+  who: U0SECRETARY
+  place: C0PCPG
+  cues:
+    - {do: choose_committee, key: pcpg}
+    - {do: resume_or_enter_meeting, by: U0SECRETARY, time: "10:00", place: County Hall, item: "Winter plan for {village}"}
+    - {wait_until: held_at}
+  steps:
+    - number: 1
+      words: You’re Mair Hopkin, the secretary. The planning group met without Quorate. Type “/quorate run”, tap “Everyone is here”, then “Start meeting”.
+    # A visitor can reach stages that the tour doesn't use, so this covers any that no later step does.
+    - number: 3
+      when: {stage: "(?!start).*"}
+      words: Take the next step with the green button at the bottom of Run meeting. If that window is closed, type “/quorate run”.
+    - number: 2
+      when: {stage: declarations}
+      words: No one had an interest to declare, so choose “None” and tap “Continue”.
+    - number: 3
+      when: {stage: discussion, item: matter}
+      words: Everyone agreed on this item. Choose “Record as agreed”, enter the motion and tap “Record outcome”.
+    - number: 4
+      when: {stage: result}
+      words: Check the result, and tap “Next item”.
+    - number: 4
+      when: {stage: noting}
+      words: There was nothing to record here, so tap “Next item”.
+    - number: 5
+      when: {stage: end}
+      words: That was the last item. Tap “Close meeting”.
+    - when: {stage: over}
+      words: Quorate has drafted the minutes from what you recorded. They’re in your messages, ready to send to members.
+    - when: {stage: over, result: undetermined}
+      words: Quorate has drafted the minutes, dated at the meeting. You recorded the decision for others, so no one can act on it until the Chair confirms it.

@@ -1,0 +1,126 @@
+"""A visitor takes each of the demo's tours by doing only what the guide says, and the record shows the outcome."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+
+import pytest
+from playwright.async_api import expect
+
+from bot.rules.facts.findings import Result
+from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
+from bot.services.read_models.register import outcome_of
+from storage.facts import Act, OfferState, SittingState
+from tests.databases import sqlite_url
+from tests.stories.browser.visitor import Visitor
+from tests.stories.workspace import open_workspace
+
+pytestmark = pytest.mark.browser
+
+
+@pytest.fixture
+async def demo(tmp_path, swift):
+    async with open_workspace(sqlite_url(tmp_path), with_email=True, with_history=True) as workspace:
+        yield workspace
+
+
+@pytest.fixture
+async def visitor(visit):
+    return Visitor((await visit("U0PHARMACY")).page)
+
+
+def check_interest(tx, vote, outcome):
+    assert [(interest.seat, interest.ruling) for interest in tx.conflicts(vote.id)] == [("gp", Ruling.WITHDRAW)]
+    assert (outcome.result, outcome.votes_for, outcome.needed, outcome.base) == (Result.LOST, 8, 9, 11)
+
+
+def check_deputy(tx, vote, outcome):
+    ballot = tx.live_ballot(vote.id, "optometry")
+    assert (ballot.cast_by, ballot.capacity, ballot.choice) == ("U0ALTERNATE1", Capacity.ALTERNATE, Choice.FOR)
+    assert (outcome.result, outcome.votes_for, outcome.present) == (Result.CARRIED, 9, 9)
+
+
+def check_proxy(tx, vote, outcome):
+    (proxy,) = tx.proxies(vote.id)
+    assert (proxy.grantor, proxy.holder, proxy.state) == ("ahp", "development-manager", OfferState.ACCEPTED)
+    assert (outcome.result, outcome.votes_for, outcome.votes_against, outcome.present) == (Result.CARRIED, 7, 2, 8)
+
+
+def check_urgent(tx, action, outcome):
+    assert (action.channel, action.amount_pence, outcome.result) == (Channel.URGENT, 180_000, Result.CARRIED)
+    assert (tx.signature(action.id).person, tx.signature(action.id).signed) == ("U0SIGNATORY", True)
+
+
+def check_partners(tx, motion, outcome):
+    assert (outcome.result, outcome.votes_for, outcome.votes_against) == (Result.REFERRED, 1, 1)
+    following = tx.meetings(motion.body, after=tx.now())[0]
+    assert any(motion.title in item.title for item in tx.items(following.id))
+
+
+def check_write_up(tx, motion, outcome):
+    meeting = tx.tabled(motion.id).meeting
+    assert (tx.tabled(motion.id).agreed, tx.sitting(meeting).state) == (True, SittingState.CLOSED)
+    assert (motion.text, outcome.result) == ("Sample text for the tour", Result.UNDETERMINED)
+
+
+TOURS = {
+    "Declare an interest": ("cluster", check_interest, "left 8 in favour. Spending needs 75% of the other 11 members"),
+    "Name a deputy": ("cluster", check_deputy, "Dr Ffion Morris took your place"),
+    "Lodge a proxy": ("cluster", check_proxy, "Carried, with 7 in favour and 7 needed. Your proxy counted"),
+    "Decide urgently": ("cluster", check_urgent, "Signed, so spending can start"),
+    "Partners who disagree": ("pmg", check_partners, "referred the item to their next meeting"),
+    "Write up a meeting": ("pcpg", check_write_up, "until the Chair confirms it"),
+}
+
+
+async def take_and_check(visitor, demo, title):
+    committee, check, ending = TOURS[title]
+    assert ending in await visitor.take_tour(title)
+    await expect(visitor.guide.get_by_role("button", name=f"{title} (done)")).to_be_visible()
+
+    def check_latest(tx, _query):
+        (decision,) = tx.latest([tx.body_by_key(committee).id], limit=1)
+        check(tx, decision, outcome_of(tx, decision))
+
+    act = Act(team=demo.slack.world.team_id, person="", request="", via="test")
+    await demo.demo.bot.store.read(check_latest, SimpleNamespace(act=act))
+
+
+@pytest.mark.parametrize("title", TOURS)
+async def test_a_tour_leads_to_the_outcome_that_it_describes(visitor, demo, title):
+    await take_and_check(visitor, demo, title)
+
+
+async def test_the_tours_are_chosen_and_left_by_keyboard(visitor):
+    page = visitor.page
+    await page.get_by_role("button", name="Skip to the tours").press("Enter")
+    await expect(page.locator("#guide-words")).to_be_focused()
+    await expect(page.get_by_role("group", name="Tours").get_by_role("button")).to_have_text(list(TOURS))
+    await page.keyboard.press("Tab")
+    await page.keyboard.press("Enter")
+    await expect(page.locator("#act-as")).to_contain_text("Dr Rhodri Pugh")
+    await expect(page.locator("#guide-words")).to_be_focused()
+    await visitor.message("Physiotherapy room").get_by_text("Declare an interest").press("Enter")
+    await expect(visitor.dialog).to_have_accessible_description(f"Guide: {await visitor.read_words()}")
+    await visitor.close()
+    await page.get_by_role("button", name="Leave tour").press("Enter")
+    await expect(page.locator("#guide-words")).to_contain_text("Choose a tour")
+
+
+@pytest.mark.long
+async def test_after_the_first_steps_every_tour_can_be_taken_in_reverse_and_again(visitor, demo):
+    page, act = visitor.page, visitor.page.locator("[data-role=guide-act]")
+    await page.locator('[data-action-id="vote.for"]').click()
+    for label in ("Let the others vote", "Skip to the close", "Act as Alun Griffiths"):
+        await act.get_by_text(label).click()
+    await page.locator('[data-action-id="signature.sign"]').click()
+    await page.locator("[data-role=confirm]").click()
+    for label in ("Act as Carys Llewellyn", "Start the meeting"):
+        await act.get_by_text(label).click()
+    await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("Choose Ratified by consensus")
+    await visitor.dialog.locator("label").get_by_text("Ratified by consensus").click()
+    await visitor.send()
+    await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("Try a short tour next. Close this window")
+    await visitor.close()
+    for title in (*reversed(TOURS), *[title for title in TOURS if title != "Decide urgently"]):
+        await take_and_check(visitor, demo, title)

@@ -1,0 +1,117 @@
+"""A visitor to the demo, who knows nothing but what the guide says on the screen."""
+
+from __future__ import annotations
+
+import re
+
+from playwright.async_api import Locator, expect
+
+from tests.stories.window import Window
+
+TYPED = {"amount": "1,800"}
+"""What the visitor types in a field. Any other that is required gets a sentence."""
+_INSTRUCTION = re.compile(r"\b(on|tap|choose|type|enter|describe|confirm)\b|“([^”]+)”", re.IGNORECASE)
+
+
+class Visitor(Window):
+    """Reads each instruction, such as `On “Title”, tap “For”`, and does that to the control with exactly that label."""
+
+    @property
+    def guide(self) -> Locator:
+        return self.page.locator("#guide")
+
+    async def take_tour(self, title: str) -> str:
+        """Follow a tour to its end, and return the guide's last words."""
+        await self.start_tour(title)
+        await self.follow_steps()
+        return await self.read_words()
+
+    async def start_tour(self, title: str) -> None:
+        if await self.page.locator("#guide-leave").is_visible():
+            await self.page.locator("#guide-leave").click()
+        await self.guide.get_by_role("button", name=title).click()
+        await expect(self.page.locator("#guide-step")).to_contain_text(f"{title} · Step")
+        await expect(self.page.locator("#guide-next")).not_to_contain_text(re.compile("Act as|Go there"))
+
+    async def follow_steps(self) -> None:
+        while not await self.page.locator("#guide-tours").is_visible():
+            await self.follow_step()
+        await self._close_window_if_told()
+
+    async def read_words(self) -> str:
+        """Return the instruction, which must be in the top window if one covers the guide."""
+        words = await self.page.locator("#guide-words").inner_text()
+        if await self.dialog.count():
+            await expect(self.dialog.locator(".dialog-guide")).to_contain_text(words)
+            await expect(self.dialog.locator(".dialog-guide")).to_be_in_viewport(ratio=1)
+        return words
+
+    async def follow_step(self) -> None:
+        words, button = await self.read_words(), self.page.locator("#guide-next button")
+        await self._close_window_if_told()
+        await self.see_step()
+        if await button.filter(has_text=re.compile("^(Act as|Go there)")).count():
+            await button.click()
+            await expect(self.page.locator("#guide-next")).not_to_contain_text(re.compile("Act as|Go there"))
+        await expect(self.page.locator("html[data-ready]")).to_be_attached()
+        if await button.count():
+            await button.click()
+        else:
+            await self._obey(words)
+        await expect(self.page.locator("#guide-words")).not_to_have_text(words)
+
+    async def see_step(self) -> None:
+        """Called before each step and each tap, for a subclass that takes pictures."""
+
+    async def _close_window_if_told(self) -> None:
+        if await self.page.locator(".dialog-guide", has_text="Close this window").count():
+            await self.see_step()
+            await self.page.keyboard.press("Escape")
+            await expect(self.dialog).to_have_count(0)
+
+    async def _obey(self, words: str) -> None:
+        verb, title = "", ""
+        for word, label in _INSTRUCTION.findall(words):
+            verb = word.lower() or verb
+            if word and verb in {"enter", "describe"}:
+                await self._fill_in(words)
+            elif label and verb == "on":
+                title = label
+            elif label and verb == "type":
+                await self.type(label)
+            elif label and verb == "choose":
+                await self._choose(label)
+            elif label:
+                await self._tap(label, title)
+
+    async def _tap(self, label: str, title: str) -> None:
+        await self.read_words()
+        await self.see_step()
+        windows = self.page.locator("dialog[open]")
+        place = windows.last if await windows.count() else self.message(title, label)
+        await place.locator("button").filter(has_text=re.compile(f"^{label}$")).last.click()
+        await self.answered()
+        await expect(self.page.locator(".blocks [aria-busy], dialog [aria-busy]")).to_have_count(0)
+
+    async def _choose(self, label: str) -> None:
+        """Choose an option that is on the form, or else a person from its list."""
+        await expect(self.dialog).to_be_visible()
+        option = self.dialog.locator("label").get_by_text(label, exact=True)
+        menu = self.dialog.locator("select", has=self.page.locator("option", has_text=label))
+        if await option.count():
+            await option.click()
+        elif await menu.count():
+            await menu.select_option(await menu.locator("option", has_text=label).get_attribute("value"))
+        else:
+            await self.dialog.locator(".input-block button[aria-haspopup]").first.click()
+            await self.page.get_by_role("combobox", name=re.compile("^Search")).fill(label)
+            await self.page.get_by_role("option", name=label).filter(visible=True).first.click()
+        await self.answered()
+
+    async def _fill_in(self, words: str) -> None:
+        await expect(self.dialog.locator("textarea, input[type=text]").first).to_be_visible()
+        for block in await self.dialog.locator("[data-input-block]:has(textarea, input[type=text])").all():
+            name = await block.get_attribute("data-input-block")
+            is_wanted = "a cost" in words if name == "amount" else "(optional)" not in await block.inner_text()
+            if is_wanted:
+                await block.locator("textarea, input").fill(TYPED.get(name, f"Sample {name} for the tour"))
