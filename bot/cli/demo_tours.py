@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -23,7 +24,7 @@ from storage.transaction import Transaction
 log = structlog.get_logger(__name__)
 
 VILLAGES = ("Pentre", "Brynhyfryd", "Tanyrallt", "Maesglas", "Penrhos", "Cwmderwen", "Llwyncelyn", "Glanrafon")
-"""Each tour's business names the next of these, because Quorate takes identical wording to be the same matter."""
+"""Each run of a tour names the next of these, because Quorate takes identical wording to be the same matter."""
 FACTS = (
     *("title", "state", "closes_at", "result", "for", "needed", "base", "voters", "signature"),
     *("interest", "cover", "cover_id", "cover_by", "cover_name", "cover_vote", "held_at", "stage", "item"),
@@ -38,15 +39,17 @@ class TourCast:
     """Performs a tour's cues, in which any text can quote a {fact} or the {village}."""
 
     cast: Cast
-    _runs: int = field(default=0, init=False)
+    _runs: Counter[str] = field(default_factory=Counter, init=False)
+    _village: str = field(default="", init=False)
     _began: datetime = field(init=False)
 
-    async def begin(self) -> None:
-        self._runs += 1
+    async def begin(self, tour: str) -> None:
+        self._village = VILLAGES[self._runs[tour] % len(VILLAGES)]
+        self._runs[tour] += 1
         self._began = self.cast.clock.now()
 
     async def perform(self, cue: Mapping[str, Any]) -> None:
-        facts = {"village": VILLAGES[(self._runs - 1) % len(VILLAGES)], **await self.read_facts()}
+        facts = {"village": self._village, **await self.read_facts()}
 
         def fill(value: Any) -> Any:
             if isinstance(value, list):

@@ -156,6 +156,8 @@
       words: Carried, because both partners agreed. Choose the tour again and vote Against to see what happens when they don’t.
     - when: {result: referred}
       words: The partners must be unanimous, and no one has a casting vote. So Quorate has referred the item to their next meeting. If they disagree again, it becomes a dispute.
+    - when: {result: disputed}
+      words: The partners have now disagreed on this item twice, so Quorate has recorded a dispute.
 
 - title: Write up a meeting
   who: U0SECRETARY

@@ -17,8 +17,8 @@ Cue = Mapping[str, Any]
 class Cast(Protocol):
     """The app's side of a tour. It acts for the other people, and reports on the business that the tour is about."""
 
-    async def begin(self) -> None:
-        """Forget the previous tour's business."""
+    async def begin(self, tour: str) -> None:
+        """Prepare for a run of the tour with this title."""
 
     async def perform(self, cue: Cue) -> None:
         """Raise DeskError if the app refuses."""
@@ -76,7 +76,7 @@ class Tours:
         if tour is None:
             raise DeskError("no_such_tour", "There is no such tour.")
         self.current = None
-        await self.cast.begin()
+        await self.cast.begin(title)
         await self.perform(tour.cues)
         self.current = tour
 
