@@ -36,22 +36,27 @@ _IN_FORCE = (OfferState.OFFERED, OfferState.ACCEPTED)
 
 @dataclass(slots=True)
 class TourCast:
-    """Performs a tour's cues, in which any text can quote a {fact} or the {village}."""
+    """Performs a tour's cues, in which any text can quote a {fact} or the {village}.
+
+    A value of `{one_of: [...]}` gives each run of the tour the next entry.
+    """
 
     cast: Cast
     _runs: Counter[str] = field(default_factory=Counter, init=False)
-    _village: str = field(default="", init=False)
+    _run: int = field(default=0, init=False)
     _began: datetime = field(init=False)
 
     async def begin(self, tour: str) -> None:
-        self._village = VILLAGES[self._runs[tour] % len(VILLAGES)]
+        self._run = self._runs[tour]
         self._runs[tour] += 1
         self._began = self.cast.clock.now()
 
     async def perform(self, cue: Mapping[str, Any]) -> None:
-        facts = {"village": self._village, **await self.read_facts()}
+        facts = {"village": VILLAGES[self._run % len(VILLAGES)], **await self.read_facts()}
 
         def fill(value: Any) -> Any:
+            if isinstance(value, dict):
+                return value["one_of"][self._run % len(value["one_of"])]
             if isinstance(value, list):
                 return [fill(entry) for entry in value]
             return value.format_map(facts) if isinstance(value, str) else value

@@ -164,7 +164,11 @@
   place: C0PCPG
   cues:
     - {do: choose_committee, key: pcpg}
-    - {do: resume_or_enter_meeting, by: U0SECRETARY, time: "10:00", place: County Hall, item: "Winter plan for {village}"}
+    - do: resume_or_enter_meeting
+      by: U0SECRETARY
+      time: "10:00"
+      place: County Hall
+      item: {one_of: [Winter plan, Dementia strategy, Community transport, Shared care records, Support for carers]}
     - {wait_until: held_at}
   steps:
     - number: 1
@@ -172,22 +176,22 @@
     # A visitor can reach stages that the tour doesn't use, so this covers any that no later step does.
     - number: 3
       when: {stage: "(?!start).*"}
-      words: Take the next step with the green button at the bottom of Run meeting. If that window is closed, type “/quorate run”.
+      words: Answer what Run meeting asks, and continue with its green button. (/quorate run reopens the window.)
     - number: 2
       when: {stage: declarations}
-      words: No one had an interest to declare, so choose “None” and tap “Continue”.
+      words: No one had an interest to declare, so choose “None” and tap “Continue”. (/quorate run reopens the window.)
     - number: 3
       when: {stage: discussion, item: matter}
-      words: Everyone agreed on this item. Choose “Record as agreed”, enter the motion and tap “Record outcome”.
+      words: Everyone agreed on this item. Choose “Record as agreed”, enter the motion and tap “Record outcome”. (/quorate run reopens the window.)
     - number: 4
       when: {stage: result}
-      words: Check the result, and tap “Next item”.
+      words: Check the result, and tap “Next item”. (/quorate run reopens the window.)
     - number: 4
       when: {stage: noting}
-      words: There was nothing to record here, so tap “Next item”.
+      words: There was nothing to record here, so tap “Next item”. (/quorate run reopens the window.)
     - number: 5
       when: {stage: end}
-      words: That was the last item. Tap “Close meeting”.
+      words: That was the last item. Tap “Close meeting”. (/quorate run reopens the window.)
     - when: {stage: over}
       words: Quorate has drafted the minutes from what you recorded. They’re in your messages, ready to send to members.
     - when: {stage: over, result: undetermined}

@@ -23,10 +23,11 @@ PAGE_SETTINGS = {
     "reduced_motion": "reduce",
     "bypass_csp": True,  # The page's content security policy would block STYLE.
 }
-# Show a form at its full height, without the dimmed page in its corners or a focus ring. Give messages a margin.
+# Show a form at its full height, without the guide, the dimmed page or a focus ring. Give messages a margin.
 STYLE = """
 dialog, .dialog-inner { max-height: none !important; box-shadow: none !important }
 dialog::backdrop { background: #fff !important }
+.dialog-guide { display: none !important }
 * { outline: none !important }
 #messages li[data-ts] { padding-block: 14px !important }
 """

@@ -12,7 +12,7 @@ from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
 from bot.services.read_models.register import outcome_of
 from storage.facts import Act, OfferState, SittingState
 from tests.databases import sqlite_url
-from tests.stories.browser.visitor import Visitor
+from tests.stories.browser.visitor import SUBJECTS, Visitor
 from tests.stories.workspace import open_workspace
 
 pytestmark = pytest.mark.browser
@@ -60,7 +60,8 @@ def check_partners(tx, motion, outcome):
 def check_write_up(tx, motion, outcome):
     meeting = tx.tabled(motion.id).meeting
     assert (tx.tabled(motion.id).agreed, tx.sitting(meeting).state) == (True, SittingState.CLOSED)
-    assert (motion.text, outcome.result) == ("Sample text for the tour", Result.UNDETERMINED)
+    assert motion.text in SUBJECTS
+    assert outcome.result is Result.UNDETERMINED
 
 
 TOURS = {
@@ -122,5 +123,5 @@ async def test_after_the_first_steps_every_tour_can_be_taken_in_reverse_and_agai
     await visitor.send()
     await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("Try a short tour next. Close this window")
     await visitor.close()
-    for title in (*reversed(TOURS), *[title for title in TOURS if title != "Decide urgently"]):
+    for title in (*reversed(TOURS), *TOURS):
         await take_and_check(visitor, demo, title)

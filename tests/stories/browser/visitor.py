@@ -8,13 +8,16 @@ from playwright.async_api import Locator, expect
 
 from tests.stories.window import Window
 
-TYPED = {"amount": "1,800"}
-"""What the visitor types in a field. Any other that is required gets a sentence."""
+COST = "1,800"
+SUBJECTS = ("Replace the vaccine fridge", "Adopt the report", "Hire a locum", "Thank our volunteers")
+"""What the visitor types in each form's required fields. They differ, or Quorate would ask if it is the same matter."""
 _INSTRUCTION = re.compile(r"\b(on|tap|choose|type|enter|describe|confirm)\b|“([^”]+)”", re.IGNORECASE)
 
 
 class Visitor(Window):
     """Reads each instruction, such as `On “Title”, tap “For”`, and does that to the control with exactly that label."""
+
+    typed: tuple[str, ...] = ()
 
     @property
     def guide(self) -> Locator:
@@ -110,8 +113,9 @@ class Visitor(Window):
 
     async def _fill_in(self, words: str) -> None:
         await expect(self.dialog.locator("textarea, input[type=text]").first).to_be_visible()
+        self.typed += (SUBJECTS[len(self.typed)],)
         for block in await self.dialog.locator("[data-input-block]:has(textarea, input[type=text])").all():
             name = await block.get_attribute("data-input-block")
             is_wanted = "a cost" in words if name == "amount" else "(optional)" not in await block.inner_text()
             if is_wanted:
-                await block.locator("textarea, input").fill(TYPED.get(name, f"Sample {name} for the tour"))
+                await block.locator("textarea, input").fill(COST if name == "amount" else self.typed[-1])
