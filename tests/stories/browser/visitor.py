@@ -9,7 +9,14 @@ from playwright.async_api import Locator, expect
 from tests.stories.window import Window
 
 COST = "1,800"
-SUBJECTS = ("Replace the vaccine fridge", "Adopt the report", "Hire a locum", "Thank our volunteers")
+SUBJECTS = (
+    "Replace the vaccine fridge",
+    "Adopt the report",
+    "Hire a locum",
+    "Thank our volunteers",
+    "Repair the roof",
+    "Publish a newsletter",
+)
 """What the visitor types in each form's required fields. They differ, or Quorate would ask if it is the same matter."""
 _INSTRUCTION = re.compile(r"\b(on|tap|choose|type|enter|describe|confirm)\b|“([^”]+)”", re.IGNORECASE)
 
