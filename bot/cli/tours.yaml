@@ -115,7 +115,7 @@
       when: {signature: awaited}
       who: U0SIGNATORY
       place: messages
-      words: The Chair can decide alone, but can’t spend alone. As Alun Griffiths, the signatory, tap “Sign” on “{title}”, then confirm with “Sign”.
+      words: The Chair can decide alone, but can’t spend alone. Alun Griffiths is the signatory. On “{title}”, tap “Sign”, then confirm with “Sign”.
     - when: {state: .+, signature: ""}
       words: Decided without a vote, and with no cost, so it needs no signature. Members have been told, and the next meeting will note it.
     - when: {signature: signed}
