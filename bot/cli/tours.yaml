@@ -180,6 +180,9 @@
     - number: 2
       when: {stage: declarations}
       words: No one had an interest to declare, so choose “None” and tap “Continue”. (/quorate run reopens the window.)
+    - number: 2
+      when: {stage: minutes}
+      words: The last meeting’s minutes can wait. Choose “Deferred” and tap “Continue”, which reads Record outcome if you sent them. (/quorate run reopens the window.)
     - number: 3
       when: {stage: discussion, item: matter}
       words: Everyone agreed on this item. Choose “Record as agreed”, enter the motion and tap “Record outcome”. (/quorate run reopens the window.)
