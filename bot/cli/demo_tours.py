@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 import structlog
@@ -27,10 +27,11 @@ VILLAGES = ("Pentre", "Brynhyfryd", "Tanyrallt", "Maesglas", "Penrhos", "Cwmderw
 """Each run of a tour names the next of these, because Quorate takes identical wording to be the same matter."""
 FACTS = (
     *("title", "state", "closes_at", "result", "for", "needed", "base", "voters", "signature"),
-    *("interest", "cover", "cover_id", "cover_by", "cover_name", "cover_vote", "held_at", "stage", "item"),
+    *("interest", "cover", "cover_id", "cover_by", "cover_name", "cover_vote", "held_at", "next_day", "stage", "item"),
 )
 """What a tour can test and quote. A fact is empty until it has a value."""
 NO_DATABASE = "The tour needs the database. Turn off its fault under Simulated faults, and try again."
+NEXT_DAY = timedelta(hours=23)
 _IN_FORCE = (OfferState.OFFERED, OfferState.ACCEPTED)
 
 
@@ -127,5 +128,5 @@ def _describe_meeting(tx: Transaction, meeting_id: str) -> dict[str, object]:
         return {"stage": "over"}
     step = find_step(tx, meeting)
     item = tx.item(step.item) if step.item else None
-    facts: dict[str, object] = {"held_at": meeting.meeting.held_at, "stage": step.stage}
-    return facts | {"item": item.kind if item else None}
+    starts = meeting.meeting.held_at
+    return {"held_at": starts, "next_day": starts + NEXT_DAY, "stage": step.stage, "item": item.kind if item else None}

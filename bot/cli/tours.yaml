@@ -169,7 +169,7 @@
       time: "10:00"
       place: County Hall
       item: {one_of: [Winter plan, Dementia strategy, Community transport, Shared care records, Support for carers]}
-    - {wait_until: held_at}
+    - {wait_until: next_day} # On the day itself, Run meeting is live and waits for the Chair.
   steps:
     - number: 1
       words: You’re Mair Hopkin, the secretary. The planning group met without Quorate. Type “/quorate run”, tap “Everyone is here”, then “Start meeting”.

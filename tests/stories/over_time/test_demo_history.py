@@ -88,8 +88,10 @@ async def test_a_tour_says_so_when_the_visitor_does_something_else_and_can_then_
         assert "Carried, because both partners agreed" in (await ask(do="step", button="Close the meeting"))["words"]
 
         await ask(do="tour", title="Write up a meeting")
-        await workspace.advance(timedelta(days=60))  # past the committee's own next meeting
+        starts = datetime.fromisoformat((await workspace.moments("label"))["To the next meeting (pcpg)"])
+        await workspace.move(to=starts.isoformat())
         await ask(do="tour", title="Write up a meeting")
+        assert workspace.demo.clock.now().date() > starts.date()
         await slack.command("U0SECRETARY", "C0PCPG", "/quorate run")
         await slack.press_view("U0SECRETARY", "console.everyone")
         await slack.submit("U0SECRETARY")
