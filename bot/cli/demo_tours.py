@@ -15,7 +15,7 @@ from bot.rules.facts.record import Channel
 from bot.services.console.steps import find_step
 from bot.services.matters.interests import list_interests
 from bot.services.people.at_meeting import load_meeting
-from bot.services.read_models.register import outcome_of
+from bot.services.read_models.register_lines import outcome_of
 from bot.slack_simulator.errors import DeskError
 from storage.database.failures import NotStoredError
 from storage.facts import Decision, OfferState

@@ -9,7 +9,7 @@ from playwright.async_api import expect
 
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
-from bot.services.read_models.register import outcome_of
+from bot.services.read_models.register_lines import outcome_of
 from storage.facts import Act, OfferState, SittingState
 from tests.databases import sqlite_url
 from tests.stories.browser.visitor import SUBJECTS, Visitor
