@@ -17,15 +17,17 @@ from sqlalchemy import select
 from bot.app import tune_python
 from bot.jobs import prepare_homes, sweep
 from bot.services.duties import task_cache
+from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.register import RegisterQuery, register
+from bot.services.read_models.decision_log import LogQuery, Search, search_log
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.votes.ballots import BallotCast
 from storage import tables as t
+from storage.facts.decision_search import LogOutcome
 from tests.bench.budgets import time_budgets_page
 from tests.bench.slow_line import slow_line
 from tests.databases import postgres_url, sqlite_url
@@ -43,9 +45,13 @@ READERS = 1_000
 LINE = 1.0
 MEMBER = "U0ONECOMMITTEE"
 HOME = (home_of, partial(HomeQuery, tab_only=True))
-ASKED = {
-    "/quorate duties": (duties_of, DutiesQuery),
-    "/quorate decisions": (register, RegisterQuery),
+SEARCHES = {
+    "newest": Search(),
+    "a word": Search(words="third"),
+    "no match": Search(words="zebra"),
+    "an amount": Search(words="£12,500"),
+    "a reference": Search(words="cluster-2026-2"),
+    "outcome and year": Search(outcome=LogOutcome.NOT_RATIFIED, year=2020),
 }
 
 
@@ -126,17 +132,25 @@ def _backdate_meetings(world: World) -> None:
 
 async def _print_waits(world: World, label: str) -> None:
     tune_python()
-    timings = [f"{name} {await _time_query(world, *query):.0f}" for name, query in ASKED.items()]
-    print(f"  {label:<34}{'   '.join(timings)}", flush=True)
+    print(f"  {label}", flush=True)
     decisions = await world.look(lambda tx: tx.unsettled(world.body))
     vote = partial(_vote, world, next(decision.id for decision in decisions if decision.title == "Open still"))
-    for reader, person in (("the secretary", SECRETARY), ("a member of one", MEMBER)):
-        again, changed = await _time_query(world, *HOME, person), await _time_query(world, *HOME, person, before=vote)
-        later = await _time_query(world, *HOME, person, before=partial(_let_tasks_expire, world))
+    screens = {
+        "Home": (*HOME, SECRETARY),
+        "A committee's page": (load_committee_page, partial(CommitteeQuery, body=world.body), SECRETARY),
+        "The task list": (duties_of, DutiesQuery, SECRETARY),
+        "Home for a member of one": (*HOME, MEMBER),
+    }
+    for name, asked in screens.items():
+        again, changed = await _time_query(world, *asked), await _time_query(world, *asked, before=vote)
+        later = await _time_query(world, *asked, before=partial(_let_tasks_expire, world))
         with patch.object(task_cache, "_is_valid", lambda *_: False):
-            uncached = await _time_query(world, *HOME, person)
+            uncached = await _time_query(world, *asked)
         times = f"again {again:.0f}   after a vote {changed:.0f}   hours later {later:.0f}   uncached {uncached:.0f}"
-        print(f"    Home for {reader:<23}{times}", flush=True)
+        print(f"    {name:<28}{times}", flush=True)
+    queries = {name: partial(LogQuery, search=search) for name, search in SEARCHES.items()}
+    timings = [f"{name} {await _time_query(world, search_log, query):.0f}" for name, query in queries.items()]
+    print(f"    {'Search':<28}{'   '.join(timings)}", flush=True)
 
 
 async def _vote(world: World, decision: str) -> None:
