@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import (
     BigInteger,
-    Boolean,
     FunctionElement,
     Integer,
     Text,
     and_,
     bindparam,
+    case,
     exists,
     extract,
     false,
@@ -51,7 +51,9 @@ _held_at = (
     .where(_is_tabled, _meetings.c.team == _tabled.c.team, _meetings.c.id == _tabled.c.meeting)
     .scalar_subquery()
 )
-_dated_at = type_coerce(func.coalesce(_held_at, _row.closed_at, _row.opened_at), Instant())
+_dated_at = type_coerce(
+    func.coalesce(case((_row.channel == "meeting", _held_at)), _row.closed_at, _row.opened_at), Instant()
+)
 _SELECT_FIRST = Prepared(
     select(
         type_coerce(select(func.min(_row.opened_at)).where(*_in_bodies).scalar_subquery(), Instant()),
@@ -80,23 +82,36 @@ class Candidate(NamedTuple):
     """A moment on the day of the decision, if it was asked for. A motion has its meeting's day."""
 
 
-class _IsBeyondAscii(FunctionElement[bool]):
-    """Whether a text has more bytes than characters."""
+class _CountBytes(FunctionElement[int]):
+    inherit_cache = True
+    type = Integer()
+
+
+class _IgnoreCase(FunctionElement[str]):
+    """A text, ready for LIKE to ignore the case of its ASCII letters. ILIKE takes several times as long."""
 
     inherit_cache = True
-    type = Boolean()
+    type = Text()
 
 
-@compiles(_IsBeyondAscii)
-def _compile_sqlite(element: Any, compiler: Any, **kwargs: Any) -> str:
-    first, second = (compiler.process(element.clauses, **kwargs) for _ in range(2))
-    return f"(length(CAST({first} AS BLOB)) > length({second}))"
+_SQL = {
+    (_CountBytes, "sqlite"): "length(CAST({} AS BLOB))",
+    (_CountBytes, "postgresql"): "octet_length({})",
+    (_IgnoreCase, "sqlite"): "{}",
+    (_IgnoreCase, "postgresql"): 'lower({} COLLATE "C")',
+}
 
 
-@compiles(_IsBeyondAscii, "postgresql")
-def _compile_postgres(element: Any, compiler: Any, **kwargs: Any) -> str:
-    text = compiler.process(element.clauses, **kwargs)
-    return f"(octet_length({text}) > length(convert_to({text}, 'UTF8'), 'UTF8'))"
+@compiles(_CountBytes)
+@compiles(_IgnoreCase)
+def _compile(element: Any, compiler: Any, **kwargs: Any) -> str:
+    return _SQL[type(element), compiler.dialect.name].format(compiler.process(element.clauses, **kwargs))
+
+
+def _may_have_accent(text: ColumnElement[str]) -> ColumnElement[bool]:
+    """The first test is quick, and the second discounts the two commonest characters beyond ASCII."""
+    rest = func.replace(func.replace(text, "£", ""), "’", "")
+    return and_(_CountBytes(text) > func.length(text), _CountBytes(rest) > func.length(rest))
 
 
 class _Shape(NamedTuple):
@@ -114,14 +129,12 @@ def _may_mean(shape: _Shape) -> ColumnElement[bool]:
 
     SQL cannot ignore accents, so any text that may have one is passed on, as is any that has a translation.
     """
-    text = _row.ref + " " + _titles + " " + _row.text
-    conditions: list[ColumnElement[bool]] = [
-        *(text.ilike(bindparam(f"spelling{index}", type_=Text)) for index in range(shape.spellings)),
-        _IsBeyondAscii(func.replace(func.replace(_titles + _row.text, "£", ""), "’", "")),
-        _row.translated.is_not(None),
-    ]
+    conditions: list[ColumnElement[bool]] = [_row.translated.is_not(None)]
     if shape.has_amount:
         conditions += [_row.amount_pence == bindparam("amount", type_=BigInteger), _row.money_class.is_not(None)]
+    patterns = [bindparam(f"spelling{index}", type_=Text) for index in range(shape.spellings)]
+    conditions += [_IgnoreCase(text).like(pattern) for text in (_titles, _row.text, _row.ref) for pattern in patterns]
+    conditions += map(_may_have_accent, (_titles, _row.text))
     if shape.has_month:  # The time zone can move a decision into the month before or after.
         months = (bindparam(f"month{index}", type_=Integer) for index in range(3))
         conditions.append(extract("month", _dated_at).in_(list(months)))
@@ -133,10 +146,23 @@ def _may_mean(shape: _Shape) -> ColumnElement[bool]:
 def _bind_meanings(term: Meanings) -> tuple[_Shape, dict[str, object]]:
     """A spelling is reduced to its longest plain run. Its wildcards, if any, only let more decisions through."""
     runs = (_PLAIN_RUN.findall(spelling.replace("'", "%")) for spelling in term.spellings)
-    values: dict[str, object] = {f"spelling{i}": f"%{max(run, key=len, default='')}%" for i, run in enumerate(runs)}
+    patterns = sorted({f"%{max(run, key=len, default='')}%" for run in runs})
+    values: dict[str, object] = {f"spelling{index}": pattern for index, pattern in enumerate(patterns)}
     values |= {f"month{index}": ((term.month or 0) + index - 2) % 12 + 1 for index in range(3)}
     values |= {"amount": term.amount_pence, "year": term.year}
-    return _Shape(len(term.spellings), bool(term.amount_pence), bool(term.month), bool(term.year), term.outcome), values
+    return _Shape(len(patterns), bool(term.amount_pence), bool(term.month), bool(term.year), term.outcome), values
+
+
+def _may_be_in_period() -> ColumnElement[bool]:
+    """Build a condition on the dates. It lists the period's motions once, instead of finding each one's meeting."""
+    period = (bindparam("since", type_=Instant()), bindparam("until", type_=Instant()))
+    motions = select(_tabled.c.decision).where(
+        _meetings.c.team == bindparam("team"),
+        _meetings.c.held_at.between(*period),
+        _tabled.c.team == _meetings.c.team,
+        _tabled.c.meeting == _meetings.c.id,
+    )
+    return or_(func.coalesce(_row.closed_at, _row.opened_at).between(*period), _row.id.in_(motions))
 
 
 def _has(table: Any, *conditions: ColumnElement[bool]) -> ColumnElement[bool]:
@@ -181,7 +207,7 @@ def _select_candidates(
     query = select(*columns, _row.amount_pence, _row.money_class, *([_dated_at] if is_dated else []))
     query = query.where(*_in_bodies, *([_may_have(outcome)] if outcome else []), *([_may_mean(shape)] if shape else []))
     if has_period:
-        query = query.where(_dated_at.between(bindparam("since", type_=Instant()), bindparam("until", type_=Instant())))
+        query = query.where(_may_be_in_period())
     query = query.order_by(_row.opened_at.desc(), _row.id.desc())
     return Prepared(query.limit(bindparam("most", type_=Integer)).offset(bindparam("skip", type_=Integer)))
 

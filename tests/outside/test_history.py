@@ -227,6 +227,18 @@ async def test_a_proposal_that_is_sent_twice_is_confirmed_twice_and_recorded_onc
     assert count_rows(demo, "events") == before
 
 
+async def test_a_committees_page_has_an_address_and_its_decisions_can_be_searched(phone):
+    await phone.open()
+    committee = await phone.press("Open")
+    log = await phone.press("Decisions")
+    assert len({phone.home, committee.url, log.url}) == 3
+    for typed, text in (("zebra", "No decisions match"), ("12.5k", "Wound-care clinic")):
+        await phone.press("Search")
+        assert text in (await phone.press("Search", {"Search (optional)": typed})).html
+    assert "Wound-care clinic" in (await phone.press("Details")).html
+    assert (await phone.press("Back", page=log)).url == committee.url
+
+
 async def test_a_bookmark_leads_to_its_vote_or_meeting_once_the_button_has_gone(demo, phone):
     await phone.press("For")
     votes = [await phone.press("Details")]

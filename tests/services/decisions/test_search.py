@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from bot.jobs import sweep
 from bot.rules.facts.record import Choice
+from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome
 from bot.services.read_models import decision_log
 from bot.services.read_models.decision_log import LogQuery, Search, search_log
 from bot.services.read_models.search_terms import fold, parse_search
@@ -16,8 +20,13 @@ from storage.facts.decision_search import LogOutcome
 from storage.queries import decision_search
 from tests.databases import sqlite_url
 from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.decisions.test_rescinding import rescind
+from tests.services.decisions.test_spending import carry, start
 from tests.services.imports.test_earlier import take
-from tests.services.world import ATTENDING, CHANNEL, PEOPLE, SEATS, SECRETARY, STRANGER, Query, World
+from tests.services.meeting_world import attended, called, put
+from tests.services.meetings.test_following import carried
+from tests.services.meetings.test_record_outcome import record
+from tests.services.world import ATTENDING, CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, STRANGER, Query, World
 from tests.views.reading import buttons, read
 
 CAFE = {"title": "Café at Tŷ Gwyn", "text": "That we hire the café from room 300.", "amount": "3600"}
@@ -63,6 +72,38 @@ async def test_a_decision_is_found_by_words_amount_reference_month_or_outcome(ei
     assert await find(either, "hub", outcome=LogOutcome.CARRIED, year=2026) == [clinic, "12/26"]
     assert await find(either, outcome=LogOutcome.NOT_FINAL) == [clinic]
     assert (await search(either)).years == (2027, 2026)
+
+
+async def test_each_outcome_finds_what_happened_after_the_result_was_announced(either):
+    ordinary = {"decision_class": "ordinary", "amount": ""}
+    refused = await carried(either)
+    either.now = MEETING + timedelta(days=1)
+    await record(either, ItemOutcome(decision=refused, answer=Answer.REFUSED))
+    rescinded = await carry(either, title="Gritting", text="That we grit the lane.", **ordinary)
+    rescission = await rescind(either, rescinded)
+    withdrawn = await start(either, title="Bunting", text="That we hang bunting.", **ordinary)
+    await either.do(withdraw_decision, WithdrawDecision, PEOPLE["lead"], decision=withdrawn, reason="Rain")
+    await sweep(either.store)
+    found = {name: [line.id for line in (await search(either, outcome=name)).lines] for name in LogOutcome}
+    assert {name: ids for name, ids in found.items() if ids} == {
+        LogOutcome.CARRIED: [rescission],
+        LogOutcome.NOT_FINAL: [rescission],
+        LogOutcome.NOT_RATIFIED: [refused],
+        LogOutcome.REPLACED: [rescinded],
+        LogOutcome.WITHDRAWN: [withdrawn],
+    }
+    assert await find(either, "Not ratified") == ["cluster-2026-1"]
+
+
+async def test_a_motion_that_was_entered_late_is_found_under_its_meetings_month_and_year(either):
+    meeting = await called(either)
+    either.now = datetime(2027, 2, 8, 9, tzinfo=UTC)
+    await either.do(begin, Begin, PEOPLE["lead"], meeting=meeting)
+    await attended(either, meeting)
+    await put(either, meeting)
+    (ref,) = await find(either, year=2026)
+    assert await find(either, "December") == [ref]
+    assert await find(either, "February") == await find(either, year=2027) == []
 
 
 async def test_pages_list_every_decision_once_and_end_with_the_imported_ones(world, monkeypatch):

@@ -8,11 +8,13 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
+from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.duties.owed import to_do
 from bot.services.duties.reading_ahead import meetings_that_matter
 from bot.services.meetings.beginning import Begin, begin
+from bot.services.read_models.decision_log import LogQuery, Search, search_log
 from bot.services.read_models.register import RegisterQuery, register
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
@@ -97,7 +99,7 @@ async def test_whoever_voted_finds_every_vote_however_many_decisions_were_opened
 
 
 @pytest.mark.repeats(in_ci=2)
-@pytest.mark.parametrize("asked", ["home", "duties", "register", "digest"])
+@pytest.mark.parametrize("asked", ["home", "duties", "register", "digest", "search", "committee"])
 async def test_a_secretary_of_many_bodies_is_answered_by_few_statements(either, statements, asked):
     await busy(either)
     await either.do(enter_reminders, EnterReminders, "", "", body=either.body, since=START)
@@ -108,6 +110,8 @@ async def test_a_secretary_of_many_bodies_is_answered_by_few_statements(either, 
         "home": (home_of, HomeQuery, {"tab_only": True}),
         "duties": (duties_of, DutiesQuery, {}),
         "register": (register, RegisterQuery, {}),
+        "search": (search_log, LogQuery, {"search": Search(words="clinic 12.5k")}),
+        "committee": (load_committee_page, CommitteeQuery, {"body": either.body}),
         "digest": (digest, DigestQuery, {"day": day, "first": day - timedelta(days=9)}),
     }[asked]
     for person in (SECRETARY, PEOPLE["lead"]):
