@@ -150,7 +150,7 @@ def views(own: str) -> Iterator[tuple[str, Block]]:
     yield "home of a deputy", home(page(roles=(deputy,), names={"U0GP": own}), SAY)
     yield "home without a committee", home(page(bodies=()), SAY)
     summary = committee(own, without_minutes=(b.CLOSES,), overdue_signatures=1, overdue_tasks=7, vacancies=2)
-    yield "home of twenty committees", home(page(roles=(secretary,), committees=(summary,) * 20), SAY)
+    yield "home of twenty committees", home(page(roles=(secretary,), overdue=overdue, committees=(summary,) * 20), SAY)
     yield "your committees", committees.render_list((summary,) * 120, SAY)
     yield "committee", committees.render_page(CommitteePage(summary=summary, open_votes=1, unsigned=2), SAY)
     yield "admin", menus.render_admin(SAY, is_officer=True)

@@ -164,6 +164,7 @@ def test_committees_with_a_problem_come_first_and_the_rest_of_twenty_are_behind_
         *("Group 00", "Next meeting Mon 18 Jan, 2pm"),
     ]
     assert labels(blocks)[:6] == [*["Open"] * 5, "Show all 20"]
+    assert read(render(roles=(SECRETARY,) * 20))[-1] == "Secretary of all your committees"
 
 
 @pytest.mark.parametrize(

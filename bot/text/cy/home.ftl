@@ -54,6 +54,7 @@ button-committee-back = Yn ôl
 
 home-member = aelod
 home-secretary = Ysgrifennydd: { $committees }
+home-secretary-of-all = Ysgrifennydd pob un o’ch pwyllgorau
 home-cover = Pwy sydd yn eich lle
 home-covered = Mae { $who } yn eich lle
 home-covered-until = Mae { $who } yn eich lle tan { $day }

@@ -93,6 +93,7 @@ button-committee-back = Back
 
 home-member = member
 home-secretary = Secretary: { $committees }
+home-secretary-of-all = Secretary of all your committees
 home-cover = Your cover
 home-covered = { $who } is covering for you
 home-covered-until = { $who } is covering for you until { $day }

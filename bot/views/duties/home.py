@@ -266,7 +266,10 @@ def render_roles(roles: Sequence[HomeRole], names: Mapping[str, str], words: Wor
         givers = (own(names.get(m.given_by, ""), MAX_NAME_LENGTH) or person(m.given_by) for m in role.proxies_held)
         facts += [words.say("acting-held-proxy", who=giver) for giver in dict.fromkeys(givers)]
         facts += [describe_cover(named, role.terms, names, words) for named in role.given if not named.is_for_absence]
-    facts += [words.say("home-secretary", committees=", ".join(secretary_of))] if secretary_of else []
+    if len(secretary_of) > 1 and len(secretary_of) == len(roles):
+        facts.append(words.say("home-secretary-of-all"))
+    elif secretary_of:
+        facts.append(words.say("home-secretary", committees=", ".join(secretary_of)))
     return [context(join_facts(*facts))] if facts else []
 
 
