@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.handlers import ACTIONS
 from tests.views.reading import buttons, controls
 
-ENDS = (".show", ".explain", ".needed", ".chosen", ".read")
+ENDS = (".show", ".explain", ".needed", ".chosen", ".read", ".readings")
 LOOKS = frozenset(
     {"vote.check", "away.open", "decision.new", "interest.declare", "conflict.declare", "task.open"}
     | {action for action in ACTIONS if action.endswith(ENDS) or action.startswith(("home.", "committee."))}

@@ -18,7 +18,7 @@ RECORDS = frozenset({"agree", "authority", "authorised", "move-on", "here", "com
 BESIDES = ("help all", "meeting new", "declare item", "vote for", "agree with it", "nonsense", *IN_WELSH)
 LATER = frozenset(
     {
-        *("decision.explain", "minutes.show", "dates.show", "interests.show", "budgets.show"),
+        *("decision.explain", "decision.readings", "minutes.show", "dates.show", "interests.show", "budgets.show"),
         *("attendance.show", "matters.show", "home.admin", "home.duties", "decision.new", "papers.show"),
     }
 )

@@ -82,7 +82,7 @@ _STORIES = {
     """,
     "test_the_whole_story_of_a_remote_financial_decision": """
         /explain /help /open alternate.accept conflict.declare interest.submit+
-        conflict.rule.speak decision.explain ratification.record ratification.record+ signature.sign
+        conflict.rule.speak decision.explain decision.readings ratification.record ratification.record+ signature.sign
     """,
     "test_a_meeting_is_called_and_run_in_a_window": "hands.changed",
     "test_a_member_reads_and_votes_in_welsh_in_a_channel_that_reads_both": """

@@ -23,6 +23,7 @@ from bot.views.messages import RENDER
 from bot.views.votes import decision_forms
 from bot.views.votes import explanation as pages
 from bot.views.votes.chairs_actions import render_check
+from bot.views.votes.decided import render_readings
 from storage.facts import DecisionState
 from tests.views import (
     acting_briefs,
@@ -307,6 +308,7 @@ def views(own: str):
     yield "nothing to open", pages_views.nothing_to_open(SAY)
     search = Search(body="B0", words=own[:100], after="D0")
     log = DecisionLog(search=search, body=b.body(name=own), lines=(line(own),) * 10, has_more=True, years=(2026,))
+    yield "rules applied", render_readings(b.closed(title=own), SAY)
     yield "decision log", log_search.render_modal(log, SAY)
     yield from duty_briefs.views(own)
     yield from interest_briefs.views(own)

@@ -131,6 +131,7 @@ def test_a_finished_row_swaps_its_button_for_done_and_nothing_else_changes(entry
     ("became", "status"),
     [
         (Became.MISSED, "Closed, not done"),
+        (Became.MEETING_PASSED, "Meeting has passed"),
         (Became.NOT_NEEDED, "No longer needed"),
         (Became.NOT_RATIFIED, "Not ratified"),
         (Became.WITH_OTHERS, "Now with someone else"),

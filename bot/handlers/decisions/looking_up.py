@@ -21,6 +21,7 @@ from bot.views.components.help import first as first_help
 from bot.views.components.help import page as help_page
 from bot.views.duties.home import home
 from bot.views.votes import explanation
+from bot.views.votes.decided import render_readings
 
 log = structlog.get_logger(__name__)
 
@@ -75,7 +76,11 @@ async def _render_help(desk: HandlerContext, tap: Interaction, unknown: str = ""
 needed = make_modal_handler(explanation.needed)
 explain = make_modal_handler(explanation.explanation)
 
-ACTIONS = {"decision.needed": needed, "decision.explain": explain}
+ACTIONS = {
+    "decision.needed": needed,
+    "decision.explain": explain,
+    "decision.readings": make_modal_handler(render_readings),
+}
 VERBS = {
     "explain": make_decision_command(explain, ended=True, withdrawn=True),
     "help": help_,

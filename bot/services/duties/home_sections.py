@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.local_times import day_of
 from bot.services.common.cover import is_current, is_in_force
 from bot.services.duties.duty import NO_DAY
-from bot.services.duties.lists import SOON
+from bot.services.duties.owed import SOON
 from bot.services.meetings.apologies import is_cover_shown
 from bot.services.people.attendance import AttendanceList, load_attendance_list
 from bot.services.people.on_decision import SECRETARIAT

@@ -1,4 +1,4 @@
-"""Duties that the terms set around each meeting: items, papers, declarations, cover, the log and minutes."""
+"""Duties that the terms set around each meeting: papers, declarations, cover, the log and minutes."""
 
 from __future__ import annotations
 
@@ -23,11 +23,10 @@ from bot.services.duties.around_meetings import (
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
 from bot.services.duties.calendar import dated
 from bot.services.duties.duty import NO_DAY
-from bot.services.duties.owners import MEMBERS
 from bot.services.people.at_meeting import days_off
 from bot.services.people.held_meetings import is_held
 from bot.services.people.recusals import list_declared_at
-from storage.facts import ItemKind, MandateKind, MinutesState, SittingState
+from storage.facts import MandateKind, MinutesState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -98,16 +97,6 @@ def _list_next_meetings(here: BodyThatDay) -> list[Meeting | None]:
 def _is_ahead(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None) -> bool:
     """Return whether a meeting is in the future and has not been started or closed."""
     return meeting.held_at > here.now and (sitting is None or sitting.state is SittingState.CALLED)
-
-
-def _items(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
-    """Return the duty to submit agenda items, for those who have submitted none. It ends at the deadline."""
-    if not _is_ahead(here, meeting, sitting) or here.end(due.on) <= here.now:
-        return None
-    brought = {item.proposed_by for item in here.tx.items(meeting.id) if item.kind is ItemKind.MATTER}
-    people = here.members if due.owner == MEMBERS else here.who(due.owner)
-    owners = tuple(person for person in people if person not in brought)
-    return _build_duty(here, meeting, due, owners, "agenda-item") if owners else None
 
 
 def _build_papers_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
@@ -199,7 +188,7 @@ def _build_duty(
 
 
 _BUILDERS: dict[str, Callable[[BodyThatDay, Meeting, Sitting | None, Due], Duty | None]] = {
-    "agenda-items": _items,
+    "agenda-items": _skip_duty,
     "items-asked": _skip_duty,
     "papers": _build_papers_duty,
     "declarations": _build_declare_duty,

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.facts.findings import Waiting
 from bot.services.agenda.declarations import silent_seats, unanswered, undeclared
+from bot.services.agenda.items import find_item_deadline
 from bot.services.agenda.papers import Papers, papers_of
 from bot.services.meetings.apologies import Absent, arranged, chair_is_covered
 from bot.services.meetings.missing_reports import MissingReport, missing_reports
@@ -25,6 +26,8 @@ from bot.services.record.rules_input import load_facts
 from storage.facts import Invitation, PresenceState, SittingState
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from bot.rules.facts.findings import Outcome
     from bot.services.people.absent_partners import AbsentPartner
     from bot.services.people.meeting_facts import MeetingFacts
@@ -68,6 +71,8 @@ class Around:
     """The cover that is still arranged for a reader who has said that they will attend."""
     chair_covered: bool = True
     copying: Copying | None = None
+    items_by: date | None = None
+    """The last day for suggesting agenda items, if the terms set one."""
     may_move: bool = False
     may_change_venue: bool = False
     venue_changes: tuple[Moving, ...] = ()
@@ -134,6 +139,7 @@ def around(tx: Transaction, house: MeetingFacts, reader: str | None, then: Meeti
         partners_away=absent_partners(tx, house),
         check=check_words(tx, house, reader),
         hanging=hanging_on(tx, house.meeting.id, reader) if reader else (),
+        items_by=find_item_deadline(house) if is_ahead else None,
         may_move=may_move,
         may_change_venue=may_move or (is_own and is_ahead and check_may_change_venue(tx, house) is None),
     )

@@ -31,6 +31,7 @@ if TYPE_CHECKING:
 class Became(StrEnum):
     DONE = "done"
     MISSED = "missed"
+    MEETING_PASSED = "meeting-passed"
     NOT_NEEDED = "not-needed"
     NOT_RATIFIED = "not-ratified"
     WITH_OTHERS = "with-others"
@@ -62,7 +63,8 @@ def what_became(tx: Transaction, line: ToldLine, said: Mapping[str, DutyDone], s
     if line.ref:
         return _find_decision_outcome(tx, line, about, rest)
     if line.held_at is not None:
-        return _find_meeting_outcome(tx, line, about)
+        ended = _find_meeting_outcome(tx, line, about)
+        return Ended(became=Became.MEETING_PASSED) if ended == MISSED and line.held_at <= tx.now() else ended
     if line.name in CALENDAR_DUTIES or line.name == OWN:
         return MISSED if line.due <= tx.now() else NOT_NEEDED
     return DONE

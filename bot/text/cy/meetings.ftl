@@ -23,6 +23,7 @@ meeting-moved-from = Dyddiad blaenorol: { $was }
 notice-place = Lleoliad: { $place }
 notice-lasts = Hyd: { $length }
 notice-invites-items = Mae croeso i chi awgrymu eitemau ar gyfer yr agenda.
+notice-invites-items-by = Mae croeso i chi awgrymu eitemau ar gyfer yr agenda erbyn { $day }.
 notice-matters = I’w drafod
 notice-by = Galwyd gan { $who }
 you-said-expected = Byddwch yn bresennol.

@@ -175,6 +175,10 @@ decided-interest = { $member }: { $kind }. { $ruling ->
  }
 decided-abstain = { $member }: gofynnodd { $who } i’r aelod ymatal.
 decided-abstain-lifted = { $member }: gofynnodd { $who } i’r aelod ymatal, ond cafodd bleidleisio wedyn.
+decided-not-ratified = Heb ei gadarnhau ar { $date }
+decided-before-refusal = Mae gweddill y dudalen hon yn ymwneud â’r penderfyniad na chadarnhawyd gan y cyfarfod.
+title-readings = Rheolau a ddilynwyd
+readings-none = Nid oedd angen dehongli unrhyw gymal ar gyfer y canlyniad hwn.
 decided-ratification = Cadarnhau
 decided-timeline = Llinell amser
 decided-signatory-reason = Rheswm y llofnodwr: “{ $reason }”

@@ -157,6 +157,7 @@ digest-more = Mae { $count } arall ar y tab Home.
     .away = Mae { $count } arall ar eich tudalen.
 digest-became-done = Wedi’i wneud
 digest-became-missed = Wedi cau, heb ei wneud
+digest-became-meeting-passed = Mae’r cyfarfod wedi bod
 digest-became-not-needed = Dim angen mwyach
 digest-became-not-ratified = Heb ei gadarnhau
 digest-became-with-others = Gyda rhywun arall nawr

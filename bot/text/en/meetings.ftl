@@ -23,6 +23,7 @@ meeting-moved-from = Moved from { $was }
 notice-place = Venue: { $place }
 notice-lasts = Length: { $length }
 notice-invites-items = You’re invited to suggest agenda items.
+notice-invites-items-by = You’re invited to suggest agenda items by { $day }.
 notice-matters = For discussion
 notice-by = Called by { $who }
 you-said-expected = You’re attending.

@@ -188,6 +188,10 @@ decided-interest = { $member }: { $kind }. { $ruling ->
  }
 decided-abstain = { $member }: asked to abstain by { $who }.
 decided-abstain-lifted = { $member }: asked to abstain by { $who }, then allowed to vote.
+decided-not-ratified = Not ratified on { $date }
+decided-before-refusal = The rest of this page is about the decision that the meeting did not ratify.
+title-readings = Rules applied
+readings-none = No clause had to be interpreted for this result.
 decided-ratification = Ratification
 decided-timeline = Timeline
 decided-signatory-reason = Signatory’s reason: “{ $reason }”

@@ -129,7 +129,7 @@ def notice(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     body, zone = own(brief.body.name, NAME), brief.meeting.zone
     facts = [words.say("meeting-moved-from", was=words.due(move.was, zone)) for move in brief.around.moved[-1:]]
     facts += [*where(brief, words), *describe_consent(brief, words), *sent_until(brief, words)]
-    facts += [words.say("notice-invites-items")] if _is_inviting_items(brief) else []
+    facts += [_invite_items(brief, words)] if _is_inviting_items(brief) else []
     blocks = [header(headline), render_facts(body, facts)]
     text = [words.say("colon", label=headline, said=body), *facts]
     if brief.sitting.matters:
@@ -164,6 +164,12 @@ def list_preparations(brief: MeetingBrief, words: Words) -> tuple[str, list[Bloc
 
 def _is_for_members(brief: MeetingBrief) -> bool:
     return brief.reader is None or bool(brief.reader.seats)
+
+
+def _invite_items(brief: MeetingBrief, words: Words) -> str:
+    if (day := brief.around.items_by) is None:
+        return words.say("notice-invites-items")
+    return words.say("notice-invites-items-by", day=words.due(day))
 
 
 def _is_inviting_items(brief: MeetingBrief) -> bool:

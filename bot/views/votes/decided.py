@@ -7,7 +7,19 @@ from math import ceil
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, holder_of, own, own_lines, strong, width
-from bot.views.components.blocks import PIECE, Block, context, header, paragraph, quote, rich, section, spaced
+from bot.views.components.blocks import (
+    PIECE,
+    Block,
+    actions,
+    button,
+    context,
+    header,
+    paragraph,
+    quote,
+    rich,
+    section,
+    spaced,
+)
 from bot.views.components.clauses import GAP, clause_text
 from bot.views.components.form import modal
 from bot.views.decisions.conflicts import after_close
@@ -20,7 +32,7 @@ from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.presence import did_not_answer, not_there, on_word
 from bot.views.decisions.result import CHOICES, describe_downtime, describe_reason, list_reasons, readings, uncounted
 from bot.views.decisions.same_matter import describe_denied_links
-from bot.views.decisions.status import get_headline
+from bot.views.decisions.status import find_status, get_headline
 from bot.views.decisions.tallies import describe_figures, describe_show_of_hands, ratified_how, tally
 from bot.views.decisions.ties import TIES, VOTE_RULES
 from bot.views.decisions.timeline import list_events
@@ -59,6 +71,7 @@ def render_modal(brief: DecisionBrief, words: Words) -> Block:
     blocks = [
         header(get_title(brief, words)),
         *sections,
+        *_offer_readings(brief, words),
         *render_proposal(brief, words),
         *acts_after(brief, words),
         context(join_facts(brief.ref, code)),
@@ -68,7 +81,12 @@ def render_modal(brief: DecisionBrief, words: Words) -> Block:
 
 def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[Block]:
     """Render the status, and then everything that led to it."""
-    status = join_facts(strong(get_headline(brief, outcome, words).text), get_cost(brief, words))
+    is_refused = find_status(brief, outcome) == "not-ratified"
+    headline, ratification = get_headline(brief, outcome, words).text, _describe_ratification(brief, words)
+    if is_refused and brief.ratification is not None:
+        headline = words.say(
+            "decided-not-ratified", date=words.past(brief.ratified_at or brief.ratification.at, brief.zone)
+        )
     by_hands = describe_show_of_hands(brief, words)
     labelled = {
         "result-declared": [_describe_interest(brief, conflict, words) for conflict in brief.conflicts],
@@ -77,22 +95,37 @@ def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> lis
         "attendance-absent": _join_names(not_there(brief, words), words),
         "needed-said": all_said(brief, words),
         "rule-spending": [money_said(brief, words), left_after(brief, words)],
-        "decided-ratification": _describe_ratification(brief, words),
+        "decided-ratification": [] if is_refused else ratification,
         "decided-timeline": [*list_events(brief, words), _describe_declined_signature(brief, words)],
-        "explained-readings": readings(brief, outcome, words),
     }
     return [
         section(
-            status,
+            join_facts(strong(headline), get_cost(brief, words)),
             describe_downtime(brief, words),
             *NextSteps(brief, outcome, words).list_lines(),
             *describe_denied_links(brief, words),
         ),
+        *(_render_labelled(words.say("decided-ratification"), ratification, words) if is_refused else ()),
+        *([context(words.say("decided-before-refusal"))] if is_refused else ()),
         *_render_tests(brief, outcome, words),
         *_render_votes(brief, outcome, words),
         *([section(by_hands)] if by_hands else []),
         *(block for key, lines in labelled.items() for block in _render_labelled(words.say(key), lines, words)),
     ]
+
+
+def _offer_readings(brief: DecisionBrief, words: Words) -> list[Block]:
+    if brief.outcome is None or not readings(brief, brief.outcome, words):
+        return []
+    return [actions("readings", button("decision.readings", words.say("title-readings"), brief.id))]
+
+
+def render_readings(brief: DecisionBrief, words: Words) -> Block:
+    """Render the "Rules applied" modal: how each ambiguous clause that bears on the result was interpreted."""
+    lines = readings(brief, brief.outcome, words) if brief.outcome is not None and not brief.withheld else []
+    blocks = _render_labelled(words.say("explained-readings"), lines, words) or [section(words.say("readings-none"))]
+    title, close = words.say("title-readings"), words.say("close-page")
+    return modal("page.readings", title, [*blocks, context(brief.ref)], close=close, about=brief.id)
 
 
 def _render_tests(brief: DecisionBrief, outcome: Outcome, words: Words) -> Iterator[Block]:

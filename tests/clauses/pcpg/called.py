@@ -35,8 +35,7 @@ async def wider_stakeholders_attend(room):
 async def items_come_two_weeks_before(room):
     """Agenda items are due two weeks before a meeting. The Chair and Vice-Chair must agree late items."""
     await room.wakes_on(date(2026, 12, 2))
-    due = "Submit any agenda items for 17 Dec\nDue Thu 3 Dec"
-    await room.told("SENIORAHP", due)
+    assert "Agenda items due for 17 Dec" in await room.types("SENIORAHP", "/quorate calendar")
     await _add_item(room, "SENIORNURSE", "Winter beds")
     await room.confirmation("SENIORNURSE", "Item added to the agenda")
     await room.wakes_on(date(2026, 12, 4))

@@ -8,9 +8,12 @@ from bot.services.duties.settled import SayDutyDone, say_duty_done
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import meeting_brief
+from bot.text import words
+from bot.views.meetings.meeting import notice
 from storage.facts import PresenceState
 from tests.services.duties.owing import CHAIR, FUNDS, LEAD, end, meet, owed
-from tests.services.duties.test_confirming import SEATS as PCPG_SEATS
 from tests.services.meeting_world import HELD, begun, called, here
 from tests.services.world import PEOPLE, SECRETARY
 
@@ -37,12 +40,11 @@ async def test_p5f_p5g_items_close_two_weeks_before_and_papers_go_out_on_the_fri
     held = datetime(2027, 1, 14, 14, tzinfo=UTC)
     meeting = await meet(planning, held)
     found = await owed(planning, held)
-    items, papers = found[f"agenda-items:{meeting}"], found[f"papers:{meeting}"]
-    assert (items.on, set(items.owners), items.clause) == (date(2026, 12, 31), set(PCPG_SEATS.values()), "5")
+    papers = found[f"papers:{meeting}"]
     assert (papers.on, papers.owners) == (date(2027, 1, 8), (SECRETARY,))
-    assert items.ladder.before == (7, 2)
-    planning.now = datetime(2027, 1, 1, 9, tzinfo=UTC)
-    assert f"agenda-items:{meeting}" not in await owed(planning, held)
+    assert f"agenda-items:{meeting}" not in found, "suggesting items is an invitation in the notice"
+    brief = await planning.ask(meeting_brief, MeetingQuery, SECRETARY, meeting=meeting)
+    assert "You’re invited to suggest agenda items by Thu 31 Dec." in notice(brief, {}, words().at(planning.now)).text
 
 
 async def test_p5j_the_draft_is_owed_seven_days_after_and_p7_the_report_after_each_meeting(planning):

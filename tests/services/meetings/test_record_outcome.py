@@ -201,6 +201,15 @@ async def test_a_deputy_is_listed_by_name_and_counts_as_the_members_ruling_says(
     await assert_verifies(world)
 
 
+async def test_how_it_was_decided_leads_with_a_refusal_to_ratify(world):
+    decision = await carried(world)
+    world.now = AFTER
+    await record(world, ItemOutcome(decision=decision, answer=Answer.REFUSED), present=SEATS[:10])
+    lines = read(render_modal(await world.brief(decision), words().at(AFTER))["blocks"])
+    assert lines[1].startswith("Not ratified on 10 Dec")
+    assert lines.index("10 of 12 members were present.") < lines.index("Majority: met")
+
+
 async def test_how_it_was_decided_names_the_deputy_who_was_present(world):
     decision, meeting = await carry(world)
     await name_deputy(world, meeting, "dental")

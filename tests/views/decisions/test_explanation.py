@@ -9,6 +9,7 @@ from bot.services.read_models.explanation import Explanation
 from bot.views.components.clauses import clause_text
 from bot.views.decisions.plain import explanation_lines
 from bot.views.votes import explanation as pages
+from bot.views.votes.decided import render_readings
 from tests.services.world import FILL, terms_data
 from tests.views import briefs as b
 from tests.views.decisions.test_result import SAY, carried
@@ -38,7 +39,9 @@ def test_the_terminal_gives_every_clause_and_the_modal_how_the_rules_were_interp
     brief = b.closed(outcome=carried())
     lines = explanation_lines(Explanation(brief=brief, outcome=brief.outcome, announced_equals_replay=True), SAY)
     assert any("3.1.1: “A quorum shall consist of" in line for line in lines[lines.index("Clauses applied") :])
-    shown = read(pages.explanation(brief, SAY)["blocks"])
+    shown, page = read(render_readings(brief, SAY)["blocks"]), pages.explanation(brief, SAY)["blocks"]
+    assert "How the rules were interpreted" not in read(page)
+    assert "decision.readings" in str(page)
     reading = f"{b.terms().readings['recusal-leaves-count-and-base'].words} (clause 3.2.7)"
     assert reading in shown[shown.index("How the rules were interpreted") :]
 

@@ -75,7 +75,9 @@ async def test_around_a_meeting_each_did_their_part_or_missed_it(world):
     await world.do(declare_nothing, DeclareNothing, GP, meeting=meeting)
     world.now = HELD
     await world.do(begin, Begin, LEAD, meeting=meeting)
-    assert {name: (await became(world, one))[0] for name, one in told.items()} == dict.fromkeys(keys, Became.MISSED)
+    assert {name: (await became(world, one))[0] for name, one in told.items()} == dict.fromkeys(
+        keys, Became.MEETING_PASSED
+    )
     assert await became(world, mine) == (Became.DONE, ())
     minutes = await line(world, f"minutes:{meeting}")
     assert (await became(world, minutes))[0] is Became.NOT_NEEDED
