@@ -8,6 +8,7 @@ from datetime import UTC, date, datetime
 from itertools import chain
 
 from bot.rules.days.ladder import Ladder, RungKind
+from bot.services.duties.awaited import Awaited
 from bot.services.duties.committee_page import CommitteePage
 from bot.services.duties.committee_summary import CommitteeSummary
 from bot.services.duties.duty import Duty
@@ -152,7 +153,10 @@ def views(own: str) -> Iterator[tuple[str, Block]]:
     summary = committee(own, without_minutes=(b.CLOSES,), overdue_signatures=1, overdue_tasks=7, vacancies=2)
     yield "home of twenty committees", home(page(roles=(secretary,), overdue=overdue, committees=(summary,) * 20), SAY)
     yield "your committees", committees.render_list((summary,) * 120, SAY)
-    yield "committee", committees.render_page(CommitteePage(summary=summary, open_votes=1, unsigned=2), SAY)
+    yield (
+        "committee",
+        committees.render_page(CommitteePage(summary=replace(summary, awaited=Awaited(unsigned=2)), open_votes=1), SAY),
+    )
     yield "admin", menus.render_admin(SAY, is_officer=True)
     yield "settings", menus.render_settings(SAY, has_page=True)
     yield from list_access_views(own)

@@ -7,6 +7,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 
+from bot.services.duties.awaited import Awaited
 from bot.services.duties.home_sections import Deputising
 from bot.text import words
 from bot.views.duties import task
@@ -165,6 +166,14 @@ def test_committees_with_a_problem_come_first_and_the_rest_of_twenty_are_behind_
     ]
     assert labels(blocks)[:6] == [*["Open"] * 5, "Show all 20"]
     assert read(render(roles=(SECRETARY,) * 20))[-1] == "Secretary of all your committees"
+
+
+@pytest.mark.parametrize(("overdue", "shown"), [(0, True), (1, True), (2, False)])
+def test_a_committee_counts_its_unsigned_decisions_unless_a_warning_counts_them_all(overdue, shown):
+    summary = d.committee("Youth", awaited=Awaited(unsigned=2, unratified=1), overdue_signatures=overdue)
+    unsigned = " · 2 decisions unsigned" if shown else ""
+    lines = read(render(roles=(SECRETARY,), committees=(summary,)))
+    assert f"Next meeting Mon 18 Jan, 2pm{unsigned} · 1 decision to ratify" in lines
 
 
 @pytest.mark.parametrize(

@@ -5,16 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Waiting
 from bot.services.common.batch_reads import read_decisions
+from bot.services.duties.awaited import count_awaited
 from bot.services.duties.committee_summary import CommitteeSummary, summarise_committee
 from bot.services.duties.home import select_chased
 from bot.services.duties.home_sections import list_roles
 from bot.services.duties.lists import build_lines
 from bot.services.duties.task_cache import load_tasks
 from bot.services.people.in_body import bodies_of
-from bot.services.record.disputes import waits_for
-from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
 
 if TYPE_CHECKING:
@@ -30,13 +28,9 @@ class CommitteeQuery:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CommitteePage:
-    """The counts include confidential decisions, because the decision log shows every reader their status."""
-
     summary: CommitteeSummary
     is_secretary: bool = False
     open_votes: int = 0
-    unsigned: int = 0
-    unratified: int = 0
 
 
 def find_own_committee(tx: Transaction, query: CommitteeQuery) -> Body | None:
@@ -56,11 +50,8 @@ def load_committee_page(tx: Transaction, query: CommitteeQuery) -> CommitteePage
     unsettled = tx.unsettled(body.id)
     closed = [decision for decision in unsettled if decision.current_state is DecisionState.CLOSED]
     read_decisions(tx, closed)
-    waits = [(decision, waits_for(tx, load_facts(tx, decision))) for decision in closed]
     return CommitteePage(
-        summary=summarise_committee(tx, body, lines, is_chased=body.id in chased),
+        summary=summarise_committee(tx, body, lines, count_awaited(tx, body.id), is_chased=body.id in chased),
         is_secretary=any(role.is_secretary for role in roles),
         open_votes=sum(decision.state is DecisionState.OPEN for decision in unsettled),
-        unsigned=sum(Waiting.SIGNATURE in steps and decision.veto_until is None for decision, steps in waits),
-        unratified=sum(Waiting.RATIFICATION in steps for _, steps in waits),
     )

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from bot.rules.schema.duty_slots import OWN
+from bot.services.duties.awaited import Awaited
 from bot.services.duties.home_sections import find_next_meeting
 from bot.services.duties.lists import merge_owners
 
@@ -40,6 +41,7 @@ class CommitteeSummary:
     overdue_tasks: int = 0
     """Overdue tasks that no other field counts."""
     vacancies: int = 0
+    awaited: Awaited = field(default_factory=Awaited)
 
     @property
     def has_problem(self) -> bool:
@@ -53,7 +55,9 @@ def _classify(duty: Duty) -> str:
     return "reviews" if "review" in name.split("-") else _KIND_BY_TASK.get(name, "other")
 
 
-def summarise_committee(tx: Transaction, body: Body, lines: Iterable[DutyLine], *, is_chased: bool) -> CommitteeSummary:
+def summarise_committee(
+    tx: Transaction, body: Body, lines: Iterable[DutyLine], awaited: Awaited, *, is_chased: bool
+) -> CommitteeSummary:
     """Summarise a body from its task lines. Other people's tasks count only if `is_chased`, and once overdue."""
     now, terms, holders = tx.now(), tx.terms(body.terms), tx.holders(body.id)
     visible = [line for line in lines if line.mine or (is_chased and line.late)]
@@ -70,4 +74,5 @@ def summarise_committee(tx: Transaction, body: Body, lines: Iterable[DutyLine], 
         overdue_reviews=overdue["reviews"],
         overdue_tasks=overdue["other"],
         vacancies=sum(holders.get(seat) is None for seat in terms.seat_ids),
+        awaited=awaited,
     )

@@ -15,7 +15,7 @@ from bot.services.duties.committee_summary import CommitteeSummary, summarise_co
 from bot.services.duties.home_sections import HomeMeeting, HomeRole, list_meetings, list_open_votes, list_roles
 from bot.services.duties.lists import build_lines, list_task_bodies, load_names, merge_owners, select_for_home
 from bot.services.duties.owners import is_chair_or_secretary
-from bot.services.duties.task_cache import load_tasks, prepare_tasks
+from bot.services.duties.task_cache import load_home_tasks, prepare_tasks
 from bot.services.people.away import find_uncovered_absence
 from bot.services.people.in_body import acting_in, bodies_for, bodies_of, members
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
@@ -229,8 +229,8 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     covering += [mandate.given_by for role in roles for mandate in role.proxies_held]
     tx.together("people", [person, *covering])
     chased = select_chased(tx, roles, person)
-    duties = load_tasks(tx, bodies, chased)
-    lines_of = {body.id: build_lines(duties[body.id], body, person, now) for body in bodies}
+    loaded = load_home_tasks(tx, bodies, chased)
+    lines_of = {body.id: build_lines(loaded[body.id].duties, body, person, now) for body in bodies}
     lines = [line for body in bodies for line in lines_of[body.id]]
     tasks = tuple(sorted(select_for_home(tx, lines, person, now), key=lambda line: not _is_live_vote(tx, line)))
     overdue = merge_owners(line for line in lines if line.late and not line.mine and line.body.id in chased)
@@ -257,5 +257,8 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
         meetings=meetings,
         names=load_names(tx, people),
         absences=tuple(filter(None, absences)),
-        committees=tuple(summarise_committee(tx, body, lines_of[body.id], is_chased=body.id in chased) for body in own),
+        committees=tuple(
+            summarise_committee(tx, body, lines_of[body.id], loaded[body.id].awaited, is_chased=body.id in chased)
+            for body in own
+        ),
     )

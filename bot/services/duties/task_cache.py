@@ -13,6 +13,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.local_times import day_of, ends
 from bot.services.alternates.applied_mandates import beginnings
 from bot.services.common.batch_reads import read_bodies
+from bot.services.duties.awaited import Awaited, count_awaited
 from bot.services.duties.owed import AT_HOME, SOON, derive_tasks, horizon, select_tasks
 from bot.services.duties.reading_ahead import read_ahead
 from bot.services.people.meeting_hours import TOGETHER
@@ -36,21 +37,38 @@ _EVERYONE = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class BodyTasks:
+    duties: tuple[Duty, ...]
+    awaited: Awaited
+    """Counted only for those who are shown everyone's overdue tasks, because it costs a count of each decision."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class _Entry:
     starts: datetime
     expires: datetime
     heads_above: tuple[tuple[int, str], ...]
-    duties: tuple[Duty, ...]
+    tasks: BodyTasks
 
 
 def load_tasks(tx: Transaction, bodies: Collection[Body], chased: Collection[str]) -> dict[str, tuple[Duty, ...]]:
-    """Return the reader's tasks for Home, by body ID. For the IDs in `chased`, everyone's overdue tasks are included.
+    """Return the reader's tasks by body ID. For the IDs in `chased`, everyone's overdue tasks are included.
 
     Other people's tasks may or may not be among them, so a caller must not rely on either.
     """
+    return {body: tasks.duties for body, tasks in load_home_tasks(tx, bodies, chased).items()}
+
+
+def load_home_tasks(tx: Transaction, bodies: Collection[Body], chased: Collection[str]) -> dict[str, BodyTasks]:
+    """Return what `load_tasks` does and, for the IDs in `chased`, the decisions that are not yet final."""
     person, now = tx.act.person, tx.now()
-    loaded = _load(tx, bodies, person, chased)
-    return {body: select_tasks(tx, duties, now, now + AT_HOME, person) for body, duties in loaded.items()}
+    return {
+        body: BodyTasks(
+            duties=select_tasks(tx, tasks.duties, now, now + AT_HOME, person),
+            awaited=tasks.awaited if body in chased else Awaited(),
+        )
+        for body, tasks in _load(tx, bodies, person, chased).items()
+    }
 
 
 def load_all_tasks(tx: Transaction, bodies: Collection[Body]) -> dict[str, tuple[Duty, ...]]:
@@ -58,7 +76,7 @@ def load_all_tasks(tx: Transaction, bodies: Collection[Body]) -> dict[str, tuple
 
     They include tasks that the reader may not know of.
     """
-    return _load(tx, bodies, _EVERYONE, ())
+    return {body: tasks.duties for body, tasks in _load(tx, bodies, _EVERYONE, ()).items()}
 
 
 def prepare_tasks(tx: Transaction, bodies: Collection[Body]) -> None:
@@ -67,7 +85,7 @@ def prepare_tasks(tx: Transaction, bodies: Collection[Body]) -> None:
 
 def _load(
     tx: Transaction, bodies: Collection[Body], reader: str, chased: Collection[str], *, since: datetime | None = None
-) -> dict[str, tuple[Duty, ...]]:
+) -> dict[str, BodyTasks]:
     """An entry is used until time could have changed a task, or something is logged in the body or in one above it.
 
     With `since`, it must also have been made after that time.
@@ -79,7 +97,7 @@ def _load(
     heads = {body: tuple(map(tx.audit_head, others)) for body, others in above.items()}
     caches: dict[str, dict[str, _Entry]] = {body.id: tx.cached_for(body.id, _NAME) or {} for body in bodies}
     loaded = {
-        body: cache[key].duties
+        body: cache[key].tasks
         for body, cache in caches.items()
         for key in (_EVERYONE, reader)
         if _is_valid(cache.get(key), now, heads[body]) and (since is None or cache[key].starts > since)
@@ -90,10 +108,11 @@ def _load(
             until = now + AT_HOME if reader else max(now + SOON, horizon(tx.terms(body.terms), now))
             duties = derive_tasks(tx, body, now, until + MAX_AGE, only=reader, with_overdue=body.id in chased)
             expires = min(moment for moment in _list_changes(tx, body, duties) if moment is not None and moment > now)
-            entry = _Entry(starts=now, expires=expires, heads_above=heads[body.id], duties=duties)
+            awaited = count_awaited(tx, body.id) if not reader or body.id in chased else Awaited()
+            loaded[body.id] = BodyTasks(duties=duties, awaited=awaited)
+            entry = _Entry(starts=now, expires=expires, heads_above=heads[body.id], tasks=loaded[body.id])
             # Other threads may be reading the old dictionary.
             tx.cache_for(body.id, {**caches[body.id], reader: entry}, _NAME)
-            loaded[body.id] = duties
         read_bodies(tx, bodies)
     return loaded
 

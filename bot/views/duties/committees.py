@@ -46,7 +46,8 @@ def _render_rows(summaries: Sequence[CommitteeSummary], words: Words) -> list[Bl
     rows = []
     for summary in sorted(summaries, key=lambda summary: (not summary.has_problem, summary.body.name.casefold())):
         name = own(summary.body.name, MAX_COMMITTEE_LENGTH)
-        lines = [name, _describe_next_meeting(summary, words), _describe_problems(summary, words)]
+        standing = join_facts(_describe_next_meeting(summary, words), *_describe_awaited(summary, words))
+        lines = [name, standing, _describe_problems(summary, words)]
         rows.append(render_row(lines, row_button("committee.open", "button-home-open", summary.body.id, name, words)))
     return rows
 
@@ -55,6 +56,16 @@ def _describe_next_meeting(summary: CommitteeSummary, words: Words) -> str:
     if summary.next_meeting is None:
         return words.say("committee-no-meeting")
     return words.say("committee-next-meeting", moment=words.deadline(summary.next_meeting.held_at, summary.zone))
+
+
+def _describe_awaited(summary: CommitteeSummary, words: Words) -> list[str]:
+    """Describe the decisions that are not yet final, unless the warnings already count them all as overdue."""
+    unsigned, unratified = summary.awaited.unsigned, summary.awaited.unratified
+    counts = {
+        "committee-unsigned": unsigned if unsigned > summary.overdue_signatures else 0,
+        "home-to-ratify": unratified if unratified > summary.overdue_ratifications else 0,
+    }
+    return _describe_counts(counts, words)
 
 
 def _describe_problems(summary: CommitteeSummary, words: Words) -> str:
@@ -89,8 +100,8 @@ def render_page(page: CommitteePage, words: Words) -> Block:
             ("agenda.edit", "button-home-edit-agenda") if page.is_secretary else ("agenda.show", "button-agenda")
         )
         agenda = row_button(action, key, summary.next_meeting.id, meeting, words)
-    counts = {"committee-open": page.open_votes, "committee-unsigned": page.unsigned, "home-to-ratify": page.unratified}
-    standing = [join_facts(*_describe_counts(counts, words)), _describe_problems(summary, words)]
+    counts = (*_describe_counts({"committee-open": page.open_votes}, words), *_describe_awaited(summary, words))
+    standing = [join_facts(*counts), _describe_problems(summary, words)]
     blocks = [header(own(body.name, MAX_COMMITTEE_LENGTH)), section(strong(meeting), accessory=agenda)]
     blocks += [section(*standing)] if any(standing) else []
     for block_id, places in _PLACES.items():

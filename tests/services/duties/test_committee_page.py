@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.services.duties.awaited import Awaited
 from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.duties.lists import DutiesQuery, duties_of
 from tests.services.alternates.naming import answer, name
 from tests.services.alternates.test_alternates import answer as answer_nomination
 from tests.services.alternates.test_alternates import nominate
@@ -24,7 +26,10 @@ async def load_rows(world, person):
 async def test_the_secretary_sees_what_is_overdue_and_a_member_sees_no_one_elses_tasks(world):
     await carried(world)
     page = await load_page(world, PEOPLE["gp"])
-    assert (page.summary.next_meeting.held_at, page.unsigned, page.unratified) == (MEETING, 1, 1)
+    assert (page.summary.next_meeting.held_at, page.summary.awaited) == (MEETING, Awaited(unsigned=1, unratified=1))
+    assert [row.awaited for row in await load_rows(world, SECRETARY)] == [page.summary.awaited]
+    await world.ask(duties_of, DutiesQuery, SECRETARY)  # This caches what an officer is shown.
+    assert [row.awaited for row in await load_rows(world, PEOPLE["gp"])] == [Awaited()]
     assert not (await load_page(world, SECRETARY)).summary.overdue_signatures
     world.now = MEETING + timedelta(days=3)
     (row,) = await load_rows(world, SECRETARY)
