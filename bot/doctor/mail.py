@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import UTC
 from email.message import EmailMessage
 from email.utils import make_msgid
-from smtplib import SMTPResponseException
+from smtplib import SMTPNotSupportedError, SMTPResponseException
 
 from bot.delivery.mail_policy import FULL, LOGIN, NO_ADDRESS, REFUSED, RELAY, SENDER, get_domain
 from bot.delivery.mail_server import MailServer, describe_failure, read_failure
@@ -56,10 +56,13 @@ def _write_test_email(server: MailServer, recipient: str) -> EmailMessage:
 
 def _explain(error: Exception, server: MailServer) -> Remark:
     why, reply = read_failure(error).why, describe_failure(error).rstrip(".")
+    if why == LOGIN and isinstance(error.__cause__, SMTPNotSupportedError):
+        advice = "Check the port in SMTP_URL, or turn on STARTTLS in the mail server. Port 465 needs smtps://."
+        return trouble("The mail server does not offer STARTTLS, so no login was tried.", f"{advice} {GUIDE}")
     if why == LOGIN:
         return trouble(f"The mail server refused the login: {reply}.", f"{_advise_on_login(reply, server)} {GUIDE}")
     if why == SENDER:
-        advice = f"Check that SMTP_URL has a login that may send as {server.sender}, or that this host is allowed."
+        advice = f"Check MAIL_FROM. The login in SMTP_URL, or else this host, must be able to send as {server.sender}."
         return trouble(f"The mail server refused the sender: {reply}.", f"{advice} {GUIDE}")
     if why == RELAY:
         advice = "Check the address. The server must let the login in SMTP_URL, or else this host, relay to it."
@@ -92,7 +95,10 @@ async def check_waiting_emails(store: Store, team: str = "") -> list[Remark]:
         return []
     since = min(times).astimezone(UTC)
     problem = f"Emails waiting after the mail server refused them: {len(times)}, since {since:%Y-%m-%d %H:%M} UTC."
-    advice = "The log quotes the reply, under `email paused` or `email not sent`. They go within an hour of a repair."
+    advice = (
+        "The log quotes the reply, under `email paused` or `email not sent`. They go within an hour of a repair. "
+        "Restart Quorate to end a pause, which also holds up sign-in codes."
+    )
     return [trouble(problem, f"{advice} {GUIDE}")]
 
 

@@ -49,6 +49,9 @@ async def look_at_site(settings: Settings, team: str = "") -> list[Remark]:
             reason = getattr(error.certificate_error, "verify_message", "it is not valid").rstrip(".")
             advice = "Give the proxy a current certificate for this name, with its full chain."
             return [trouble(f"The certificate of {url} was refused: {reason}.", advice)]
+        except aiohttp.ClientConnectorSSLError:
+            advice = "Check the scheme and port in QUORATE_URL. https:// needs a proxy with a certificate on that port."
+            return [trouble(f"{url} answers, but not with HTTPS.", f"{advice} See docs/administration/https.md.")]
         except (aiohttp.ClientError, TimeoutError) as error:
             return [trouble(f"{url} cannot be reached: {type(error).__name__}.", _START_ADVICE)]
         if by_http and settings.slack_signing_secret is not None:

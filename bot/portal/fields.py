@@ -121,10 +121,16 @@ def check_fields(view: View, words: Words, *, is_submitted: bool) -> dict[str, s
             and not control.block.get("optional")
             and not any(value.strip() for value in values)
         ):
-            errors[control.block_id] = words.say("web-field-missing")
+            errors[control.block_id] = words.say(_name_missing(control))
         elif values and (error := _check_typed(control.element, values[0], words, is_submitted=is_submitted)):
             errors[control.block_id] = error
     return errors
+
+
+def _name_missing(control: Control) -> str:
+    if control.element["type"] in TYPED:
+        return "web-field-missing"
+    return "web-field-missing.several" if takes_several(control) else "web-field-missing.choice"
 
 
 def check_period(view: View, words: Words) -> dict[str, str]:

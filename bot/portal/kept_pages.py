@@ -34,6 +34,8 @@ class Outcome:
     notices: list[Block] = field(default_factory=list)
     has_acted: bool = False
     """Whether it reports an act. A later act could make it untrue, so it is shown only once."""
+    language: str = ""
+    """The reader's language when it was kept."""
 
 
 @dataclass(frozen=True, slots=True)

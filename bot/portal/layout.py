@@ -66,10 +66,11 @@ def respond(title: str, content: h.Node, words: Words, status: int = 200) -> web
     return web.Response(text=str(document), content_type="text/html", status=status)
 
 
-def render_error(key: str, words: Words, status: int, **facts: str) -> web.Response:
+def render_error(key: str, words: Words, status: int, *, home: str = "", **facts: str) -> web.Response:
     """Render an error for anyone, signed in or not. It names no committee."""
     title = words.say(f"{key}.title")
-    content = [h.header[h.strong["Quorate"]], h.main[h.h1[title], h.p[words.say(key, **facts)]]]
+    link = h.nav[h.a(href=home)[words.say("web-home")]] if home else None
+    content = [h.header[h.strong["Quorate"], link], h.main[h.h1[title], h.p[words.say(key, **facts)]]]
     return respond(title, content, words, status)
 
 

@@ -42,6 +42,9 @@ if TYPE_CHECKING:
 DOWNLOAD = "web.download"
 """The action of a download button. The page answers it itself, because no Slack handler returns a file."""
 CHANGE_VOTE = "vote.change"
+MAX_MESSAGES = 7
+"""How many messages one address can name. They are the messages that one press has queued."""
+COVER_REQUESTED = "cover-requested"
 REFUSALS = frozenset({"refusal", "private-answer"})
 """Messages that answer one press, and so never lead a later visit."""
 BEFORE_MEETING = frozenset(
@@ -78,11 +81,27 @@ class Reader:
                 return await self._load_decision(path, ident, notes)
             case ["meeting", ident]:
                 return await self._load_meeting(path, ident, notes)
-            case ["message", ident] if ident:
-                message = await self.store.read(find_own_message, OwnMessageQuery(act=self.act, id=ident))
-                return None if message is None else await self._load_message(path, message, notes)
+            case ["message", idents] if all(idents.split("-")) and idents.count("-") < MAX_MESSAGES:
+                return await self._load_messages(path, idents.split("-"), notes)
             case _:
                 return None
+
+    async def _load_messages(self, path: str, idents: Sequence[str], notes: Sequence[Block]) -> Page | None:
+        """Show messages in order. Their vote or meeting follows only if they are all about the same one."""
+        messages = []
+        for ident in idents:
+            if (message := await self.store.read(find_own_message, OwnMessageQuery(act=self.act, id=ident))) is None:
+                return None
+            messages.append(message)
+        *earlier, last = messages
+        if not earlier or _list_offers(notes):
+            return await self._load_message(path, last, notes)
+        if (page := await self._load_message(path, last, ())) is None:
+            return None
+        if len({(message.decision, message.data.get("meeting") or None) for message in messages}) > 1:
+            page.title, page.view["blocks"] = self.words.say("web-message"), await self.render_message(last)
+        page.view["blocks"] = _join(notes, *[await self.render_message(item) for item in earlier], page.view["blocks"])
+        return page
 
     async def _load_message(self, path: str, message: OutboxMessage, notes: Sequence[Block]) -> Page | None:
         if message.decision:
@@ -150,12 +169,16 @@ class Reader:
             return list(notes)
         if linked is not None and linked.kind == "refusal":
             return _join(notes, await self.render_message(linked))
-        parts = []
-        for message in await self.store.read(list_own_messages, query):
+        parts, messages = [], await self.store.read(list_own_messages, query)
+        for message in messages:
             if message.kind not in REFUSALS and (latest := await self.render_message(message, about)):
                 parts.append(latest)
                 linked = None if linked and linked.kind == message.kind and _is_same_seat(linked, message) else linked
                 break
+        # Whatever has been said since, a request for cover stays in view for as long as it can be cancelled.
+        request = next((message for message in messages if message.kind == COVER_REQUESTED and message.decision), None)
+        if request is not None and _list_offers(waiting := await self.render_message(request, about)):
+            parts.append(waiting)
         if linked is not None:
             parts.insert(0, await self.render_message(linked, about))
         return _join(notes, *parts)

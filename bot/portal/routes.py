@@ -74,7 +74,7 @@ class PortalRoutes:
         if path is None:
             return web.Response(status=303, headers={"Location": home})
         if (address := Address.parse(path[1:])) is None:
-            return render_error("web-no-such-page", catalogue, 404)
+            return render_error("web-no-such-page", catalogue, 404, home=home)
         pages = SignInPages(
             desk=self.desk, mail=self.mail, request=request, team=team, here=f"{home}{address}", words=catalogue
         )

@@ -134,21 +134,25 @@ class WebContext(HandlerContext):
     is_fresh: bool = False
     queued: list[str] = field(default_factory=list)
     """The keys of the messages that this request has queued for the person who made it, with new ones last."""
+    new: set[str] = field(default_factory=set)
+    """Those in `queued` that did not exist before."""
     form_request: str = ""
     """The idempotency key of the form that this request has submitted."""
 
     async def run(self, service: Callable[[Transaction, C], R], command: C) -> R:
         if service in NEEDS_FRESH_CODE and not self.is_fresh:
             raise StaleSignInError
-        keys: list[str] = []
+        is_new: dict[str, bool] = {}
 
         def run_and_watch(tx: Transaction, command: C) -> R:
             result = service(tx, command)
-            keys[:] = sorted(tx.posted_to(command.act.person), key=lambda key: tx.parcel(key) is None)
+            is_new.clear()  # The transaction may be run again.
+            is_new.update({key: tx.parcel(key) is None for key in tx.posted_to(command.act.person)})
             return result
 
         result = await HandlerContext.run(self, run_and_watch, command)
-        self.queued += keys
+        self.queued += sorted(is_new, key=is_new.__getitem__)
+        self.new.update(filter(is_new.get, is_new))
         if command.act.via == "form":
             self.form_request = self.form_request or command.act.request
         return result

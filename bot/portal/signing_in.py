@@ -25,10 +25,12 @@ from bot.services.web.sign_in import (
     MAX_CODES_A_DAY,
     AskForCode,
     BrowserQuery,
+    NoteUnsentCode,
     SignIn,
     ask_for_code,
     find_visitor,
     is_second_tap,
+    note_unsent_code,
     sign_in,
 )
 from bot.text import BOTH, tongues
@@ -176,6 +178,7 @@ class SignInPages:
         code, server = f"{secrets.randbelow(10**DIGITS):0{DIGITS}}", self.mail.server
         act = Act(team=self.team, person="", via="web")
         command = AskForCode(act=act, email=email, lookup=hash_cookie(asking), digest=_hash_code(code, asking))
+        owed = None
         try:
             if server is None or (owed := await self.desk.store.run(ask_for_code, command)) is None:
                 return
@@ -193,6 +196,8 @@ class SignInPages:
             await server.send(letter, first=True)
         except Exception as error:  # noqa: BLE001  the browser has had its answer, and can ask again
             log.warning("sign-in code not sent", trouble=describe_failure(error).split(" ")[0])
+            if owed is not None:
+                await self.desk.store.run(note_unsent_code, NoteUnsentCode(act=act, person=owed.person, code=owed.id))
 
     def show(self) -> web.Response:
         """Ask for the code if this browser is waiting for one, unless a link has chosen another way to sign in."""

@@ -20,7 +20,7 @@ from bot.portal.layout import LANGUAGE, render_page
 from bot.portal.page import ORIGIN, NotOfferedError, Page, list_controls
 from bot.portal.people import list_people
 from bot.portal.presses import Press
-from bot.portal.reading import CHANGE_VOTE, DOWNLOAD, REFUSALS, Reader
+from bot.portal.reading import CHANGE_VOTE, DOWNLOAD, MAX_MESSAGES, REFUSALS, Reader
 from bot.portal.screen import GuardedStore, Screen, WebContext
 from bot.portal.translating import copy_answers, rebuild_form
 from bot.services.bodies.known_people import LanguageQuery, language_of
@@ -108,7 +108,18 @@ class Visit:
         is_asking = "submit" in view or outcome.page.confirming
         if is_asking and is_unchanged:
             return Outcome(outcome.page)  # Its errors may no longer be true.
+        is_translated = is_asking and outcome.language not in ("", self.words.language)
+        if is_translated and (translated := await self._translate(outcome.page)):
+            return Outcome(translated)
         return self._restart(fresh)
+
+    async def _translate(self, page: Page) -> Page | None:
+        """Return a form in the current language with its answers, or None unless it still asks the same questions."""
+        fresh = await self._follow(page.path, get_steps(page.view))
+        if fresh is None or not await rebuild_form(self._start_press(fresh, is_read_only=True), page):
+            return None
+        copy_answers(page, fresh)
+        return fresh
 
     def _restart(self, fresh: Page) -> Outcome:
         """Show a page in place of a kept one, and say so if it is a form. "Run meeting" has saved what was entered."""
@@ -230,7 +241,8 @@ class Visit:
             return self._redirect(Address(path, steps))
         landing = await self._reader.load(path, notes)
         if landing is None:  # The press has ended the person's part in the matter, as declining to deputise does.
-            notes += await self._reader.render_message(queued[-1]) if queued else []
+            for message in _select_news(press, queued):
+                notes += await self._reader.render_message(message)
             landing = await self._reader.load("", notes)
         return await self._keep(Outcome(landing, has_acted=True)) if landing and notes else self._redirect(path)
 
@@ -239,7 +251,7 @@ class Visit:
         request = press.desk.form_request
         if not queued:
             return (request and await self._kept_pages.find_landing(request)) or press.page.path
-        path = f"message/{queued[-1].id}"
+        path = "message/" + "-".join(message.id for message in _select_news(press, queued))
         if request:
             await self._kept_pages.keep_landing(request, path)
         return path
@@ -260,7 +272,7 @@ class Visit:
 
     async def _keep(self, outcome: Outcome) -> web.Response:
         try:
-            ident = await self._kept_pages.keep(outcome)
+            ident = await self._kept_pages.keep(replace(outcome, language=self.words.language))
         except NotStoredError:  # The person must still learn what came of their press.
             return await self._render(outcome.page, outcome.errors, outcome.notices)
         response = self._redirect(replace(get_address(outcome.page), kept=ident))
@@ -304,6 +316,12 @@ class Visit:
         renderer = Renderer(page=page, words=self.words, names=names, errors=errors or {})
         banner = self.sign_in.render_code_prompt(is_own=self.visitor.browser.own_device)
         return render_page(renderer, self.visitor, self.home, notices, banner)
+
+
+def _select_news(press: Press, queued: Sequence[OutboxMessage]) -> Sequence[OutboxMessage]:
+    """Return the messages that say what a press has done: all of its new ones, or else the last that it updated."""
+    new = [message for message in queued if message.key in press.desk.new or message.kind in REFUSALS]
+    return new[:MAX_MESSAGES] or queued[-1:]
 
 
 def _without_controls(block: Block) -> Block:

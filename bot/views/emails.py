@@ -70,6 +70,7 @@ IN_FULL = frozenset({
     "practice-card", "practice-receipt", "practice-result", "petition", "petition-due", "person-alert",
     "meeting-request-answered", "entry-refused", "write-up-summary", "write-up-receipt",
     "record-restored", "restore-notice", "restore-votes", "restore-redo", "digest", "browser-new", "browser-disowned",
+    "code-unsent",
     "address-ended", "address-given", "address-check-news", "address-changed", "short-notice", "rules-left",
     "signed-disputed", "result-corrected", "correction-request", "correction-settled", "record-corrected",
     "action-vote-lost", "balances-changed",

@@ -209,7 +209,7 @@ async def test_a_form_that_starts_again_says_so_and_chooses_no_subject(demo, pho
     again = await phone.open(form.url)
     assert [RESTARTED in page.text for page in (form, again)] == [False, True]
     assert {"checked", "selected"}.isdisjoint(name for item in again.options("What will") for name in item.attributes)
-    assert "Nothing was saved" in (await phone.press("Continue")).text
+    assert "Nothing was saved. What will you miss? – Choose one" in (await phone.press("Continue")).text
     miss = next(label for label in list_labels(again, "What will") if "11 Feb" in label)
     await phone.press("Continue", {"What will": miss})
     last = await phone.press("Continue", {"Who will cover": "A proxy"})
@@ -290,6 +290,46 @@ async def test_a_form_changes_language_with_its_answers_and_is_still_one_request
     sent = count_rows(demo, "events", "proxies")
     repeat = await phone.press("Ask proxy", entries, english)
     assert (count_rows(demo, *sent), sent["proxies"], "Request sent to Anita" in repeat.text) == (sent, 1, True)
+
+
+async def test_back_after_a_change_of_language_shows_the_earlier_answers_in_that_language(phone):
+    await phone.press("I’m away")
+    await phone.press("Continue")
+    english = await phone.press("Continue", {"Who will cover": "A proxy"})
+    welsh = await phone.press("Cymraeg", {"Proxy": "Anita Desai", "How": "Against"})
+    back = await phone.open(english.url)
+    assert (back.text, "Who will cover" in back.text) == (welsh.text, False)
+    await phone.press("English")
+    again = await phone.open(welsh.url)
+    chosen = [item.label[:7] for item in again.items if {"checked", "selected"} & item.attributes.keys()]
+    assert chosen == ["Anita D", "Against"]
+    assert "Request sent to Anita" in (await phone.press("Ask proxy")).text
+
+
+async def test_a_form_that_does_two_things_reports_both_and_its_request_stays_in_view(demo, phone):
+    await phone.press("I’m away")
+    await phone.press("Continue")
+    await phone.press("Continue", {"Who will cover": "A proxy"})
+    sent = await phone.press("Ask proxy", {"Proxy": "Anita Desai", "How": "Against", "Your views": "Too dear."})
+    lines = ("Request sent to Anita Desai.", "not covered until Anita", "You shared your views")
+    for page in (sent, await phone.open(sent.url), await phone.open(f"decision/{demo.demo.opened}")):
+        assert [page.text.count(line) for line in lines] == [1, 1, 1]
+    assert sent.text.index(lines[0]) < sent.text.index(lines[2])
+    stranger = await sign_in_as(demo, LEAD)
+    assert (await stranger.open(sent.url)).status == 404
+
+
+async def test_a_deputy_for_a_period_is_confirmed_with_its_dates_and_then_the_apologies(phone):
+    await phone.open()
+    await phone.press("I’m away")
+    await phone.press("Continue", {"What will": list_labels(phone.page, "What will")[-1]})
+    start, end = (item.group for item in phone.page.items if item.attributes.get("type") == "date")
+    await phone.press("Continue", {start: "2026-12-12", end: "2026-12-25"})
+    await phone.press("Add someone by email")
+    page = await phone.press("Ask deputy", {"Deputy (full name)": "Sian Rees", "Email address": "sian@dental.example"})
+    lines = ("Emails for Sian Rees go to sian@", "Request sent to Sian Rees", "12 Dec", "25 Dec", "sent apologies")
+    assert [page.text.count(line) for line in lines] == [1] * 5, page.text
+    assert sorted(lines, key=page.text.index) == list(lines)
 
 
 async def test_a_choice_that_was_not_yet_sent_survives_a_change_of_language(phone):
@@ -401,6 +441,7 @@ async def test_back_and_reload_in_a_browser_and_its_error_pages(demo, phone, bro
 
     errors = [await phone.request("GET", path) for path in ("/me", "/me/", f"{phone.home}a/b/c")]
     assert all("Page not found Open the link in your latest email." in error.text for error in errors)
+    assert errors[-1].links == [phone.home]
     errors += [await phone.open(path) for path in ("nothing", "view/00000000")]
     errors += [await phone.request("POST", phone.home, [], Origin=origin) for origin in (None, phone.origin)]
     errors.append(await phone.request("POST", phone.home, [("page", "x" * 3 * MAX_BYTES)]))

@@ -9,6 +9,7 @@ from datetime import timedelta
 from email.message import EmailMessage
 from io import BytesIO
 from types import SimpleNamespace
+from unittest.mock import AsyncMock
 
 import pytest
 from icalendar import Calendar
@@ -19,6 +20,7 @@ from bot.delivery import mail_rate_limit, outbox
 from bot.delivery.mail_rate_limit import MailRateLimit
 from bot.delivery.mail_server import PausedError
 from bot.doctor.mail import check_members_by_email, check_waiting_emails
+from bot.portal.signing_in import SignInPages
 from bot.rules.days.ladder import RungKind
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
@@ -624,6 +626,43 @@ async def test_an_alert_says_when_email_goes_again_and_a_second_outage_gets_its_
     assert [text.startswith(f"Emails are going out again. The problem affected <@{NIA}>") for text in updates] == [True]
     await fail_for_a_while()
     assert sorted(await room.alerts()) == sorted(["resumed", trouble])
+
+
+async def test_an_outage_has_one_alert_a_day_which_quotes_the_latest_reply(room):
+    async def list_alerts():
+        return [(alert["data"]["said"], alert["data"]["ref"]) for alert in await room.world.parcels("person-alert")]
+
+    room.slack.chat_update, room.box.replies = AsyncMock(), {"MAIL": "550 5.7.1 Not you"}
+    for _ in range(2):
+        await room.world.opened()
+        await room.deliver()
+    room.box.replies = {"MAIL": "553 5.7.1 Not yours"}
+    await room.deliver(minutes=15)
+    await room.deliver(hours=24)
+    assert await list_alerts() == [("553 5.7.1 Not yours", "")]
+    await room.world.opened()
+    await room.deliver()
+    assert len(room.told_secretary("Emails are paused")) == 2
+
+
+async def test_a_sign_in_code_that_is_refused_is_reported_and_its_owner_told_after_the_repair(room):
+    async def ask(email):
+        desk = SimpleNamespace(store=room.world.store)
+        facts = {"request": None, "team": team, "here": "", "words": None}
+        await SignInPages(desk=desk, mail=room.delivery.mail, **facts)._email_code(email, str(room.world.now))
+        return await room.subjects(seconds=1)
+
+    address = await room.world.look(lambda tx: tx.address_of(NIA))
+    team, room.box.replies = address.team, {"MAIL": "550 5.7.1 Not you"}
+    assert (await ask("stranger@practice.example"), await room.alerts()) == ([], [])
+    assert (await ask(address.email), len(room.told_secretary("550 5.7.1 Not you"))) == ([], 1)
+    room.box.replies, room.slack.chat_update = {}, AsyncMock()
+    assert await ask(address.email) == []
+    (remark,) = await check_waiting_emails(room.world.store)
+    assert ("them: 1," in remark.said, "Restart Quorate" in str(remark)) == (True, True)
+    assert (await room.subjects(minutes=15), await room.alerts()) == (["Your code was not sent."], ["resumed"])
+    await ask(address.email)
+    assert room.box.letters[-1]["Subject"] == "Your sign-in code"
 
 
 async def test_the_chair_hears_of_a_pause_that_keeps_it_from_the_secretary(room):

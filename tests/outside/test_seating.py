@@ -275,11 +275,11 @@ async def test_the_secretary_adds_deputies_by_address_at_a_meeting(workspace):
     assert "one email address" in await screen.try_submit(deputy="Ann Lee", absent="dental", **{"deputy.email": "ann"})
     assert not await read_store(workspace, lambda tx: tx.present_seats(meeting))
     await screen.submit(**{"deputy.email": "ann@example.org"})
-    assert "Emails go to ann@example.org." in str(screen.view)
+    assert "Emails for Ann Lee go to ann@example.org." in str(screen.view)
     await screen.press("meeting.attendance")
     await screen.press("meeting.acting")
     await screen.fill_in("person.swap", seat="ahp", person="Bet Rees", **{"person.email": "bet@example.org"})
-    await workspace.until(lambda: "Emails go to bet@example.org." in str(screen.view), "the address")
+    await workspace.until(lambda: "Emails for Bet Rees go to bet@example.org." in str(screen.view), "the address")
     there, people = await read_store(workspace, lambda tx: tx.present_seats(meeting)), await list_outside(workspace)
     assert (there["dental"], there["ahp"]) == (people["Ann Lee"], people["Bet Rees"])
     await open_form(workspace, MEMBER, "alternate")
@@ -298,7 +298,7 @@ async def test_a_member_without_slack_names_a_deputy_by_address_on_the_page(tmp_
         await phone.press(send, {"Deputy (full name)": "Ann Lee", "Email address": HUW})
         assert "This one is yours" in phone.page.text
         await phone.press(send, {"Email address": "ann@example.org"})
-        assert "Emails go to ann@example.org" in phone.page.text
+        assert "Emails for Ann Lee go to ann@example.org" in phone.page.text
         await demo.told(SECRETARY, "Huw Bevan has added Ann Lee")
 
 
@@ -307,10 +307,10 @@ async def test_an_address_with_a_space_is_refused_and_the_confirmation_shows_the
     assert "space or comma in the address" in refused.errors["person.email"]
     assert await list_outside(workspace) == {}
     assert not (await appoint(workspace, "Ola Kent", "Ola.Kent@allotments.example")).errors
-    await workspace.shown_privately(SECRETARY, "Emails go to ola.kent@allotments.example")
+    await workspace.shown_privately(SECRETARY, "Emails for Ola Kent go to ola.kent@allotments.example")
 
 
 @pytest.mark.parametrize("more", [{}, {"last": "2026-12-20"}])
 async def test_the_confirmation_of_a_deputy_shows_the_address(workspace, more):
     assert not (await name_deputy(workspace, "Ann Lee", "Ann.Lee@example.org", **more)).errors
-    await workspace.shown_privately(MEMBER, "Emails go to ann.lee@example.org")
+    await workspace.shown_privately(MEMBER, "Emails for Ann Lee go to ann.lee@example.org")

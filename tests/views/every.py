@@ -168,6 +168,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         },
         "handover-asked": {"handover": "H1", "state": "asked", "person": "U0GP", "by": "U0AHP", "title": own},
         "browser-new": {"browser": "W1", "at": "2026-12-10T14:00:00+00:00", "zone": "Europe/London"},
+        "code-unsent": {"body_name": own},
         "browser-disowned": {"person": "U0GP", "body": "B0", "by_email": True},
         "address-asked": {"change": "A1", "state": "asked", "person": "U0GP", "by": "U0AHP", "email": own},
         "address-check": {"state": "waiting", "body": "B0", "person": "U0GP", "by": "U0AHP", "email": own},

@@ -213,6 +213,7 @@ OTHERS = {
         name_parent remember_person channel_trouble channel_back channel_renamed
     """,
     "Signing in, which changes no one's role": """
+        note_unsent_code
         ask_for_code sign_in sign_out note_visit end_own_browser disown_browser end_browsers_of issue_link_code
         issue_web_code link_account ask_to_change_address answer_address_change change_own_address keep_page
     """,

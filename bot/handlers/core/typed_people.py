@@ -38,7 +38,8 @@ def read_typed_person(
 def describe_typed_address(tap: Interaction, words: Words, field: str = "person") -> str:
     """Repeat the address that was typed, so that a mistake is seen. Return "" if the person was chosen from a list."""
     email = email_typed(tap.entered(field + EMAIL))
-    return words.say("appoint-emailed", email=own(email.lower(), 254)) if email else ""
+    name = own(tap.entered(field), 100)
+    return words.say("appoint-emailed", name=name, email=own(email.lower(), 254)) if email else ""
 
 
 async def run_for_person(

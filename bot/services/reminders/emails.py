@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import TYPE_CHECKING, Any
 
@@ -19,7 +19,6 @@ from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
-    from datetime import datetime
 
     from bot.services.reminders.calendar_entries import Entry
     from storage.facts import Act, Body, OutboxMessage
@@ -50,6 +49,8 @@ class Trouble(StrEnum):
 
 OUTAGES = frozenset({Trouble.PAUSED, Trouble.DOMAIN_PAUSED, Trouble.LATE})
 """The troubles that can stop the alert too, if it goes by email."""
+ALERT_COVERS = timedelta(days=1)
+"""How long an alert about an outage also stands for new emails that fail. After that they raise another."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -162,7 +163,9 @@ def report_trouble(tx: Transaction, command: ReportTrouble) -> None:
         data |= {"said": command.said} if command.said else {}
         about = f"{body.id}:{command.trouble}:{about}"
         if command.trouble in OUTAGES:
-            data["waiting"] = message.to
+            data |= {"waiting": message.to, "at": tx.now().isoformat()}
+            if _join_outage(tx, body, data, message.tried_at or tx.now()):
+                continue
             about = _name_outage(tx, body, about)
         tell_those_in_charge(tx, "person-alert", body, about, data)
         chairs, secretaries = in_charge(tx, body.id, tx.terms(body.terms))
@@ -174,6 +177,24 @@ def report_trouble(tx: Transaction, command: ReportTrouble) -> None:
 def _list_alerts(tx: Transaction, body: Body) -> list[MessageSummary]:
     chairs, secretaries = in_charge(tx, body.id, tx.terms(body.terms))
     return tx.summarise_messages(body.id, sorted(chairs | secretaries), ("person-alert",))
+
+
+def _join_outage(tx: Transaction, body: Body, new: Mapping[str, Any], first_tried_at: datetime) -> bool:
+    """Bring the alerts about this outage up to date. Return whether one of them stands for this email too."""
+    is_covered = False
+    for alert in _list_alerts(tx, body):
+        old: Mapping[str, Any] = alert.data
+        if old.get("trouble") != new["trouble"]:
+            continue
+        if new["trouble"] == Trouble.DOMAIN_PAUSED and new["waiting"] not in old["people"]:
+            continue
+        data = {**old, "said": new.get("said", "")}
+        if "at" in old and first_tried_at < datetime.fromisoformat(old["at"]) + ALERT_COVERS:
+            is_covered, data["people"] = True, sorted({*old["people"], *new["people"]})
+            data |= {name: "" for name in ("ref", "held_at") if old[name] != new[name]}
+        if data != {"said": "", **old}:
+            tx.post(alert.kind, body=body.id, to=alert.to, key=alert.key, data=data, share=True)
+    return is_covered
 
 
 def _name_outage(tx: Transaction, body: Body, about: str) -> str:

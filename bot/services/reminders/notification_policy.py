@@ -82,6 +82,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("browser-new", "browser-disowned"),
     ),
     Told(
+        what="Your sign-in code could not be sent",
+        who="you, once email works again",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("code-unsent",),
+    ),
+    Told(
         what="A deputy's email address needs confirming",
         who="the officers who may confirm it, and the member; then the member and the deputy",
         when=AT_ONCE,

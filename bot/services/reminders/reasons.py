@@ -32,7 +32,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "address-check-news": (ACTED, ""),
     "address-asked": (OWED, "membership"),
     **dict.fromkeys(("address-answered", "address-changed", "address-ended", "address-given"), (ACTED, "membership")),
-    **dict.fromkeys(("browser-new", "browser-disowned"), (ACTED, "")),
+    **dict.fromkeys(("browser-new", "browser-disowned", "code-unsent"), (ACTED, "")),
     "handover-asked": (OWED, "membership"),
     "handover-answered": (ACTED, "membership"),
     **dict.fromkeys(("appointment-over", "member-missed"), (TIME, "membership")),

@@ -30,6 +30,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 DAY = timedelta(days=1)
+CODE_UNSENT = "code-unsent"
 MAX_TRIES = 5
 MAX_CODES_A_DAY = 10
 SECOND_TAP = timedelta(seconds=10)
@@ -54,6 +55,15 @@ class CodeToSend:
     body_name: str
     language: str
     both_languages: bool
+    person: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NoteUnsentCode:
+    act: Act
+    person: str
+    code: str
+    """The code's ID."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -121,7 +131,18 @@ def ask_for_code(tx: Transaction, command: AskForCode) -> CodeToSend | None:
         body_name=bodies[0].name,
         language=person.language,
         both_languages=address.both_languages,
+        person=person.id,
     )
+
+
+def note_unsent_code(tx: Transaction, command: NoteUnsentCode) -> None:
+    """Queue an email that says to ask again, unless one is waiting.
+
+    It takes the code's place in the outbox, so the failure is reported and retried like that of any other email.
+    """
+    for body in list_own_bodies(tx, command.person)[:1]:
+        if not any(sent.is_waiting for sent in tx.summarise_messages(body.id, [command.person], (CODE_UNSENT,))):
+            notify_about_body(tx, CODE_UNSENT, body, command.person, command.code, data={"body_name": body.name})
 
 
 def use_code(tx: Transaction, purpose: CodePurpose, lookup: str, digest: str) -> Code | None:

@@ -3,7 +3,7 @@
 finding-email-undeliverable = Gwiriwch { $email } am acenion, dotiau diangen a symbolau eraill. Nid oes modd anfon e-bost ato
 finding-row-email-undeliverable = Rhes { $row }: nid oes modd anfon e-bost at { $email }. Gwiriwch y cyfeiriad am fylchau, acenion, dotiau diangen a symbolau eraill
 finding-email-unclear = Gwiriwch { $line } am fwlch neu goma yn y cyfeiriad. Rhowch unrhyw enw yn gyntaf: Enw <enw@enghraifft.cymru>
-appoint-emailed = Anfonir e-byst at { $email }.
+appoint-emailed = Anfonir e-byst ar gyfer { $name } at { $email }.
 copies-refused-sender = nid yw’r gweinydd post yn derbyn e-bost gan Quorate
 copies-refused-relay = nid yw’r gweinydd post yn anfon i’r parth hwnnw
 copies-refused-next-waiting = Rhowch wybod i’ch gweinyddwr Quorate. Mae Quorate yn dal i geisio, felly nid oes angen anfon y copïau eto.

@@ -3,7 +3,7 @@
 finding-email-undeliverable = Check { $email } for accents, stray dots and other symbols. Email can’t be sent to it
 finding-row-email-undeliverable = Row { $row }: email can’t be sent to { $email }. Check it for spaces, accents, stray dots and other symbols
 finding-email-unclear = Check { $line } for a space or comma in the address. Put any name first: Name <name@example.org>
-appoint-emailed = Emails go to { $email }.
+appoint-emailed = Emails for { $name } go to { $email }.
 copies-refused-sender = the mail server won’t take email from Quorate
 copies-refused-relay = the mail server won’t send to that domain
 copies-refused-next-waiting = Tell your Quorate administrator. Quorate keeps trying, so you don’t need to send the copies again.

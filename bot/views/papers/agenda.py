@@ -251,7 +251,7 @@ def _list_papers(
     """List each item's dated papers and withdrawals. A paper that is kept elsewhere is linked."""
 
     def add_date(name: Runs, added_at: datetime | None) -> Runs:
-        return (*name, *runs(f" ({describe_added(added_at, brief, words)})", words)) if added_at else name
+        return (*name, *runs(f". {describe_added(added_at, brief, words)}", words)) if added_at else name
 
     def add_page(name: Runs, anchor: int) -> Runs:
         return (*name[:-1], replace(name[-1], anchor=anchor))

@@ -98,6 +98,10 @@ def render_new_browser(_brief: object, data: Data, words: Words) -> Message:
     return note([words.say("browser-new", when=when), words.say("browser-new-next")], actions("browser", disown))
 
 
+def render_unsent_code(_brief: object, _data: Data, words: Words) -> Message:
+    return note([words.say("code-unsent"), words.say("code-unsent.next")])
+
+
 def render_disowned(_brief: object, data: Data, words: Words) -> Message:
     lines = [words.say("browser-disowned", who=person(text_of(data, "person")))]
     if not data.get("by_email"):
@@ -194,6 +198,7 @@ def _name_approvers(data: Data, words: Words) -> str:
 
 MESSAGES = {
     "browser-new": render_new_browser,
+    "code-unsent": render_unsent_code,
     "browser-disowned": render_disowned,
     "address-asked": render_request,
     "address-answered": render_request,
