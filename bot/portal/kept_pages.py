@@ -36,6 +36,7 @@ class Outcome:
     """Whether it reports an act. A later act could make it untrue, so it is shown only once."""
     language: str = ""
     """The reader's language when it was kept."""
+    needs_review: bool = False
 
 
 @dataclass(frozen=True, slots=True)

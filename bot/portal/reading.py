@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import dataclass
+from itertools import zip_longest
 from typing import TYPE_CHECKING
 
 from bot.delivery.facts import load_message_data
@@ -24,7 +26,7 @@ from bot.views.decisions.readers import can_vote
 from bot.views.decisions.translation import read_in
 from bot.views.decisions.wording import running
 from bot.views.duties.home import home
-from bot.views.meetings.meeting import where
+from bot.views.meetings.meeting import coming, where
 from bot.views.meetings.papers import offer_uploads
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY, render
 from bot.views.votes.receipts import render_own_vote
@@ -153,7 +155,10 @@ class Reader:
             )
         else:
             query = SubjectQuery(act=self.act, body=meeting.body.id, meeting=meeting.meeting.id)
-            blocks = _join(await self._list_own(query, notes, linked, meeting), blocks)
+            above, reply = await self._list_own(query, notes, linked, meeting), coming(meeting, self.words)[0]
+            if reply and reply in json.dumps(above, ensure_ascii=False):
+                blocks = [block for block in blocks if block != rich(paragraph(reply))]
+            blocks = _join(above, blocks)
         if papers := offer_uploads(meeting, self.words):  # The pack links here for the papers that it leaves out.
             blocks = [*blocks, *_without([actions("uploads", *papers)], _list_offers(blocks))]
         return self._build(path, "web-meeting", meeting.body.name, blocks)
@@ -258,7 +263,7 @@ def _join(*parts: Sequence[Block]) -> list[Block]:
         if not is_repeat:
             rest = _without([block for block in part if block not in blocks], _list_offers(blocks))
             blocks += [divider(), *rest] if blocks else rest
-    return blocks
+    return [block for block, after in zip_longest(blocks, blocks[1:]) if not block == after == divider()]
 
 
 def _without(blocks: Sequence[Block], offers: set[tuple[str, str]]) -> list[Block]:

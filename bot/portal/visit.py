@@ -107,7 +107,9 @@ class Visit:
         is_unchanged = hash_content(fresh.view) == view.get(ORIGIN, {}).get("digest")
         is_asking = "submit" in view or outcome.page.confirming
         if is_asking and is_unchanged:
-            return Outcome(outcome.page)  # Its errors may no longer be true.
+            # Its errors may no longer be true, and nor may "Not sent yet".
+            notices = [section(self.words.say("web-review.again"))] if outcome.needs_review else []
+            return Outcome(outcome.page, notices=notices)
         is_translated = is_asking and outcome.language not in ("", self.words.language)
         if is_translated and (translated := await self._translate(outcome.page)):
             return Outcome(translated)
@@ -228,7 +230,7 @@ class Visit:
             if await self._find_origin(press) and not (notices or press.errors or page.confirming):
                 return self._redirect(get_address(page))
             has_acted = press.screen.guard.has_tried_writing and not press.errors
-            return await self._keep(Outcome(page, press.errors, notices, has_acted))
+            return await self._keep(Outcome(page, press.errors, notices, has_acted, needs_review=press.needs_review))
         return await self._show_landing(press, notes, queued)
 
     async def _show_landing(self, press: Press, notes: list[Block], queued: Sequence[OutboxMessage]) -> web.Response:

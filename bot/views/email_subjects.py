@@ -53,13 +53,17 @@ TOPICS = {kind: topic for topic, kinds in _KINDS_BY_TOPIC.items() for kind in ki
 """The short phrase that replaces a long lead. Each is true of every state of its kinds."""
 
 
-def shorten(kind: str, subjects: Sequence[tuple[Words, str]], about: object, titles: Sequence[str]) -> list[str]:
+def shorten(
+    kind: str, subjects: Sequence[tuple[Words, str]], about: object, titles: Sequence[str], committee: str = ""
+) -> list[str]:
     """Make each language's subject a short lead and an ending that they can share. `titles` are a vote's."""
     parts = [_split(subject, about, title, words) for (words, subject), title in zip(subjects, titles, strict=True)]
     is_withheld = parts[0][0] in map(subjects[0][0].say, ("email-asks", "email-waits", "email-saved"))
     if kind in TOPICS and not is_withheld and len(" / ".join(lead for lead, _ in parts)) > MAX_LEAD_LENGTH:
         leads = (words.say(f"email-topic-{TOPICS[kind]}") for words, _ in subjects)
-        parts = [(lead, ending or title) for lead, (_, ending), title in zip(leads, parts, titles, strict=True)]
+        parts = [
+            (lead, ending or title or committee) for lead, (_, ending), title in zip(leads, parts, titles, strict=True)
+        ]
     return [f"{lead}: {ending}" if ending else lead for lead, ending in parts]
 
 

@@ -276,7 +276,8 @@ def compose(
     if len(texts) > 1:
         languages = [language for language, _ in texts]
         titles = [_name_vote(about, language) for language in languages]
-        subjects = shorten(kind, list(zip(languages, subjects, strict=True)), about, titles)
+        committee = " ".join(envelope.body.name.split()) if envelope.body else ""
+        subjects = shorten(kind, list(zip(languages, subjects, strict=True)), about, titles, committee)
     subject = _merge([cut(line, MAX_HEADLINE_LENGTH) for line in subjects], " / ")
     return Email(subject=subject, text="\n\n".join(filter(None, parts)), headlines=(headline,), link_label=label)
 

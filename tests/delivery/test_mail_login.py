@@ -204,6 +204,19 @@ async def test_the_doctor_does_not_advise_oauth_to_someone_who_uses_it(box, issu
         assert remark.mend.startswith(advice)
 
 
+async def test_the_doctor_names_the_setting_to_correct(box, monkeypatch):
+    box.mechanisms, box.replies["MAIL"] = (), "553 5.7.1 Not yours"
+    for url, words in (
+        (box.url, "Check MAIL_FROM."),
+        (box.url.replace("smtp:", "smtp+starttls:"), "not offer STARTTLS"),
+    ):
+        monkeypatch.setattr(
+            MailServer, "from_settings", lambda _settings, url=url: MailServer(url, "q@council.example")
+        )
+        (remark,) = await check_mail(None)
+        assert words in f"{remark.said} {remark.mend}"
+
+
 async def test_a_server_that_refuses_the_greeting_and_hangs_up_is_quoted():
     async def refuse(reader, writer):
         writer.write(b"220 Ready\r\n")

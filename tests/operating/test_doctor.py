@@ -88,8 +88,10 @@ async def test_a_server_that_was_started_before_its_address_was_set_needs_a_rest
     await bot.start()
     try:
         remarks = await look_at_site(Settings(quorate_url=bot.url))
+        (plain,) = await look_at_site(Settings(quorate_url=bot.url.replace("http:", "https:")))
     finally:
         await bot.stop()
+    assert ("not with HTTPS" in plain.said, "scheme" in plain.mend) == (True, True)
     (problem,) = (remark for remark in remarks if remark.mend)
     assert ("sign-in page (404)" in problem.said, problem.mend.startswith("Restart Quorate")) == (True, True)
 

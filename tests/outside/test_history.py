@@ -108,6 +108,7 @@ async def test_a_change_that_adds_a_question_is_shown_before_anything_is_recorde
     ticked = INTEREST | {"Register": "A", "What is your": "y" * 5000}
     assert "Use at most" in (await phone.press("Declare", ticked)).text
     assert "Not sent yet" in (await phone.press("Declare", INTEREST)).text
+    assert "it was not sent" in (await phone.open(phone.page.url)).text
     assert count_rows(demo, "conflicts") == {"conflicts": 0}
 
 
@@ -317,6 +318,15 @@ async def test_a_form_that_does_two_things_reports_both_and_its_request_stays_in
     assert sent.text.index(lines[0]) < sent.text.index(lines[2])
     stranger = await sign_in_as(demo, LEAD)
     assert (await stranger.open(sent.url)).status == 404
+    assert "Your cover" not in (await stranger.open()).text
+    assert "Your cover Your proxy: Anita Desai (not accepted yet) Wound-care" in (await phone.open()).text
+    await phone.press("Cancel request")
+    assert "Your cover" not in (await phone.open()).text
+
+
+async def test_a_meeting_says_once_that_apologies_were_sent(phone):
+    _, page = await ask_proxy(phone, "17 Dec", "Anita Desai")
+    assert [page.text.count(line) for line in ("sent apologies", "Request sent to Anita")] == [1, 1], page.text
 
 
 async def test_a_deputy_for_a_period_is_confirmed_with_its_dates_and_then_the_apologies(phone):

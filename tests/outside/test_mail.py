@@ -392,6 +392,13 @@ async def test_two_languages_name_a_meeting_and_its_date_once(bare):
     ]
 
 
+async def test_a_short_subject_with_no_vote_or_meeting_names_the_committee(bare):
+    await bare.move_outside(COLLEAGUE, both_languages=True)
+    facts = {"target": "period", "cover": DEPUTY, "person": COLLEAGUE, "authority": True, "last": "2026-12-20"}
+    await bare.world.do(report_absence, ReportAbsence, NIA, body=bare.world.body, first="2026-12-10", **facts)
+    assert "Angen ateb / Answer needed: Cwm Taf North Cluster" in await bare.subjects()
+
+
 def test_rule_10_a_short_subject_does_not_say_what_waits_on_a_confidential_vote():
     brief = replace(every.decisions("Zebra")[0], confidential="Zebra")
     lines = [(words, f"{words.say('email-asks')}: {brief.ref}") for words in tongues(BOTH)]

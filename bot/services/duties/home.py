@@ -37,6 +37,16 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class CoverAsked:
+    """The reader's unanswered request for cover on one vote. `task` is the vote that they still have to cast."""
+
+    id: str
+    kind: MandateKind
+    person: str
+    task: DutyLine
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class HomeBrief:
     """A person's Home tab: their tasks and their bodies' decisions.
 
@@ -62,6 +72,7 @@ class HomeBrief:
     absences: tuple[Absence, ...] = ()
     """The reader's present absences that no one covers, at most one for each body."""
     committees: tuple[CommitteeSummary, ...] = ()
+    cover_asked: tuple[CoverAsked, ...] = ()
 
     @property
     def waits(self) -> tuple[Duty, ...]:
@@ -208,13 +219,31 @@ def _has_absences(tx: Transaction, body: str, person: str) -> bool:
     return person in absent
 
 
+def _select_votes(tasks: Iterable[DutyLine]) -> dict[str, DutyLine]:
+    """Return the tasks to vote, by decision ID."""
+    return {line.owed.decision: line for line in tasks if line.owed.name in {"vote", "consent"}}
+
+
+def _list_cover_asked(tx: Transaction, tasks: Iterable[DutyLine], person: str) -> Iterator[CoverAsked]:
+    """A request for a longer time is listed as a mandate instead."""
+    for decision, task in _select_votes(tasks).items():
+        for offer in tx.nominations(decision=decision):
+            if (offer.nominated_by, offer.state) == (person, OfferState.OFFERED) and not offer.mandate:
+                yield CoverAsked(id=offer.id, kind=MandateKind.ALTERNATE, person=offer.person, task=task)
+        for proxy in tx.proxies(decision):
+            if (proxy.lodged_by, proxy.state) == (person, OfferState.OFFERED) and not proxy.mandate:
+                yield CoverAsked(id=proxy.id, kind=MandateKind.PROXY, person=proxy.holder_person, task=task)
+
+
 def _load_votes(
     tx: Transaction, roles: Iterable[HomeRole], tasks: tuple[DutyLine, ...], person: str, now: datetime
 ) -> tuple[DecisionBrief | None, tuple[DecisionBrief, ...]]:
     """Return the vote to show in full, if any, and the open votes in which the reader has nothing to do."""
-    first = next((tx.decision(line.owed.decision) for line in tasks if line.owed.name in {"vote", "consent"}), None)
+    to_vote = list(_select_votes(tasks))
+    first = tx.decision(to_vote[0]) if to_vote else None
     open_votes = list_open_votes(tx, roles, tasks)
     read_decisions(tx, [*open_votes, *filter(None, [first])])
+    tx.together("decisions", [*to_vote, *(decision.id for decision in open_votes)])
     briefs = tuple(brief_of(tx, decision, person, now, reckon=False) for decision in open_votes)
     voted_at = (brief.reader.voted_at for brief in briefs if brief.reader and brief.reader.voted_at)
     has_just_voted = any(timedelta() <= now - moment < JUST_VOTED for moment in voted_at)
@@ -238,7 +267,8 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     vote, briefs = _load_votes(tx, roles, tasks, person, now)
     people = [owner for line in overdue[:MAX_OVERDUE] for owner in line.owed.owners]
     people += [cover.member for role in roles for cover in role.deputises]
-    people += covering
+    cover_asked = tuple(_list_cover_asked(tx, tasks, person))
+    people += [*covering, *(request.person for request in cover_asked)]
     meetings = list_meetings(tx, roles, tasks)
     people += [mandate.person for meeting in meetings for mandate in meeting.cover]
     absent_in = [role.body.id for role in roles if role.seats and _has_absences(tx, role.body.id, person)]
@@ -257,6 +287,7 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
         meetings=meetings,
         names=load_names(tx, people),
         absences=tuple(filter(None, absences)),
+        cover_asked=cover_asked,
         committees=tuple(
             summarise_committee(tx, body, lines_of[body.id], loaded[body.id].awaited, is_chased=body.id in chased)
             for body in own

@@ -18,6 +18,7 @@ web-language-later = Cymraeg yw eich iaith nawr. Mae’r ffurflen hon yn aros fe
 web-optional = { $label } (dewisol)
 web-slack-only = Dim ond yn Slack y gellir llenwi hwn.
 web-review = Heb ei anfon eto. Mae eich ateb wedi newid y ffurflen hon, felly gwiriwch hi yn gyntaf.
+    .again = Newidiodd eich ateb y ffurflen hon, felly ni chafodd ei hanfon bryd hynny. Gwiriwch hi, a’i hanfon os nad ydych wedi gwneud hynny eisoes.
 web-restarted = Mae’r ffurflen hon wedi ailddechrau am fod rhywbeth wedi newid. Mae unrhyw beth a anfonwyd gennych eisoes yn dal i sefyll.
 web-not-saved = Ni chadwyd dim.
 web-error-title = Gwall: { $title }

@@ -18,6 +18,7 @@ web-language-later = Your language is now English. This form stays as it was, to
 web-optional = { $label } (optional)
 web-slack-only = This can only be filled in from Slack.
 web-review = Not sent yet. Your answer has changed this form, so check it first.
+    .again = Your answer changed this form, so it was not sent then. Check it, and send it if you haven’t already.
 web-restarted = This form has started again because something has changed. Anything you already sent still stands.
 web-not-saved = Nothing was saved.
 web-error-title = Error: { $title }

@@ -25,16 +25,17 @@ from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import count_turnout
 from bot.views.decisions.titles import by_names, sitting
 from bot.views.decisions.translation import read_in
-from bot.views.decisions.vote_blocks import format_title, render_vote
+from bot.views.decisions.vote_blocks import MAX_TITLE_LENGTH, format_title, render_vote
 from bot.views.duties.buttons import render_remind_button, render_row_button
 from bot.views.duties.committees import render_committees
 from bot.views.duties.naming import MAX_NAME_LENGTH, VOTES, capital
 from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, MAX_ROWS, describe_task, render_row
+from storage.facts import MandateKind
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from bot.services.duties.home import HomeBrief
+    from bot.services.duties.home import CoverAsked, HomeBrief
     from bot.services.duties.home_sections import Deputising, HomeMeeting, HomeRole
     from bot.services.duties.lists import DutyLine
     from bot.services.read_models.decision import DecisionBrief
@@ -73,6 +74,12 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
         for role in brief.roles
         for mandate in role.given
         if mandate.is_for_absence
+    ]
+    cover += [
+        _render_cover_asked(request, role, brief.names, words)
+        for role in brief.roles
+        for request in brief.cover_asked[:MAX_ROWS]
+        if request.task.body.id == role.body.id
     ]
     sections = {
         "home-cover": cover[:MAX_ROWS],
@@ -134,6 +141,16 @@ def _render_cover(mandate: Mandate, role: HomeRole, names: Mapping[str, str], wo
     committee = own(role.body.name, MAX_COMMITTEE_LENGTH) if several else ""
     return render_row(
         [lead, committee], row_button("away.back", "button-back-again", mandate.id, committee or who, words)
+    )
+
+
+def _render_cover_asked(request: CoverAsked, role: HomeRole, names: Mapping[str, str], words: Words) -> Block:
+    who, task = own(names.get(request.person, ""), MAX_NAME_LENGTH) or person(request.person), request.task.owed
+    line = words.say(f"acting-given-{request.kind.value}", who=who, **body_words(role.terms))
+    value = f"{'proxy' if request.kind is MandateKind.PROXY else 'nomination'}:{request.id}"
+    cancel = row_button("away.cancel", "button-cancel-request", value, task.ref, words)
+    return render_row(
+        [words.say("acting-not-accepted", line=line), words.called(own(task.title, MAX_TITLE_LENGTH))], cancel
     )
 
 

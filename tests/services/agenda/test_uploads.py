@@ -164,7 +164,7 @@ async def test_the_pack_has_each_pdf_under_its_item_and_links_to_the_rest(world,
     assert staffing.title.endswith("Staffing")
     assert rota_mark.title.endswith("Winter rota")
     assert [reader.get_destination_page_number(mark) for mark in (rota_mark, map_mark)] == [rota - 1, parking - 1]
-    for listed in ("Winter rota (in this pack)", "Survey (Word, download", "Unreadable (PDF, download"):
+    for listed in ("Winter rota (in this pack). Added", "Survey (Word, download", "Unreadable (PDF, download"):
         assert listed in " ".join(pages)
     assert f"https://quorate.example/me/{world.act(GP).team}/meeting/{meeting}".encode() in b" ".join(
         note.get_object().get("/A", {}).get("/URI", "").encode()
