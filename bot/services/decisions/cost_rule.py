@@ -23,12 +23,15 @@ if TYPE_CHECKING:
 _New = TypeVar("_New", "Draft", "Decision")
 
 
-def find_replaced_cost(tx: Transaction, channel: Channel, earlier: Decision | None) -> int | None:
-    """Return the cost of the spending that would be replaced by putting `earlier` again, or None if there is none."""
+def find_replaced_cost(tx: Transaction, channel: Channel, earlier: Decision | None, withdraws: str = "") -> int | None:
+    """Return the cost of the spending that would be replaced by putting `earlier` again, or None if there is none.
+
+    `withdraws` is the ID of a chair's action that is being corrected. It is withdrawn, so its cost chooses no rule.
+    """
     costs = (
         cost
         for version in (list_versions(tx, earlier) if earlier is not None else ())
-        if can_replace(channel, version) and (cost := with_cost(tx, version).amount_pence)
+        if version.id != withdraws and can_replace(channel, version) and (cost := with_cost(tx, version).amount_pence)
         if is_in_force(tx, version) or will_be_in_force(tx, version)
     )
     return max(costs, default=None)
@@ -42,10 +45,13 @@ def choose_class(terms: Terms, chosen: str, cost_pence: int | None, replaced_pen
     return find_class_for_cost(terms, chosen, max(cost_pence or 0, replaced_pence or 0)).id
 
 
-def apply_replaced_cost(tx: Transaction, terms: Terms, draft: _New, earlier: Decision | None) -> _New:
+def apply_replaced_cost(
+    tx: Transaction, terms: Terms, draft: _New, earlier: Decision | None, withdraws: str = ""
+) -> _New:
     """Return a new decision with the cost that it replaces, and the class that the larger cost needs."""
     kind = terms.classes.get(draft.decision_class)
-    replaced = find_replaced_cost(tx, draft.channel, earlier) if kind is not None and kind.financial else None
+    is_spending = kind is not None and kind.financial
+    replaced = find_replaced_cost(tx, draft.channel, earlier, withdraws) if is_spending else None
     if draft.rescinds and earlier is not None:
         replaced = (find_rescinded(tx, earlier) or earlier).amount_pence or None
     needed = choose_class(terms, draft.decision_class, draft.amount_pence, replaced)

@@ -163,7 +163,7 @@ def _apply_cost(tx: Transaction, terms: Terms, form: OpenDecision, text: str, am
     if not terms.bands:
         return form
     earlier = None if form.channel is Channel.MEETING else find_reopened(tx, form.body, text, form.after)
-    replaced = find_replaced_cost(tx, form.channel, earlier)
+    replaced = find_replaced_cost(tx, form.channel, earlier, form.withdraws)
     return replace(form, decision_class=choose_class(terms, form.decision_class, amount, replaced))
 
 

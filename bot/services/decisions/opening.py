@@ -196,7 +196,8 @@ def open_ready(tx: Transaction, command: OpenDecision, found: Ready) -> Opened:
     """Open the decision for a validated form, and ask members to vote. One without a deadline closes at once."""
     matter = join_linked(tx, found.links, found.draft.matter or command.matter)
     now, draft = tx.now(), replace(found.draft, matter=matter)
-    decision = enter(tx, found.body, draft, now, after=found.after or command.after)
+    mistaken = found.withdraws.id if found.withdraws else ""
+    decision = enter(tx, found.body, draft, now, after=found.after or command.after, withdraws=mistaken)
     record_links(tx, found.body, found.links, decision, command.act.person)
     attach_confirmations(tx, command, decision)
     take_up(tx, command.proposal, decision)
@@ -216,16 +217,24 @@ def open_ready(tx: Transaction, command: OpenDecision, found: Ready) -> Opened:
 
 
 def enter(
-    tx: Transaction, body: Body, draft: Draft, now: datetime, *, attempt: int = 1, after: str = "", under: str = ""
+    tx: Transaction,
+    body: Body,
+    draft: Draft,
+    now: datetime,
+    *,
+    attempt: int = 1,
+    after: str = "",
+    under: str = "",
+    withdraws: str = "",
 ) -> Decision:
     """Store and log a validated draft as a decision with its electorate, and queue its card for the channel.
 
     At a meeting, the card waits until it is known whether there will be a vote. `under` is the ID of the previous
-    decision under the same agenda item, which this one may repeat.
+    decision under the same agenda item, which this one may repeat. `withdraws` is the chair's action that it corrects.
     """
     decision, electorate = _freeze_decision(tx, body, draft, now)
     earlier = again_of(tx, decision, after, under)
-    decision = apply_replaced_cost(tx, tx.terms(body.terms), decision, earlier)
+    decision = apply_replaced_cost(tx, tx.terms(body.terms), decision, earlier, withdraws)
     decision = replace(decision, text_sha=text_digest(decision))
     matter = _choose_matter(tx, decision, draft.matter, earlier or tx.decision(after))
     decision = replace(decision, attempt=attempt, again_of=earlier.id if earlier else None, matter=matter)

@@ -11,6 +11,7 @@ from bot.services.decisions.proposal import OpenDecision
 from bot.text import words
 from bot.views.decisions.rule import must
 from tests.services.cost_world import banded_terms, with_bands
+from tests.services.decisions.test_spending import signs
 from tests.services.meeting_world import gathered, put
 from tests.services.world import DEADLINE, PEOPLE, SEATS
 from tests.services.write_up_world import audit, enter_motion, get_result
@@ -144,6 +145,22 @@ async def test_a_motion_that_replaces_larger_spending_needs_its_rule(world):
     first = await enter_motion(world, meeting, by=lead, amount="6,000", **SMALL)
     less = {"text": "That we buy fewer.", "amount": "4,000", "replaces": first, **SMALL}
     assert await get_result(world, await enter_motion(world, meeting, 0, SEATS[8:], lead, **less)) == ("lost",)
+
+
+@pytest.mark.parametrize(("mistaken", "right", "kind"), [("6,000", "600", "small"), ("6,000", "20,000", "largest")])
+@pytest.mark.parametrize("is_declined", [False, True])
+async def test_a_corrected_chairs_action_has_the_rule_for_its_new_cost(
+    *, world, tmp_path, mistaken, right, kind, is_declined
+):
+    await with_bands(world)
+    action = {**SMALL, "channel": Channel.URGENT, "reason": "The roof leaks."}
+    first = await world.opened(**action, amount=mistaken)
+    if is_declined:
+        await signs(world, first, signed=False, reason="That is not the quote.")
+    second = await world.opened(**action, amount=right, withdraws=first, withdrawal_reason="A slip.")
+    stored = await world.look(lambda tx: tx.decision(second))
+    assert (stored.decision_class, stored.rule_cost_pence) == (kind, stored.amount_pence)
+    assert await audit(world, tmp_path) == ""
 
 
 async def test_a_band_can_keep_large_spending_from_chairs_action(world):
