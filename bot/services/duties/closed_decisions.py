@@ -155,7 +155,7 @@ def _build_signature_duty(here: BodyThatDay, terms: Terms, facts: DecisionFacts)
     """Return the signatories' duty to sign, or the duty to appoint a signatory if there is none.
 
     An urgent decision must be signed the same day. Once a signatory declines, the duty becomes the Chair's, to resolve
-    the objection, and no one is reminded to sign.
+    the objection. Its time runs from the refusal, and no one is reminded to sign.
     """
     clause = "" if terms.signature is None else terms.signature.clause
     signers = signatories(here.tx, terms, facts)
@@ -165,9 +165,9 @@ def _build_signature_duty(here: BodyThatDay, terms: Terms, facts: DecisionFacts)
         on = here.day(duty.since)
         duty = replace(duty, on=on, due=here.end(on))
     if signers and facts.signature is not None:
-        return replace(
-            duty, name="signature-declined", act="settle-signature", owners=here.presiding or here.secretariat
-        )
+        on, owners = here.within(facts.signature.at), here.presiding or here.secretariat
+        duty = replace(duty, since=facts.signature.at, on=on, due=here.end(on))
+        return replace(duty, name="signature-declined", act="settle-signature", owners=owners)
     return duty if signers else replace(duty, name="signatory", act="appoint", subject=here.body.id)
 
 

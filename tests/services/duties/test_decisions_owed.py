@@ -81,11 +81,13 @@ async def test_whoever_declined_to_sign_is_not_reminded_and_the_chair_settles_it
     decision = await either.opened()
     await either.votes(decision, SEATS)
     await either.close(decision)
+    either.now += timedelta(days=10)
     await either.do(sign, Sign, SIGNATORY, decision=decision, signed=False, reason="No budget line.")
-    left = (await owed(either, DEADLINE + timedelta(days=8)))[f"signature:{decision}"]
+    left = (await owed(either, DEADLINE + timedelta(days=18)))[f"signature:{decision}"]
+    assert left.on == date(2026, 12, 18)
     assert (left.name, left.owners, left.act) == ("signature-declined", (PEOPLE["lead"],), "settle-signature")
     await either.do(sign, Sign, SIGNATORY, decision=decision, signed=True)
-    assert f"signature:{decision}" not in await owed(either, DEADLINE + timedelta(days=8))
+    assert f"signature:{decision}" not in await owed(either, DEADLINE + timedelta(days=18))
 
 
 async def test_ratification_is_owed_at_the_next_meeting_and_at_every_one_until_it_is_settled(either):
