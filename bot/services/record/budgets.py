@@ -47,6 +47,8 @@ class BudgetBrief:
     """The state of each of them, by ID."""
     in_doubt: frozenset[str] = frozenset()
     """The IDs of those among them that are disputed or to be confirmed."""
+    reduced_to: Mapping[str, int] = field(default_factory=dict)
+    """The cost in pence, by ID, of those in force for which more than their cost counts."""
     left_out: tuple[Decision, ...] = ()
     """The redacted confidential decisions that may or may not have used it, and are in none of its figures."""
     unbudgeted: tuple[Commitment, ...] = ()
@@ -260,6 +262,11 @@ def _build_brief(tx: Transaction, budget: Budget, entries: Iterable[Budget], spe
         replaced=frozenset(commitment.decision.id for commitment in own if commitment.replaced),
         states={commitment.decision.id: commitment.state for commitment in own},
         in_doubt=frozenset(commitment.decision.id for commitment in own if _is_in_doubt(tx, commitment)),
+        reduced_to={
+            line.decision.id: cost
+            for line in own
+            if line.state.is_in_force and (cost := line.decision.amount_pence or 0) < line.pence
+        },
         left_out=tuple(decision for decision in spending.left_out if could_draw_on(tx, decision, budget)),
     )
 

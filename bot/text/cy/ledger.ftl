@@ -15,6 +15,7 @@ budget-used = { $state ->
     [fallen] { $title }: { $amount }, heb ei dderbyn mwyach ond yn cyfrif fel gwariant ({ $ref })
    *[other] { $title }: { $amount } ({ $ref })
  }
+budget-used-reduced = { $title }: { $amount } yn cyfrif fel gwariant, er mai { $cost } yw’r gost bellach ({ $ref })
 committed-because = { $ended ->
     [not-ratified] Ni chafodd hyn ei gadarnhau.
     [replaced] Cafodd hyn ei ddisodli gan benderfyniad sy’n costio llai.

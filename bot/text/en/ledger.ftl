@@ -15,6 +15,7 @@ budget-used = { $state ->
     [fallen] { $title }: { $amount }, no longer carried but counted as committed ({ $ref })
    *[other] { $title }: { $amount } ({ $ref })
  }
+budget-used-reduced = { $title }: { $amount } counted as committed, although its cost is now { $cost } ({ $ref })
 committed-because = { $ended ->
     [not-ratified] This was not ratified.
     [replaced] This was replaced by a decision that costs less.

@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from bot.services.decisions.budgets import BudgetEntered, BudgetsBrief
     from bot.services.record.budgets import BudgetBrief
     from bot.services.record.chosen_budget import MoveBrief
+    from storage.facts import Decision
 
 NAME, SOURCE, AMOUNT = 150, 150, 30
 MAX_BODIES, MAX_USED, MAX_MOVES = 6, 10, 3
@@ -104,18 +105,17 @@ def _list_changes(brief: BudgetBrief, words: Words) -> list[str]:
 def _list_spending(brief: BudgetBrief, words: Words) -> list[str]:
     """List the latest decisions that drew on a budget, newest first, and say how many more there are."""
     newest = brief.used[::-1][:MAX_USED]
-    lines = [
-        words.say(
-            "budget-used",
-            state="in-doubt" if used.id in brief.in_doubt else str(brief.states.get(used.id, "")),
-            ref=used.ref,
-            title=own(used.title, NAME),
-            amount=words.money(used.amount_pence or 0),
-        )
-        for used in newest
-    ]
+    lines = [_describe_spending(brief, used, words) for used in newest]
     hidden = len(brief.used) - len(newest)
     return [*lines, words.say("budget-used-more", count=hidden)] if hidden else lines
+
+
+def _describe_spending(brief: BudgetBrief, used: Decision, words: Words) -> str:
+    facts = {"ref": used.ref, "title": own(used.title, NAME), "amount": words.money(used.amount_pence or 0)}
+    if used.id in brief.reduced_to:
+        return words.say("budget-used-reduced", cost=words.money(brief.reduced_to[used.id]), **facts)
+    state = "in-doubt" if used.id in brief.in_doubt else str(brief.states.get(used.id, ""))
+    return words.say("budget-used", state=state, **facts)
 
 
 def _list_moves(moves: Sequence[MoveBrief], words: Words) -> list[str]:

@@ -16,11 +16,13 @@ from bot.services.corrections.drafts import (
     save_corrections,
 )
 from bot.services.corrections.wording import DraftWording, draft_wording
+from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.people.came import came
 from bot.text import words
+from bot.views.bodies.budgets import budgets
 from bot.views.votes.presence_denied import counted
 from storage.facts import DecisionState, ItemState, PresenceState
 from storage.facts.record_corrections import (
@@ -32,6 +34,7 @@ from storage.facts.record_corrections import (
     ResultChange,
     SeatVote,
 )
+from tests.services.bodies.test_budgets import enters
 from tests.services.corrections.correcting import (
     LEAD,
     TEN,
@@ -47,6 +50,7 @@ from tests.services.corrections.correcting import (
     voted,
     was_there,
 )
+from tests.services.decisions.test_spending import answer as record_spent
 from tests.services.meeting_world import called, gathered, matters
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
@@ -125,6 +129,22 @@ async def test_a_changed_cost_needs_confirming_and_a_new_signature(world, tmp_pa
     accepted(await world.do(sign, Sign, SIGNATORY, decision=motion, signed=True))
     assert await get_result(world, motion) == ("carried",)
     assert await audit(world, tmp_path) == ""
+
+
+async def test_the_budget_says_why_a_signed_cost_still_counts_after_it_is_corrected_to_less(world):
+    await enters(world)
+    meeting, motion = await hold_meeting(world)
+    form = {"decision": motion, "title": "Clinics", "text": "That we spend £600.", "decision_class": "financial"}
+    accepted(await world.do(draft_wording, DraftWording, SECRETARY, **form, amount="600"))
+    await save(world, meeting)
+    accepted(await confirm(world, meeting))
+
+    async def read_page():
+        return budgets(await world.ask(budgets_shown, BudgetsQuery, SECRETARY, body=world.body), words()).text
+
+    assert "Clinics: £6,000 counted as committed, although its cost is now £600" in await read_page()
+    await record_spent(world, motion, "600")
+    assert "Clinics: £600, awaiting signature" in await read_page()
 
 
 async def test_new_wording_alone_needs_only_a_new_signature(world):
