@@ -8,6 +8,7 @@ import pytest
 
 from bot.jobs import sweep
 from bot.rules.facts.record import Choice
+from bot.services.decisions.money import SayMoney, say_money
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome
@@ -165,6 +166,14 @@ async def test_worlds_that_differ_only_in_a_secret_look_the_same(tmp_path, monke
     assert first == second
     assert own == other == ["cluster-2026-4"]
     assert "A confidential matter" in str(first[PEOPLE["pharmacy"], "cluster-2026-4"])
+
+
+async def test_a_cost_that_a_member_reported_on_a_secret_is_shown_only_to_its_readers(world):
+    hidden = await world.opened(decision_class="ordinary", amount="", text="That we settle.", confidential="staff")
+    await world.do(say_money, SayMoney, PEOPLE["gp"], decision=hidden, reason="A payment", amount="7000")
+    costs = [(await search(world, person)).lines[0].amount_pence for person in (SECRETARY, ATTENDING["finance"])]
+    assert costs == [7000_00, None]
+    assert not (await search(world, ATTENDING["finance"], words="7000")).lines
 
 
 @pytest.mark.parametrize(
