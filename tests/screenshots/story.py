@@ -8,6 +8,7 @@ from tests.databases import sqlite_url
 from tests.outside.phone import Phone
 from tests.stories.console import Console
 from tests.stories.workspace import CHANNEL, open_workspace
+from tests.views.reading import read
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -46,6 +47,7 @@ class Story:
         await self.agree_agenda()
         await self.run_meeting()
         await self.approve_minutes()
+        await self.find_decision()
 
     async def vote(self) -> None:
         await self.camera.message("vote.png", ANITA, "5 of 12 have voted", CHANNEL)
@@ -144,6 +146,16 @@ class Story:
         await self.console.start()
         await self.console.open_business()
         await self.camera.form("approve-minutes.png", CARYS, minutes="Approved as an accurate record")
+
+    async def find_decision(self) -> None:
+        await self.close_forms(MAIR)
+        rows = (await self.slack.home(MAIR))["blocks"]
+        row = next(block for block in rows if read([block])[:1] == ["Rhydfelin Cluster"])
+        await self.slack.press_view(MAIR, "committee.open", block_id=row["block_id"], home=True)
+        await self.camera.form("committee.png", MAIR)
+        await self.slack.press_view(MAIR, "committee.decisions")
+        await self.slack.submit(MAIR, {"words": "12500"})
+        await self.camera.form("search.png", MAIR)
 
     async def type(self, user: str, command: str, channel: str = CHANNEL) -> None:
         await self.close_forms(user)
