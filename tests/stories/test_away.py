@@ -15,7 +15,7 @@ from bot.views.components import form
 from storage.facts import Act
 from tests.stories.reminders import REQUEST, open_vote_from_digest, send_digest, send_reminder
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
-from tests.views.reading import read
+from tests.views.reading import buttons, read
 
 MEMBER, DEPUTY, HOLDER, CHAIR = "U0OPTOMETRY", "U0ALTERNATE1", "U0DEVELOPMENTMANAGER", "U0LEAD"
 
@@ -378,3 +378,27 @@ async def test_forms_that_were_open_during_the_upgrade_still_work(away):
         "views": 2,
         "mandates": 2,
     }
+
+
+@pytest.mark.parametrize("misses_meeting", [False, True])
+async def test_a_later_absence_without_cover_is_confirmed_and_listed_and_can_be_cancelled(away, misses_meeting):
+    last = date.fromisoformat(away.last_day) + timedelta(days=0 if misses_meeting else 3)
+    first = last - timedelta(days=2)
+    period = f"All votes and meetings, {first.day} {first:%b} to {last.day} {last:%b}"
+
+    async def read_home():
+        return read((await away.slack.home(MEMBER))["blocks"])
+
+    await away.enter(MEMBER, "home")
+    await away.choose(MEMBER, miss="period", cover="none")
+    await away.send(MEMBER, first=first.isoformat(), last=last.isoformat())
+    assert "No one will deputise" in shown(await away.confirmed(MEMBER, period))
+    assert {"You’ll be away, with no cover", period} <= set(await read_home())
+    assert bool(await away.stored()) is misses_meeting
+    await away.slack.command(MEMBER, CHANNEL, "/quorate acting")
+    assert period in shown(await away.confirmed(MEMBER, "You’ll be away"))
+    offered = buttons((await away.slack.home(MEMBER))["blocks"])
+    await away.press(MEMBER, "away.back", next(row["value"] for row in offered if row["action_id"] == "away.back"))
+    await away.confirmed(MEMBER, "Absence cancelled")
+    assert period not in await read_home()
+    assert await away.stored() == {}

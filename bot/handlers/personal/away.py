@@ -29,7 +29,13 @@ from bot.services.meetings.absences import (
     ReportAbsence,
     report_absence,
 )
-from bot.services.meetings.coming_back import ComeBack, EndUncoveredAbsence, come_back, end_uncovered_absence
+from bot.services.meetings.coming_back import (
+    AbsenceCancelled,
+    ComeBack,
+    EndUncoveredAbsence,
+    come_back,
+    end_uncovered_absence,
+)
 from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
 from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.services.read_models.typed_cover import TypedCover, TypedCoverQuery, read_typed_cover
@@ -42,6 +48,7 @@ from bot.views.components.person_field import EMAIL
 from bot.views.people.away import (
     UNTIL_BACK,
     VIEWS_ONLY,
+    describe_uncovered_period,
     render_confirmation,
     render_form,
     render_naming_form,
@@ -158,10 +165,12 @@ async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def _confirm(desk: HandlerContext, tap: Interaction, result: AbsenceRecorded, outcome: Message) -> Answer:
     """Close the form, and show the outcome with any address that was typed for the deputy."""
-    address = describe_typed_address(tap, await desk.words(tap)) if result.asked else ""
+    words = await desk.words(tap)
+    address = describe_typed_address(tap, words) if result.asked else ""
     if result.has_message and not find_origin(tap).startswith(("C", "G")):
         # The outcome would sit beside that message, and go out of date.
-        return await desk.confirm(tap, note([address])) if address else {"response_action": "clear"}
+        lines = [address] if address else describe_uncovered_period(result, words)
+        return await desk.confirm(tap, note(lines)) if lines else {"response_action": "clear"}
     if address:
         line = note([address])
         outcome = Message(f"{outcome.text}\n{line.text}", [*outcome.blocks, *line.blocks])
@@ -201,7 +210,8 @@ async def on_back(desk: HandlerContext, tap: Interaction) -> Answer:
     else:
         result = await desk.run(come_back, ComeBack(act=tap.act, mandate=tap.value))
     if not isinstance(result, Refusal | ReturnAsked):  # Both of these are answered in a direct message.
-        await desk.send_ephemeral(tap, (await desk.words(tap)).say("away-back-done"))
+        key = "absence-cancelled" if isinstance(result, AbsenceCancelled) else "away-back-done"
+        await desk.send_ephemeral(tap, (await desk.words(tap)).say(key))
     await refresh_list(desk, tap)
     return None
 

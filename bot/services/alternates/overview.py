@@ -15,7 +15,7 @@ from bot.services.common.looking import LIVE_OFFER_STATES, can_see_in_body
 from bot.services.common.permissions import check_role, check_timing, not_met
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown
-from bot.services.people.away import find_uncovered_absence
+from bot.services.people.away import find_uncovered_absence, list_planned_absences
 from bot.services.people.in_body import bodies_of, roles_in
 from storage.facts import Act, MandateKind, OfferState
 from storage.facts.absences import Absence
@@ -117,6 +117,8 @@ class ActingBrief:
     """The ID and name of each other committee in which the reader has a role."""
     absences: tuple[Absence, ...] = ()
     """The reader's present absences that no one covers, at most one for each body."""
+    planned_absences: tuple[Absence, ...] = ()
+    """The reader's absences that have not begun, and that no one covers."""
 
 
 def acting_in(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
@@ -175,6 +177,7 @@ def read_cover_list(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
         names={**brief.names, **dict(brief.members), **{who: user.name for who, user in people.items()}},
         committees=tuple((body.id, body.name) for body in bodies_of(tx, person) if body.id != brief.body.id),
         absences=tuple(filter(None, [find_uncovered_absence(tx, brief.body.id, person)])) if brief.seats else (),
+        planned_absences=tuple(list_planned_absences(tx, brief.body.id, person)) if brief.seats else (),
     )
 
 

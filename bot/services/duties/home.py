@@ -16,7 +16,7 @@ from bot.services.duties.home_sections import HomeMeeting, HomeRole, list_meetin
 from bot.services.duties.lists import build_lines, list_task_bodies, load_names, merge_owners, select_for_home
 from bot.services.duties.owners import is_chair_or_secretary
 from bot.services.duties.task_cache import load_home_tasks, prepare_tasks
-from bot.services.people.away import find_uncovered_absence
+from bot.services.people.away import find_uncovered_absence, list_planned_absences
 from bot.services.people.in_body import acting_in, bodies_for, bodies_of, members
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
 from bot.services.read_models.decision_for_reader import brief_of
@@ -71,6 +71,8 @@ class HomeBrief:
     names: Mapping[str, str] = field(default_factory=dict)
     absences: tuple[Absence, ...] = ()
     """The reader's present absences that no one covers, at most one for each body."""
+    planned_absences: tuple[Absence, ...] = ()
+    """The reader's absences that have not begun, and that no one covers."""
     committees: tuple[CommitteeSummary, ...] = ()
     cover_asked: tuple[CoverAsked, ...] = ()
 
@@ -287,6 +289,7 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
         meetings=meetings,
         names=load_names(tx, people),
         absences=tuple(filter(None, absences)),
+        planned_absences=tuple(absence for body in absent_in for absence in list_planned_absences(tx, body, person)),
         cover_asked=cover_asked,
         committees=tuple(
             summarise_committee(tx, body, lines_of[body.id], loaded[body.id].awaited, is_chased=body.id in chased)

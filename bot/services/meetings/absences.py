@@ -100,6 +100,8 @@ class AbsenceRecorded:
     """Members whose free proxy this person holds between meetings were told of the absence."""
     is_period: bool = False
     """An absence for a period was stored."""
+    begins_at: datetime | None = None
+    ends_at: datetime | None = None
 
 
 class LaterStepRefusedError(Exception):
@@ -147,7 +149,7 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
         outcome = replace(outcome, keeps_cover=_replace_earlier_cover(tx, body, command, outcome.request))
     if absence is not None:
         store_absence(tx, replace(absence, cover=deputy.id if deputy else outcome.request.partition(":")[2] or None))
-        outcome = replace(outcome, is_period=True)
+        outcome = replace(outcome, is_period=True, begins_at=absence.begins_at, ends_at=absence.ends_at)
     outcome = replace(outcome, has_warned_givers=_warn_proxy_givers(tx, body, command))
     names = {person: user.name for person, user in tx.people([outcome.asked, outcome.chair]).items()}
     outcome = replace(outcome, has_message=outcome.has_message or bool(outcome.request))

@@ -23,6 +23,7 @@ from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, Mandate, Nomination, OfferState, PresenceState, SittingState
 from storage.facts.absences import Absence
+from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
 
@@ -44,7 +45,17 @@ class EndUncoveredAbsence:
     meetings: tuple[str, ...]
 
 
-def end_uncovered_absence(tx: Transaction, command: EndUncoveredAbsence) -> MandateEnded | ReturnAsked | Refusal | None:
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AbsenceCancelled:
+    """The absence had not begun."""
+
+    absence: str
+
+
+def end_uncovered_absence(
+    tx: Transaction, command: EndUncoveredAbsence
+) -> MandateEnded | AbsenceCancelled | ReturnAsked | Refusal | None:
     """End an absence that has no cover of its own, and withdraw the apologies that it sent.
 
     Apologies stay for any meeting for which the member has arranged other cover.
@@ -69,7 +80,7 @@ def end_uncovered_absence(tx: Transaction, command: EndUncoveredAbsence) -> Mand
     absences = _list_present_absences(tx, body.id, member) if is_present else [absence]
     end_absences(tx, body, absences)
     _withdraw_apologies(tx, meetings, [ident for away in absences for ident in away.meeting_ids])
-    return None
+    return None if is_present else AbsenceCancelled(absence=absence.id)
 
 
 def _list_cover_now(tx: Transaction, body: str, member: str) -> list[Mandate]:

@@ -35,3 +35,10 @@ def find_uncovered_absence(tx: Transaction, body: str, member: str) -> Absence |
         return None
     uncovered = (absence for absence in present if absence.cover not in {cover.id for cover in given})
     return max(uncovered, key=lambda absence: (absence.ends_at is None, absence.ends_at or tx.now()), default=None)
+
+
+def list_planned_absences(tx: Transaction, body: str, member: str) -> list[Absence]:
+    """Return the member's absences that have not begun and have no cover, given or asked for, earliest first."""
+    ahead = [absence for absence in list_absences(tx, body, member) if absence.begins_at > tx.now()]
+    given = {cover.id for cover in tx.mandates_of(member)} if ahead else set()
+    return sorted((absence for absence in ahead if absence.cover not in given), key=lambda absence: absence.begins_at)

@@ -6,8 +6,9 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from bot.text import body_words, own, person
-from bot.views.components.blocks import asking_first, button, section
+from bot.views.components.blocks import asking_first, button, row_button, section
 from storage.facts import OfferState
+from storage.facts.absences import Absence
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -49,6 +50,14 @@ def back_button(mandate: str, words: Words) -> Block:
 def identify_absence(body: str, absence: str, meetings: str) -> str:
     """Return the value of I'm back for an absence that has no cover."""
     return ",".join(filter(None, (body, absence, meetings)))
+
+
+def describe_planned_absence(absence: Absence, zone: str, words: Words) -> tuple[list[str], Block]:
+    """Return the lines for an absence that has no cover and has not begun, and the button that cancels it."""
+    period = span(words, zone, None, absence.begins_at, absence.ends_at)
+    value = identify_absence(absence.body, absence.id, absence.meetings)
+    cancel = row_button("away.back", "button-cancel-absence", value, period, words)
+    return [words.say("absence-planned"), period], cancel
 
 
 def remove_button(mandate: str, words: Words) -> Block:

@@ -20,7 +20,7 @@ from bot.views.components.blocks import (
     section,
     select_menu,
 )
-from bot.views.components.cover import describe_cover, identify_absence, render_cover_rows
+from bot.views.components.cover import describe_cover, describe_planned_absence, identify_absence, render_cover_rows
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import count_turnout
 from bot.views.decisions.titles import by_names, sitting
@@ -74,6 +74,12 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
         for role in brief.roles
         for mandate in role.given
         if mandate.is_for_absence
+    ]
+    cover += [
+        _render_planned_absence(absence, role, words, several=several)
+        for role in brief.roles
+        for absence in brief.planned_absences
+        if absence.body == role.body.id
     ]
     cover += [
         _render_cover_asked(request, role, brief.names, words)
@@ -162,6 +168,11 @@ def _render_absence(absence: Absence, role: HomeRole, words: Words, *, several: 
     value = identify_absence(absence.body, absence.id, absence.meetings)
     back = row_button("away.back", "button-back-again", value, committee, words)
     return render_row([lead, committee if several else ""], back)
+
+
+def _render_planned_absence(absence: Absence, role: HomeRole, words: Words, *, several: bool) -> Block:
+    lines, cancel = describe_planned_absence(absence, role.terms.time_zone, words)
+    return render_row([*lines, own(role.body.name, MAX_COMMITTEE_LENGTH) if several else ""], cancel)
 
 
 def _render_task(line: DutyLine, words: Words, *, several: bool) -> Block:

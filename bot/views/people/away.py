@@ -12,7 +12,7 @@ from bot.services.votes.statements import WORDS_LIMIT as VOTE_VIEWS_LIMIT
 from bot.text import Words, body_words, own, person, strong, title_of
 from bot.views.components import fields, form, pages
 from bot.views.components.blocks import Block, Message, context, message, section
-from bot.views.components.cover import MAX_ROWS, describe_cover, list_proxy_warnings, render_cover_rows
+from bot.views.components.cover import MAX_ROWS, describe_cover, list_proxy_warnings, render_cover_rows, span
 from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
 from bot.views.meetings.items import item_title
@@ -236,6 +236,14 @@ def _ask_views(away: AwayBrief, cover: str, words: Words) -> list[Block]:
     return blocks
 
 
+def describe_uncovered_period(outcome: AbsenceRecorded, words: Words) -> list[str]:
+    """Confirm the dates of an absence without cover, which no direct message gives."""
+    if not outcome.is_period or outcome.asked:
+        return []
+    period = span(words, outcome.zone, None, outcome.begins_at, outcome.ends_at)
+    return [words.say("absence-done"), period, words.say("absence-uncovered")]
+
+
 def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
     """Say what was recorded, one line for each part. It never repeats a proxy's instruction.
 
@@ -257,9 +265,7 @@ def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
     if outcome.chair:
         lines.append(words.say("away-chair-named", who=name_both_ways(outcome.chair, outcome.chair_name)[0]))
     lines += [words.say("away-views-sent")] if outcome.shared_views else []
-    if outcome.is_period and not outcome.asked:
-        lines.insert(0, words.say("absence-done"))
-    lines = lines or [words.say("away-nothing-to-miss")]
+    lines = [*describe_uncovered_period(outcome, words), *lines] or [words.say("away-nothing-to-miss")]
     lines += [words.say("away-givers-warned")] if outcome.has_warned_givers else []
     lines[0] = strong(lines[0])
     return message(lines, [section(*lines)])

@@ -19,6 +19,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.cover import (
     back_button,
+    describe_planned_absence,
     describe_scope,
     end_button,
     end_label,
@@ -51,6 +52,9 @@ def acting(brief: ActingBrief, words: Words) -> Message:
             rejoin = button("return.ask", words.say("button-return-ask"), line.mandate.id)
             blocks.append(section(words.say("return-asked-between"), accessory=rejoin))
         lines += [lead, *details]
+    for absence in brief.planned_absences[:MAX_MANDATES]:
+        (lead, *details), cancel = describe_planned_absence(absence, brief.terms.time_zone, words)
+        blocks.append(section(strong(lead), *details, accessory=cancel))
     blocks += [_render_vote_cover(brief, cover, words) for cover in brief.for_votes[:MAX_MANDATES]]
     blocks += [_render_held_vote(brief, cover, words) for cover in brief.held_for_votes[:MAX_MANDATES]]
     own_ids = {line.mandate.id for _, line in mine}

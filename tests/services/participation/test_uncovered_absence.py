@@ -14,15 +14,15 @@ from tests.services.participation.test_deputies import MEMBER, record, register
 from tests.views.reading import buttons
 
 
-def find_back_buttons(blocks):
-    return [button["value"] for button in buttons(blocks) if button["action_id"] == "away.back"]
+def find_back_buttons(blocks, label="I’m back"):
+    return [row["value"] for row in buttons(blocks) if (row["action_id"], row["text"]["text"]) == ("away.back", label)]
 
 
-async def list_offers(world, person=MEMBER):
+async def list_offers(world, person=MEMBER, label="I’m back"):
     """Return the values of I'm back on Home, and in the list of deputies."""
     tab = home(await world.ask(home_of, HomeQuery, person, tab_only=True), words())
     listed = acting(await world.ask(read_cover_list, ActingQuery, person, body=world.body), words())
-    return find_back_buttons(tab["blocks"]), find_back_buttons(listed.blocks)
+    return find_back_buttons(tab["blocks"], label), find_back_buttons(listed.blocks, label)
 
 
 async def test_home_and_the_list_have_the_button_of_the_message_until_it_is_used(world):
@@ -41,6 +41,8 @@ async def test_the_button_is_offered_only_during_the_absence(world):
     for month, day, count in ((11, 30, 0), (12, 1, 1), (12, 10, 1), (12, 11, 0)):
         world.now = world.now.replace(month=month, day=day)
         assert [len(offers) for offers in await list_offers(world)] == [count, count]
+        cancellations = await list_offers(world, label="Cancel absence")
+        assert [len(offers) for offers in cancellations] == [int(month == 11)] * 2
 
 
 async def test_an_absence_with_a_deputy_has_only_the_button_of_its_cover(world):
