@@ -183,7 +183,7 @@ def _write_larger(data: Data, answers: Answers) -> None:
     for kind in data["classes"]:
         wanted = ordinary["vote"] if is_band else vote
         if kind["financial"] and "cost" not in kind and get_rule(kind["vote"]) != get_rule(wanted):
-            kind["vote"] = deepcopy(wanted)
+            kind["vote"] = answers.cite(deepcopy(wanted))
             put(
                 kind,
                 "vote_by_channel",

@@ -134,7 +134,8 @@ def _write(source: Source, answers: Answers) -> None:
 
 
 def _renew(section: Data | None, rule: Data, answers: Answers, *names: str) -> Data:
-    return section if section and not answers.has_changed("base", *names) else answers.cite(rule=rule)
+    """The two quorums are usually one sentence, so a change to either replaces the citation of both."""
+    return answers.cite(section) if section and not answers.has_changed("base", *names) else answers.cite(rule=rule)
 
 
 def _build_rule(answers: Answers, share: str, least: str, needs: list[str], members: int) -> Data | None:

@@ -19,11 +19,12 @@ from bot.rules.schema.form import TermsForm
 from bot.rules.schema.slots import SeatForm
 from bot.rules.terms import building, filling
 from bot.rules.terms.blanks import Blank
-from bot.rules.terms.checking import problems_in, said_in
+from bot.rules.terms.checking import problems_in
 from bot.rules.terms.choosing import as_chosen, readings_of
 from bot.rules.terms.growing import grown, kind_of, meant, name_problems, names_in
 from bot.rules.terms.parts import DecisionClass, Terms
 from bot.rules.terms.seats import Attendee, Seat
+from bot.rules.terms.superseded import collect_clauses, select_readings
 from bot.rules.terms.supporting import build_supports
 from bot.rules.terms.titles import in_all_languages, with_names
 from bot.rules.terms.weighing import weighed
@@ -121,9 +122,9 @@ def _assemble(form: TermsForm, source: bytes, fill: Mapping[str, object], editio
         supports=build_supports(form, ground),
         ladder=form.ladder.over(Ladder()),
         ladders=_build_ladders(form),
-        readings=readings_of(form, fill),
+        readings=select_readings(form, readings_of(form, fill)),
         blanks=blanks,
-        clauses=_collect_clauses(form),
+        clauses=collect_clauses(form),
         seat_by_id=seats,
         attendee_ids=frozenset(place.id for place in form.attendees),
         places=frozenset(seats).union(place.id for place in form.attendees),
@@ -239,11 +240,3 @@ def _build_ladders(form: TermsForm) -> dict[str, Ladder]:
     return {name: ladder.over(usual) for name, ladder in form.ladder.of.items()} | {
         duty.name: duty.ladder.over(usual) for duty in form.duties
     }
-
-
-def _collect_clauses(form: TermsForm) -> dict[str, str]:
-    quoted: dict[str, dict[str, None]] = {}
-    for _, section in said_in(form):
-        if section.clause and section.words:
-            quoted.setdefault(section.clause, {})[section.words] = None
-    return {clause: " … ".join(words) for clause, words in quoted.items()}

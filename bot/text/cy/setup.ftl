@@ -612,6 +612,8 @@ button-terms-offer = Gweld y newidiadau
 ## Reading the rules
 
 title-terms-read = Cylch gorchwyl
+terms-read-rules = Dyma’r rheolau sydd mewn grym.
+terms-read-varied = Mae’r cymalau hyn hefyd yn gymwys, fel y’u dehonglir yma. Ni ddangosir geiriad gwreiddiol unrhyw reol y mae’r pwyllgor wedi’i newid.
 terms-read-intro = Dyma’r cymalau y mae Quorate yn eu dilyn, a sut mae’n eu dehongli.
 terms-read-none = Nid ydych ar bwyllgor eto. I ddarllen rheolau pwyllgor, defnyddiwch y gorchymyn hwn yn ei sianel.
     .away = Nid ydych ar bwyllgor eto. I ymuno ag un, gofynnwch i’w ysgrifennydd.

@@ -633,6 +633,8 @@ button-terms-offer = Review changes
 ## Reading the rules
 
 title-terms-read = Terms of reference
+terms-read-rules = These are the rules in force.
+terms-read-varied = These clauses also apply, as interpreted here. The original wording of any rule that the committee has changed is left out.
 terms-read-intro = These are the clauses that Quorate applies, and how it interprets them.
 terms-read-none = You’re not on a committee yet. To read a committee’s rules, use this command in its channel.
     .away = You’re not on a committee yet. To join one, ask its secretary.

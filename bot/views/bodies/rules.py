@@ -9,6 +9,7 @@ from bot.interview.summary import list_left_to_people
 from bot.rules.facts.conditions import AllOf, weigh
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
+from bot.rules.terms.superseded import is_superseded
 from bot.rules.terms.supporting import short_notice_key
 from bot.terms.ten_answers import find_presets
 from bot.text import body_words, own
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
     from bot.rules.schema.period_slots import NoticeForm, OpenFor
     from bot.rules.schema.unchecked_slots import UncheckedForm
     from bot.rules.terms.parts import DecisionClass, Terms
-    from bot.rules.terms.requirements import Quorums
+    from bot.rules.terms.requirements import Quorums, Rule
     from bot.text import Words
 
 _CLASS_LABELS = {"Ordinary": "rule-ordinary", "Financial": "rule-spending"}
@@ -120,6 +121,9 @@ class _Writer:
             return rule + self.words.cited(cited[0])
         return f"{rule}." if ". " in rule else rule
 
+    def _get_clause(self, topic: str, rule: Rule) -> str:
+        return "" if is_superseded(self.terms, topic, rule) else rule.clause
+
     def _write_quorum(self) -> Iterator[str]:
         yield from self._describe_quorums(self.terms.quorums)
         for channel, quorums in self.terms.quorum_by_channel.items():
@@ -133,7 +137,7 @@ class _Writer:
             yield self._say("rule-no-quorum")
             return
         needed = describer.describe(AllOf(tuple(rule.condition for rule in quorums.rules)))
-        yield self._cite(needed, *(rule.clause for rule in quorums.rules))
+        yield self._cite(needed, *(self._get_clause("quorum", rule) for rule in quorums.rules))
         if (to_continue := quorums.to_go_on) is not None:
             rule = describer.describe(to_continue.condition)
             yield self._cite(self._say("rule-to-continue", rule=rule), to_continue.clause)
@@ -150,11 +154,12 @@ class _Writer:
     def _write_class(self, kind: DecisionClass) -> Iterator[str]:
         describer = Describer(as_for(self.terms, kind.id), self.words)
         vote = describer.describe(kind.vote.condition)
+        clause = self._get_clause("spending", kind.vote) if kind.financial else kind.vote.clause
         if kind.ratification_only:
             yield self._cite(self._add_steps(self._say("rule-ratification-only"), kind), kind.clause)
-            yield self._cite(self._say("rule-if-vote-called", rule=vote), kind.vote.clause)
+            yield self._cite(self._say("rule-if-vote-called", rule=vote), clause)
         else:
-            yield self._cite(self._add_steps(vote, kind), kind.vote.clause)
+            yield self._cite(self._add_steps(vote, kind), clause)
         yield from self._write_cost(kind)
         for channel, rule in kind.vote_by_channel.items():
             line = self._say("rule-in-channel", channel=channel.value, rule=describer.describe(rule.condition))

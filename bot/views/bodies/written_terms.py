@@ -1,43 +1,79 @@
-"""Render a body's terms of reference: each clause's text, and how Quorate interprets any ambiguity."""
+"""Render a body's terms of reference: the rules in force, then each clause that applies and its interpretations."""
 
 from __future__ import annotations
 
 import re
 from typing import TYPE_CHECKING
 
+from bot.rules.schema.basics import OWN_RULE
 from bot.rules.terms.filling import filled_with
 from bot.text import own
 from bot.views.bodies.guidance import guidance
-from bot.views.bodies.summary import blank_line
+from bot.views.bodies.rule_topics import describe_topics, name_topic
+from bot.views.bodies.rules import Entry
+from bot.views.bodies.summary import blank_line, render_entries
 from bot.views.components import pages
-from bot.views.components.blocks import Block, bullets, header, label_and, paragraph, rich
+from bot.views.components.blocks import (
+    BLOCKS_IN_MODAL,
+    Block,
+    bounded,
+    bullets,
+    context,
+    divider,
+    header,
+    label_and,
+    paragraph,
+    rich,
+    section,
+)
 from bot.views.components.clauses import beside, clause_text
 from bot.views.components.form import modal
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from bot.rules.terms.parts import Terms
     from bot.services.bodies.members import MembersBrief
     from bot.text import Words
 
+_MAX_LINE = 1_200
 _PARTS = re.compile(r"\d+|\D+")
 
 
 def written_terms(brief: MembersBrief, words: Words) -> Block:
-    """Render the page that lists every clause of the terms of reference with its interpretations."""
+    """Render the rules in force as "Your rules" words them, and then the clauses with their interpretations."""
     terms = brief.terms
-    blocks = [header(own(brief.body.name, 100)), rich(paragraph(words.say("terms-read-intro")))]
+    blocks = [header(own(brief.body.name, 100)), *_render_rules(terms, words)]
+    if clauses := list(_render_clauses(terms, words)):
+        blocks += [divider(), section(words.say("terms-read-varied" if terms.varied else "terms-read-intro")), *clauses]
+    ending = guidance(brief, words)
+    blocks = bounded(blocks, BLOCKS_IN_MODAL - len(ending), words.say("review-cut"))
+    return modal("page.terms", words.say("title-terms-read"), [*blocks, *ending], close=words.say("close-page"))
+
+
+def _render_rules(terms: Terms, words: Words) -> list[Block]:
+    entries = (
+        Entry(name_topic(topic, terms, words), [own(line[:1].upper() + line[1:], _MAX_LINE) for line in lines])
+        for topic, lines in describe_topics(terms, words).items()
+        if topic != "left"  # These are listed with the guidance.
+    )
+    intro = section(words.say("terms-read-rules"))
+    return [intro, *render_entries(entries), context(words.say("review-full-strength"))]
+
+
+def _render_clauses(terms: Terms, words: Words) -> Iterator[Block]:
     for clause in sorted(_collect_clauses(terms), key=_place):
         heading = words.say("terms-read-clause", clause=clause) if clause else words.say("terms-read-elsewhere")
         filled = [
             blank_line(blank.question, filled_with(blank, terms.seats, terms.organisations), words)
             for blank in beside(terms, clause)
+            if not (terms.varied and blank.proposed is not None)  # The rules above give the numbers.
         ]
         read = [words.say("terms-read-as", how=own(how, 500)) for how in _list_readings(terms, clause)]
         text = clause_text(terms, clause)
         lead = label_and(heading, own(text, 2_000), last=True) if text else paragraph(heading, bold=True)
-        blocks.append(rich(lead, bullets([*filled, *read])))
-    blocks += guidance(brief, words)
-    return modal("page.terms", words.say("title-terms-read"), blocks, close=words.say("close-page"))
+        if text or filled or read:
+            yield rich(lead, bullets([*filled, *read]))
 
 
 def nobody(words: Words) -> Block:
@@ -51,7 +87,8 @@ def _collect_clauses(terms: Terms) -> set[str]:
 
 
 def _list_readings(terms: Terms, clause: str) -> list[str]:
-    return [reading.words for reading in terms.readings.values() if reading.clause == clause]
+    readings = (reading for name, reading in terms.readings.items() if name != OWN_RULE)
+    return [reading.words for reading in readings if reading.clause == clause]
 
 
 def _place(clause: str) -> tuple[bool, list[tuple[bool, int, str]]]:

@@ -6,6 +6,7 @@ from fractions import Fraction
 from math import ceil
 from typing import TYPE_CHECKING
 
+from bot.rules.terms.superseded import is_superseded
 from bot.text import Words, body_words, holder_of, own, own_lines, strong, width
 from bot.views.components.blocks import (
     PIECE,
@@ -203,7 +204,10 @@ def _chair_took_part(brief: DecisionBrief, findings: Iterable[Finding]) -> bool:
 
 def _quote_clause(brief: DecisionBrief, clause: str, test: str) -> str:
     """Return the clause's text. For the majority test, return only the excerpt on this type of decision."""
-    text, rule = clause_text(brief.terms, clause), brief.terms.classes[brief.decision_class].vote
+    kind = brief.terms.classes[brief.decision_class]
+    text, rule = clause_text(brief.terms, clause), kind.vote
+    if test == "majority" and kind.financial and is_superseded(brief.terms, "spending", rule):
+        return ""
     start = rule.words[:_QUOTE_START] if test == "majority" and rule is not None and rule.clause == clause else ""
     return next((part for part in text.split(GAP) if start and start in part), text)
 

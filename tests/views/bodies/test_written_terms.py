@@ -6,9 +6,12 @@ import json
 
 import pytest
 
+from bot.rules.editing.edit import Written
 from bot.terms.reading import load_terms
 from bot.text import words
+from bot.views.bodies.rules import list_rules
 from bot.views.bodies.written_terms import _place, written_terms
+from tests.rules.editing import editing
 from tests.views.reading import read
 
 
@@ -47,3 +50,43 @@ def test_what_the_body_filled_in_stands_under_its_clause():
     assert "- Which role is the Chair? Director of Public Health" in said
     assert not any("How many?" in line or "XXX" in line for line in said)
     assert not any("Which county?" in line for line in said)
+
+
+def vary_cluster(**clause):
+    """Two thirds are a quorum, and are needed to spend over £2,000."""
+    written = editing.change(editing.load("cluster"), "quorum", share="two-thirds", **clause)
+    return editing.change(written, "spending", larger="over", amount="2000", share="two-thirds")
+
+
+def keep_old_citations(written):
+    """Earlier forms left the model's clause on the quorum to meet, and on the majority that spending copied."""
+    model, data = editing.load("cluster").data, json.loads(json.dumps(written.data))
+    data["quorum"]["to_meet"] = model["quorum"]["to_meet"]
+    for kind in data["classes"][1:3]:
+        kind["vote"] = model["classes"][0]["vote"]
+    return Written(data=data, fill=written.fill)
+
+
+@pytest.mark.parametrize("store", [lambda written: written, keep_old_citations])
+def test_the_rules_in_force_come_first_and_a_changed_rule_has_none_of_the_models_wording(store):
+    terms = editing.read(store(vary_cluster()))
+    page = "\n".join(read(written_terms(brief_of(terms), words("en"))["blocks"]))
+    rules, _, clauses = page.partition("These clauses also apply")
+    assert "8 of 12 members, including the Lead\n" in rules
+    assert "7 of 12 in favour, plus a signatory\n" in rules
+    assert "Ordinary decisions: 7 of 12 in favour (clause 3.2.4)" in rules
+    assert "A proxy vote may be given." in clauses
+    assert [old for old in ("a third", "75%", "(clause 3.1.1)", "without a clause number") if old in page] == []
+
+
+def test_the_committees_own_clause_number_is_cited_without_the_models_text_for_that_number():
+    terms = editing.read(vary_cluster(clause="5.6"))
+    assert list_rules(terms, words())[0].lines == ["8 of 12 members, including the Lead (clause 5.6)"]
+    assert {rule.clause for rule in terms.quorums.rules} == {"5.6"}
+    assert "5.6" not in terms.clauses
+
+
+def test_a_rule_that_was_switched_off_is_not_quoted_from_the_task_that_went_with_it():
+    terms = editing.read(editing.change(editing.load("cluster"), "remote", ratified="no"))
+    assert "3.2.6" not in terms.clauses
+    assert "ratified-by-the-next-meeting" not in terms.readings
