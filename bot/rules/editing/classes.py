@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.editing.questions import make_id, put, strip_citation
-from bot.rules.schema.basics import OWN_RULE
+from bot.rules.schema.basics import ABOVE_LIMIT, ABOVE_OWN_LIMIT, OWN_RULE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -25,7 +25,6 @@ REMOTE_RULES: dict[str, Data] = {
     HALF: {"count": "for", "at_least": "51/100", "of": "in_post"},
     EVERYONE: {"count": "for", "at_least": "all", "of": "eligible"},
 }
-ABOVE_LIMIT, ABOVE_OWN_LIMIT = "above-urgent-limit", "above-own-limit"
 OWN_LIMIT = "own-limit"
 """The ID of the unchecked rule that holds spending above the most that the committee can approve."""
 _NOT_URGENT = ["meeting", "remote"]

@@ -15,6 +15,8 @@ ALL = "all"
 TABLE = "table"
 OWN_RULE = "own-rule"
 """The reading that a rule for counting cites if the committee gave no clause for it."""
+ABOVE_LIMIT, ABOVE_OWN_LIMIT = "above-urgent-limit", "above-own-limit"
+"""The IDs of the cost bands that exist only to hold a limit: on chair's action, and on the committee's own spending."""
 MAX_SEATS = 5000
 """The maximum number of seats in one body."""
 ID = r"[a-z0-9]+(?:[-_][a-z0-9]+)*"

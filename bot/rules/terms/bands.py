@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 from functools import lru_cache
+from itertools import chain
 
+from bot.rules.schema.basics import ABOVE_LIMIT, ABOVE_OWN_LIMIT
 from bot.rules.terms.parts import DecisionClass, Terms
 
 
@@ -29,6 +31,15 @@ def find_class_for_cost(terms: Terms, decision_class: str, cost_pence: int | Non
 def is_below_bands(kind: DecisionClass) -> bool:
     """Return whether a class is for spending that is voted on, and that reaches no band."""
     return kind.financial and kind.cost is None and not kind.ratification_only
+
+
+def get_class_title(terms: Terms, decision_class: str) -> str:
+    """Return the title of a type of decision. A band that only holds a limit has the title of the type it divides."""
+    kind, limits = terms.classes[decision_class], (ABOVE_LIMIT, ABOVE_OWN_LIMIT)
+    if kind.id not in limits:
+        return kind.title
+    lower = (band for band in reversed(terms.bands) if band.least_pence < kind.least_pence and band.id not in limits)
+    return next(chain(lower, filter(is_below_bands, terms.classes.values())), kind).title
 
 
 def at_cost(terms: Terms, cost_pence: int | None) -> Terms:

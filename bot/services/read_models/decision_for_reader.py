@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
+from bot.rules.terms.bands import get_class_title
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.rules.forecast.standing import outlook
@@ -286,7 +287,7 @@ def _describe_opening(tx: Transaction, decision: Decision, terms: Terms) -> dict
         "earlier_titles": decision.titles[:-1],
         "text": decision.text,
         "decision_class": decision.judged_as,
-        "class_title": terms.classes[decision.judged_as].title,
+        "class_title": get_class_title(terms, decision.judged_as),
         "opened_as": decision.decision_class,
         "channel": decision.channel,
         "amount_pence": with_cost(tx, decision).amount_pence,

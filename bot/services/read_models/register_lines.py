@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.terms.bands import get_class_title
 from bot.services.common.batch_reads import read_decisions
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_dates import date_decision
@@ -44,7 +45,7 @@ def _build_line(tx: Transaction, body: Body, stored: Decision) -> RegisterLine:
         body=body,
         title=decision.title,
         decision_class=decision.judged_as,
-        class_title=tx.terms_on(decision).classes[decision.judged_as].title,
+        class_title=get_class_title(tx.terms_on(decision), decision.judged_as),
         channel=decision.channel,
         amount_pence=with_cost(tx, decision).amount_pence if decision is stored else None,
         state=decision.current_state,

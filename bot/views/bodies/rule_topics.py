@@ -5,16 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.interview.summary import list_left_to_people
-from bot.rules.editing.edit import Written, list_questions, separate_limits
+from bot.rules.editing.edit import list_questions, separate_limits
 from bot.rules.editing.questions import KEEP
 from bot.rules.facts.record import Channel
 from bot.rules.terms.filling import filled_with
-from bot.services.people.places import as_written
 from bot.text import body_words, own
 from bot.text.naming import kind_of_meeting
 from bot.views.bodies.conditions import Describer
 from bot.views.bodies.rule_questions import word_answer, word_question
-from bot.views.bodies.rules import Entry, describe_unchecked, group_rules
+from bot.views.bodies.rules import Entry, describe_unchecked, group_rules, open_terms
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -34,7 +33,7 @@ def name_topic(topic: str, terms: Terms, words: Words) -> str:
 def describe_topics(terms: Terms, words: Words, *, cites: bool = True) -> dict[str, list[str]]:
     """Return the lines of each topic, in the order of the page. A line is labelled if its topic has several rules."""
     topics: dict[str, list[str]] = {}
-    unlimited, limits = separate_limits(_open(terms))
+    unlimited, limits = separate_limits(open_terms(terms))
     for topic, entries in group_rules(unlimited, words, cites=cites).items():
         plain = {label for label, _ in entries} if len(entries) == 1 else {name_topic(topic, terms, words)}
         topics[topic] = [
@@ -121,18 +120,13 @@ def _list_renamed(before: Terms, after: Terms, words: Words) -> Iterator[str]:
 
 def _compare_answers(topic: str, before: Terms, after: Terms, words: Words) -> Iterator[str]:
     """Two rules can need the same number when everyone takes part, so their answers are compared as well."""
-    old, new = ({row.name: row for row in list_questions(_open(terms), topic)} for terms in (before, after))
+    old, new = ({row.name: row for row in list_questions(open_terms(terms), topic)} for terms in (before, after))
     for name in (name for name in new if name in old and old[name].value != new[name].value):
         if KEEP not in (old[name].value, new[name].value):
             was, now = word_answer(topic, old[name], before, words), word_answer(topic, new[name], after, words)
             yield words.say(
                 "review-answer", question=word_question(topic, new[name], after, words)[0], old=was, new=now
             )
-
-
-def _open(terms: Terms) -> Written:
-    data, fill = as_written(terms)
-    return Written(data=data, fill=fill)
 
 
 def _list_details(terms: Terms, names: set[str], words: Words) -> list[str]:

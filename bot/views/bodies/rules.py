@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
 from bot.interview.summary import list_left_to_people
+from bot.rules.editing.edit import Written, separate_limits
+from bot.services.people.places import as_written
 from bot.rules.facts.conditions import AllOf, weigh
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
@@ -44,10 +46,9 @@ class Entry(NamedTuple):
 
 def list_rules(terms: Terms, words: Words, *, is_from_questions: bool = False) -> list[Entry]:
     """List the rules. Those from the ten questions have no clause numbers, and answers left at a preset are marked."""
-    writer = _Writer(terms, words, cites=not is_from_questions)
     presets = find_presets(terms) if is_from_questions else frozenset()
     entries = []
-    for _, question, label, lines in writer.write_all():
+    for question, label, lines in _write_with_limit(terms, words, cites=not is_from_questions):
         if lines:
             first = words.say("rule-default", rule=lines[0].removesuffix(".")) if question in presets else lines[0]
             entries.append(Entry(label, [line[:1].upper() + line[1:] for line in (first, *lines[1:])]))
@@ -77,9 +78,24 @@ def describe_unchecked(rule: UncheckedForm, terms: Terms, words: Words) -> str:
 def state_rules(terms: Terms, words: Words) -> dict[str, str]:
     """Return each rule by its label, without clause numbers, so that two versions can be compared."""
     rules: dict[str, list[str]] = {}
-    for _, _, label, lines in _Writer(terms, words, cites=False).write_all():
+    for _, label, lines in _write_with_limit(terms, words, cites=False):
         rules.setdefault(label, []).extend(line.removesuffix(".") for line in lines)
     return {label: "; ".join(lines) for label, lines in rules.items() if lines}
+
+
+def open_terms(terms: Terms) -> Written:
+    """Return the terms as the forms read them."""
+    data, fill = as_written(terms)
+    return Written(data=data, fill=fill)
+
+
+def _write_with_limit(terms: Terms, words: Words, *, cites: bool) -> Iterator[tuple[str, str, list[str]]]:
+    """Yield each rule's question, label and lines. A limit is stored as a cost band, but is not a rule for voting."""
+    unlimited, limits = separate_limits(open_terms(terms)) if terms.bands else (terms, None)
+    for topic, question, label, lines in _Writer(unlimited, words, cites=cites).write_all():
+        if topic == "urgent" and limits is not None and limits.urgent is not None:
+            lines.append(words.say("rules-up-to", amount=words.money(100 * limits.urgent)))
+        yield question, label, lines
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,6 +6,7 @@ from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING
 
+from bot.rules.terms.bands import get_class_title
 from bot.compatibility import Compatibility
 from bot.exports import for_export
 from bot.papers import Column
@@ -129,7 +130,7 @@ def _make_decision_row(line: DecisionLine, data: Registers, words: Words) -> tup
         decision.ref,
         data.asked.day(line.at) if decision.closed_at is not None else None,
         title_of_line(line, words),
-        own(words.called(line.terms.classes[decision.judged_as].title), NAME),
+        own(words.called(get_class_title(line.terms, decision.judged_as)), NAME),
         _describe_method(line, words),
         decision.amount_pence or None,
         *votes,

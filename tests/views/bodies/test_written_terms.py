@@ -7,6 +7,7 @@ import json
 import pytest
 
 from bot.rules.editing.edit import Written
+from bot.rules.terms.bands import find_band, get_class_title
 from bot.terms.reading import load_terms
 from bot.text import words
 from bot.views.bodies.rules import list_rules
@@ -90,3 +91,12 @@ def test_a_rule_that_was_switched_off_is_not_quoted_from_the_task_that_went_with
     terms = editing.read(editing.change(editing.load("cluster"), "remote", ratified="no"))
     assert "3.2.6" not in terms.clauses
     assert "ratified-by-the-next-meeting" not in terms.readings
+
+
+@pytest.mark.parametrize(("limit", "title"), [(3000, "Larger spending"), (1000, "Financial")])
+def test_a_limit_on_chairs_action_is_not_shown_as_a_type_of_decision(limit, title):
+    terms = editing.read(editing.change(vary_cluster(), "urgent", limit=str(limit)))
+    rules = dict(list_rules(terms, words()))
+    assert rules.keys() == dict(list_rules(editing.read(vary_cluster()), words())).keys()
+    assert rules["Chair’s action"][-1] == f"Up to £{limit:,}"
+    assert get_class_title(terms, find_band(terms, 100 * limit + 1).id) == title
