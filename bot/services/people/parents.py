@@ -29,7 +29,7 @@ def above(tx: Transaction, body: Body) -> Above | None:
     if named is not None and not named.parent:
         return Above(name=named.name, email=named.email)
     terms = tx.terms(body.terms)
-    parent = tx.body(named.parent) if named is not None else _find_by_terms(tx, terms)
+    parent = tx.body(named.parent) if named is not None else find_parent_by_terms(tx, terms)
     if parent is not None:
         return Above(name=parent.name, here=parent)
     name = terms.fill.get(terms.parent_blank or "")
@@ -55,5 +55,6 @@ def goes_up(terms: Terms, to: str) -> bool:
     return to in (PARENT, PARENT_CHAIR) or (terms.parent is not None and to == terms.parent)
 
 
-def _find_by_terms(tx: Transaction, terms: Terms) -> Body | None:
+def find_parent_by_terms(tx: Transaction, terms: Terms) -> Body | None:
+    """Return the committee in this workspace that the terms name as the parent. It applies unless another is chosen."""
     return None if terms.parent is None else tx.body_by_key(terms.parent)

@@ -19,6 +19,7 @@ from bot.services.record.signatories import names_for
 from bot.services.setup.activation import check_answerer
 from bot.services.setup.approval import check_current, list_broken_cases, list_leavers
 from bot.services.setup.checks import others, terms_of, wanting
+from bot.services.people.parents import find_parent_by_terms
 from bot.services.setup.drafts import can_edit, find_later_change, find_replaced_terms, list_coming
 from bot.services.setup.offers import changes_of
 from bot.services.setup.people import posts
@@ -83,6 +84,8 @@ class DraftBrief:
     """The people who would lose their role, as `list_leavers` gives them."""
     parents: tuple[Body, ...] = ()
     """The bodies in this workspace that could be its parent."""
+    default_parent: Body | None = None
+    """The parent that the terms name, which applies if none is chosen."""
     free_channel: str = ""
     """The channel that the request came from, if no committee uses it."""
     replaced: Terms | None = None
@@ -135,6 +138,7 @@ def draft_brief(tx: Transaction, query: DraftQuery) -> DraftBrief | None:
         broken_cases=list_broken_cases(tx, draft, terms),
         leavers=list_leavers(tx, draft, terms),
         parents=possible_parents(tx, draft.body or ""),
+        default_parent=find_parent_by_terms(tx, terms) if terms else None,
         free_channel=query.channel if query.channel and tx.body_in_channel(query.channel) is None else "",
     )
 

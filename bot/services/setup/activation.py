@@ -14,6 +14,7 @@ from bot.services.bodies.interviews import find_interview, keep_interview, list_
 from bot.services.bodies.languages import ENGLISH
 from bot.services.bodies.newcomers import welcome_members
 from bot.services.bodies.parent_naming import keep_parent
+from bot.services.people.parents import find_parent_by_terms
 from bot.services.bodies.terms_versions import NewVersion, add_version
 from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.messages import describe_body, notify_channel
@@ -150,6 +151,7 @@ def _queue_request(tx: Transaction, draft: Draft, terms: Terms, person: str, ext
     }
     if extra["state"] == DraftState.SUBMITTED.value:
         parent, running = tx.body(str(draft.above.get("parent") or "")), tx.body(draft.body or "")
+        parent = parent if draft.above else find_parent_by_terms(tx, terms)
         data |= {
             "replaced": list(as_written(find_replaced_terms(tx, running, draft.holds_from))) if running else [],
             "superseded_on": find_later_change(tx, draft),

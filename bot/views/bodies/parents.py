@@ -31,7 +31,7 @@ def naming(brief: ParentBrief, words: Words) -> Block:
     return form.sheet("parent.name", "parent", [rich(paragraph(status)), *inputs], words, about=brief.body.id)
 
 
-def fields(bodies: Iterable[Body], entered: dict[str, str], words: Words) -> list[Block]:
+def fields(bodies: Iterable[Body], entered: dict[str, str], words: Words, *, hint: str = "") -> list[Block]:
     """Render the fields for a parent committee: one in this workspace, or an outside name and email address.
 
     Their block IDs differ from those of every other set-up step, because Slack keeps the text that was typed in a block
@@ -39,7 +39,7 @@ def fields(bodies: Iterable[Body], entered: dict[str, str], words: Words) -> lis
     """
     choices = [*((body.id, own(body.name, 70)) for body in bodies), (OUTSIDE, words.say("parent-outside"))]
     return [
-        form.chosen(Field(name="parent", label=words.say("parent-which")), choices, entered=entered.get("parent", "")),
+        form.chosen(Field(name="parent", label=words.say("parent-which"), hint=hint), choices, entered=entered.get("parent", "")),
         form.typed(
             question("above_name", "parent-name", words, optional=True), entered=entered.get("name", ""), most=NAME
         ),

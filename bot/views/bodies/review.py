@@ -124,6 +124,8 @@ def _summarise(brief: DraftBrief, words: Words, *, is_public: bool) -> Summary:
     parent = next((body.name for body in brief.parents if body.id == draft.above.get("parent")), None)
     if parent := parent or str(draft.above.get("name") or ""):
         about.append(words.say("review-parent", name=own(parent, 100)))
+    elif brief.default_parent is not None:
+        about.append(words.say("review-parent-default", name=own(brief.default_parent.name, 100)))
     about += channel_lines(draft.channel_name, words, shared=draft.shared, language=draft.language)
     dates = told_days(draft, terms) if terms else []
     return Summary(

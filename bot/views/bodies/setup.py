@@ -272,7 +272,9 @@ def officers(brief: DraftBrief, words: Words, *, is_short: bool = True) -> Block
         outside.append(form.typed(field, entered=lines, lines=True, most=PART))
     above = {name: str(value) for name, value in brief.draft.above.items()}
     entered = {**above, "parent": above.get("parent") or (OUTSIDE if above.get("name") else "")}
-    inputs += [{**block, "optional": True} for block in fields(brief.parents, entered, words)]
+    default = brief.default_parent
+    hint = words.say("setup-parent-default", name=own(default.name, 100)) if default else ""
+    inputs += [{**block, "optional": True} for block in fields(brief.parents, entered, words, hint=hint)]
     reveal = button("setup.more", words.say("button-setup-outside"), brief.draft.id)
     inputs += form.more_options(reveal, outside, is_open=bool(brief.draft.outside) or not is_short)
     return step(brief, "officers", inputs, words)

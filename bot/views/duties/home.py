@@ -57,7 +57,8 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
     """Render the Home tab. Give each `visit` a new name: Slack clears Go to… only when its block ID changes."""
     if not (brief.roles or brief.bodies):
         return {"type": "home", "blocks": _render_without_committee(brief, words)}
-    several = len(brief.roles) > 1
+    task_bodies = {line.body.id for line in (*brief.duties, *brief.overdue)}  # These can include a sub-committee.
+    several = len(task_bodies | {role.body.id for role in brief.roles}) > 1
     overdue = [
         render_row(describe_task(line, words, brief.names, several=several), render_remind_button(line.owed, words))
         for line in brief.overdue[:MAX_OVERDUE]
