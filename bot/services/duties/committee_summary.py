@@ -26,6 +26,8 @@ _KIND_BY_TASK = {
     "ratification": "ratifications",
     "vacancy": "vacancies",
 }
+_SAME_REVIEW = {"date-of-review": "terms-review"}
+"""A cluster has two deadlines for the one review of its terms of reference."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,9 +51,13 @@ class CommitteeSummary:
         return bool(self.without_minutes or self.vacancies or any(overdue))
 
 
-def _classify(duty: Duty) -> str:
+def _get_name(duty: Duty) -> str:
     """A task to which the terms give a title is named `own`, so its name in the terms is read from its key."""
-    name = duty.key.partition(":")[0] if duty.name == OWN else duty.name
+    return duty.key.partition(":")[0] if duty.name == OWN else duty.name
+
+
+def _classify(duty: Duty) -> str:
+    name = _get_name(duty)
     return "reviews" if "review" in name.split("-") else _KIND_BY_TASK.get(name, "other")
 
 
@@ -63,7 +69,9 @@ def summarise_committee(
     visible = [line for line in lines if line.mine or (is_chased and line.late)]
     minutes = (line for line in visible if _classify(line.owed) == "minutes")
     missing = (line.owed for line in minutes if line.late or (not line.owed.has_day and line.owed.can_be_done(now)))
-    overdue = Counter(_classify(line.owed) for line in merge_owners(visible) if line.late)
+    late = [line.owed for line in merge_owners(visible) if line.late]
+    overdue = Counter(map(_classify, late))
+    reviews = (_get_name(duty) for duty in late if _classify(duty) == "reviews")
     return CommitteeSummary(
         body=body,
         zone=terms.time_zone,
@@ -71,7 +79,7 @@ def summarise_committee(
         without_minutes=tuple(sorted({duty.held_at for duty in missing if duty.held_at is not None})),
         overdue_signatures=overdue["signatures"],
         overdue_ratifications=overdue["ratifications"],
-        overdue_reviews=overdue["reviews"],
+        overdue_reviews=len({_SAME_REVIEW.get(name, name) for name in reviews}),
         overdue_tasks=overdue["other"],
         vacancies=sum(holders.get(seat) is None for seat in terms.seat_ids),
         awaited=awaited,

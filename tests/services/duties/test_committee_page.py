@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.services.bodies.parent_naming import NameParent, name_parent
+from bot.text import words
+from bot.views.duties.pages import duties
 from bot.services.duties.awaited import Awaited
 from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
 from bot.services.duties.home import HomeQuery, home_of
@@ -63,3 +66,14 @@ async def test_a_review_is_a_problem_only_once_it_is_overdue(world):
     assert not (await load_page(world, SECRETARY)).summary.overdue_reviews
     world.now += timedelta(days=400)
     assert (await load_page(world, SECRETARY)).summary.overdue_reviews
+
+
+async def test_the_review_of_the_terms_is_counted_once_and_listed_once(world):
+    parent = await world.adopt(key="south", name="South", channel="C0SOUTH", terms=terms_data())
+    await world.do(name_parent, NameParent, SECRETARY, body=world.body, parent=parent.body)
+    world.now += timedelta(days=400)
+    brief = await world.ask(duties_of, DutiesQuery, SECRETARY, body=world.body)
+    names = {line.owed.key.partition(":")[0] for line in brief.bodies[0].lines if line.late}
+    assert {"terms-review", "date-of-review", "financial-review", "peer-review"} <= names
+    assert (await load_page(world, SECRETARY)).summary.overdue_reviews == 3
+    assert str(duties(brief, words()).blocks).count("Review of the Cluster") == 1
