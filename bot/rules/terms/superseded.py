@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.schema.basics import OWN_RULE
 from bot.rules.schema.rule_slots import RuleForm
 from bot.rules.terms.checking import said_in
 
@@ -47,8 +48,12 @@ def collect_clauses(form: TermsForm) -> dict[str, str]:
 
 def select_readings(form: TermsForm, readings: Mapping[str, Reading]) -> dict[str, Reading]:
     """Leave out the interpretations of rules that the committee has changed."""
-    changed = _list_changed(form)
-    return {name: reading for name, reading in readings.items() if not f"{reading.setting}.".startswith(changed)}
+    if not (changed := _list_changed(form)):
+        return dict(readings)
+    cited = [(part.reading, _name_path(form, path).startswith(changed)) for path, part in said_in(form)]
+    stale = {name for name, is_changed in cited if is_changed and (name, False) not in cited} - {OWN_RULE}
+    stale |= {name for name, reading in readings.items() if f"{reading.setting}.".startswith(changed)}
+    return {name: reading for name, reading in readings.items() if name not in stale}
 
 
 def is_superseded(terms: Terms, topic: str, rule: Rule) -> bool:

@@ -62,6 +62,7 @@ def vary_cluster(**clause):
 def keep_old_citations(written):
     """Earlier forms left the model's clause on the quorum to meet, and on the majority that spending copied."""
     model, data = editing.load("cluster").data, json.loads(json.dumps(written.data))
+    data["readings"] += [row for row in model["readings"] if row["name"] == "vacant-seats-leave-the-base"]
     data["quorum"]["to_meet"] = model["quorum"]["to_meet"]
     for kind in data["classes"][1:3]:
         kind["vote"] = model["classes"][0]["vote"]
