@@ -194,7 +194,7 @@ def _may_have(outcome: LogOutcome) -> ColumnElement[bool]:
         LogOutcome.NOT_FINAL: and_(_row.state == "closed", _row.unsettled),
         LogOutcome.NOT_CARRIED: and_(_row.state == "closed", or_(~was_carried, may_differ)),
         LogOutcome.NOT_RATIFIED: _has(ratifications, ratifications.c.ratified == false()),
-        LogOutcome.REPLACED: or_(_row.again_of.is_not(None), was_put_again),
+        LogOutcome.REPLACED: or_(_row.again_of.is_not(None), _row.corrected_as.is_not(None), was_put_again),
         LogOutcome.WITHDRAWN: or_(_row.state == "withdrawn", _row.withdrawn_at.is_not(None)),
     }[outcome]
 

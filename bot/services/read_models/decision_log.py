@@ -180,7 +180,8 @@ def list_outcomes(line: RegisterLine) -> set[LogOutcome]:
     """Return the outcomes under which a line is found. One that is replaced, disputed or declined is not carried."""
     outcome, dispute = line.outcome, line.dispute
     if outcome is None:
-        return {LogOutcome.OPEN if line.state is DecisionState.OPEN else LogOutcome.WITHDRAWN}
+        corrected = {LogOutcome.REPLACED} if line.corrected_as else set()
+        return {LogOutcome.OPEN if line.state is DecisionState.OPEN else LogOutcome.WITHDRAWN, *corrected}
     is_stopped = dispute is not None and not dispute.stands
     is_replaced = dispute is not None and is_stopped and bool(dispute.rescinded or dispute.overtaken)
     is_declined = any(finding.code == "signature-declined" for finding in outcome.findings)

@@ -23,6 +23,7 @@ from tests.databases import sqlite_url
 from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.decisions.test_rescinding import rescind
 from tests.services.decisions.test_spending import carry, start
+from tests.services.decisions.test_withdrawing_actions import LOCUM, correct
 from tests.services.imports.test_earlier import take
 from tests.services.meeting_world import attended, called, put
 from tests.services.meetings.test_following import carried
@@ -94,6 +95,12 @@ async def test_each_outcome_finds_what_happened_after_the_result_was_announced(e
         LogOutcome.WITHDRAWN: [withdrawn],
     }
     assert await find(either, "Not ratified") == ["cluster-2026-1"]
+
+
+async def test_a_corrected_chairs_action_is_found_as_replaced_and_as_withdrawn(world):
+    await correct(world, await world.opened(**LOCUM))
+    assert await find(world, outcome=LogOutcome.REPLACED) == ["cluster-2026-1"]
+    assert await find(world, outcome=LogOutcome.WITHDRAWN) == await find(world, "replaced") == ["cluster-2026-1"]
 
 
 async def test_a_motion_that_was_entered_late_is_found_under_its_meetings_month_and_year(either):
