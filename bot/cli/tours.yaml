@@ -53,6 +53,9 @@
   steps:
     - number: 1
       words: You’re Siân Maddocks, and you’re going on leave. On “{title}”, tap “I’m away”. Choose “Dr Ffion Morris” as your deputy, and tap “Ask deputy”.
+    - when: {voters: ".*U0OPTOMETRY:.*"}
+      is_early: true
+      words: Siân voted herself, so she needs no deputy. Choose the tour again for a new vote.
     - number: 2
       when: {cover: deputy offered}
       words: "{cover_name} has been asked, and can’t act for you without accepting."
@@ -86,6 +89,9 @@
   steps:
     - number: 1
       words: You’re Tomos Vaughan, and you’ll miss this vote. On “{title}”, tap “I’m away”. Choose “A proxy”, “Bethan Rowlands” and “For”, then tap “Ask proxy”.
+    - when: {voters: ".*U0AHP:.*"}
+      is_early: true
+      words: Tomos voted himself, so he needs no proxy. Choose the tour again for a new vote.
     - number: 2
       when: {cover: proxy offered}
       words: "{cover_name} has been asked. A proxy counts only once it’s accepted."
