@@ -182,3 +182,9 @@ def test_a_committee_counts_its_unsigned_decisions_unless_a_warning_counts_them_
 def test_a_distant_meeting_is_coming_up_only_if_the_reader_will_miss_it(is_far_off, is_away, is_shown):
     blocks = render(meetings=(d.meeting(MEMBER, is_far_off=is_far_off, is_away=is_away),))
     assert ("Coming up" in read(blocks)) is is_shown
+
+
+def test_a_task_from_a_committee_that_the_reader_is_not_on_names_it():
+    line = overdue(1)
+    child = replace(line, body=replace(line.body, id="child", name="Cwm Teg Cluster"))
+    assert any(text.endswith(" · Cwm Teg Cluster") for text in read(render(child)))

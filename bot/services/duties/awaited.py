@@ -1,4 +1,4 @@
-"""Count a committee's decisions that still await a signature or ratification."""
+"""Count a committee's decisions that still await a signature, ratification or confirmation."""
 
 from __future__ import annotations
 
@@ -20,12 +20,19 @@ class Awaited:
 
     unsigned: int = 0
     unratified: int = 0
+    declined: int = 0
+    """Decisions whose signature was declined. They are not among the unsigned."""
+    unconfirmed: int = 0
 
 
 def count_awaited(tx: Transaction, body: str) -> Awaited:
     closed = (decision for decision in tx.unsettled(body) if decision.current_state is DecisionState.CLOSED)
-    waits = [(decision, waits_for(tx, load_facts(tx, decision))) for decision in closed]
+    waits = [(facts, waits_for(tx, facts)) for facts in (load_facts(tx, decision) for decision in closed)]
+    to_sign = [facts for facts, steps in waits if Waiting.SIGNATURE in steps and facts.decision.veto_until is None]
+    declined = sum(facts.signature is not None and not facts.signature.signed for facts in to_sign)
     return Awaited(
-        unsigned=sum(Waiting.SIGNATURE in steps and decision.veto_until is None for decision, steps in waits),
+        unsigned=len(to_sign) - declined,
         unratified=sum(Waiting.RATIFICATION in steps for _, steps in waits),
+        declined=declined,
+        unconfirmed=sum(Waiting.CONFIRMATION in steps for _, steps in waits),
     )

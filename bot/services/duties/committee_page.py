@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.services.common.batch_reads import read_decisions
+from bot.services.common.looking import can_see_in_body
+from bot.services.common.visibility import Shown
 from bot.services.duties.awaited import count_awaited
 from bot.services.duties.committee_summary import CommitteeSummary, summarise_committee
 from bot.services.duties.home import select_chased
@@ -13,6 +15,8 @@ from bot.services.duties.home_sections import list_roles
 from bot.services.duties.lists import build_lines
 from bot.services.duties.task_cache import load_tasks
 from bot.services.people.in_body import bodies_of
+from bot.services.record.budgets import budgets_now
+from bot.services.record.entries import map_other_entries
 from storage.facts import Act, DecisionState
 
 if TYPE_CHECKING:
@@ -31,6 +35,11 @@ class CommitteePage:
     summary: CommitteeSummary
     is_secretary: bool = False
     open_votes: int = 0
+    is_officer: bool = False
+    unconfirmed_entries: int = 0
+    """Ratifications, approvals of minutes and appointments from a write-up that await a second person."""
+    overspent: tuple[tuple[str, int], ...] = ()
+    """The name of each current budget that is overspent as far as the reader knows, and by how many pence."""
 
 
 def find_own_committee(tx: Transaction, query: CommitteeQuery) -> Body | None:
@@ -54,4 +63,17 @@ def load_committee_page(tx: Transaction, query: CommitteeQuery) -> CommitteePage
         summary=summarise_committee(tx, body, lines, count_awaited(tx, body.id), is_chased=body.id in chased),
         is_secretary=any(role.is_secretary for role in roles),
         open_votes=sum(decision.state is DecisionState.OPEN for decision in unsettled),
+        is_officer=any(role.is_officer for role in roles),
+        unconfirmed_entries=_count_unconfirmed_entries(tx, body),
+        overspent=_list_overspent(tx, body, person),
     )
+
+
+def _count_unconfirmed_entries(tx: Transaction, body: Body) -> int:
+    asked = (map_other_entries(tx, sitting.meeting).values() for sitting in tx.sittings_at_hand(body.id))
+    return len({entry.id for by_person in asked for entries in by_person for entry in entries})
+
+
+def _list_overspent(tx: Transaction, body: Body, person: str) -> tuple[tuple[str, int], ...]:
+    budgets = budgets_now(tx, body, person) if can_see_in_body(tx, Shown.BUDGETS, body.id, person, "") else ()
+    return tuple((brief.budget.name, -brief.left) for brief in budgets if brief.left < 0)

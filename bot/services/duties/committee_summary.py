@@ -7,9 +7,11 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from bot.rules.schema.duty_slots import OWN
+from bot.services.duties.around_meetings import MINUTES_ACTS
 from bot.services.duties.awaited import Awaited
-from bot.services.duties.home_sections import find_next_meeting
+from bot.services.duties.home_sections import find_next_meeting, find_running_meeting
 from bot.services.duties.lists import merge_owners
+from storage.facts import SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -23,6 +25,7 @@ if TYPE_CHECKING:
 _KIND_BY_TASK = {
     **dict.fromkeys(("signature", "signatory"), "signatures"),
     **dict.fromkeys(("minutes", "held"), "minutes"),
+    "signature-declined": "declined",
     "ratification": "ratifications",
     "vacancy": "vacancies",
 }
@@ -36,7 +39,10 @@ class CommitteeSummary:
     zone: str
     next_meeting: Meeting | None = None
     without_minutes: tuple[datetime, ...] = ()
-    """The start of each meeting whose minutes are missing, earliest first."""
+    """The start of each past meeting that has not been written up, earliest first."""
+    unsent_minutes: tuple[datetime, ...] = ()
+    """The same for meetings that have draft minutes, which should have been sent."""
+    running_meeting: Meeting | None = None
     overdue_signatures: int = 0
     overdue_ratifications: int = 0
     overdue_reviews: int = 0
@@ -48,7 +54,9 @@ class CommitteeSummary:
     @property
     def has_problem(self) -> bool:
         overdue = (self.overdue_signatures, self.overdue_ratifications, self.overdue_reviews, self.overdue_tasks)
-        return bool(self.without_minutes or self.vacancies or any(overdue))
+        return bool(
+            self.without_minutes or self.unsent_minutes or self.awaited.declined or self.vacancies or any(overdue)
+        )
 
 
 def _get_name(duty: Duty) -> str:
@@ -68,7 +76,9 @@ def summarise_committee(
     now, terms, holders = tx.now(), tx.terms(body.terms), tx.holders(body.id)
     visible = [line for line in lines if line.mine or (is_chased and line.late)]
     minutes = (line for line in visible if _classify(line.owed) == "minutes")
-    missing = (line.owed for line in minutes if line.late or (not line.owed.has_day and line.owed.can_be_done(now)))
+    missing = [line.owed for line in minutes if line.late or (not line.owed.has_day and line.owed.can_be_done(now))]
+    starts = {duty.held_at for duty in missing if duty.held_at is not None}
+    drafted = {duty.held_at for duty in missing if duty.act == MINUTES_ACTS[SittingState.CLOSED]}
     late = [line.owed for line in merge_owners(visible) if line.late]
     overdue = Counter(map(_classify, late))
     reviews = (_get_name(duty) for duty in late if _classify(duty) == "reviews")
@@ -76,7 +86,9 @@ def summarise_committee(
         body=body,
         zone=terms.time_zone,
         next_meeting=find_next_meeting(tx, body),
-        without_minutes=tuple(sorted({duty.held_at for duty in missing if duty.held_at is not None})),
+        without_minutes=tuple(sorted(starts - drafted)),
+        unsent_minutes=tuple(sorted(starts & drafted)),
+        running_meeting=find_running_meeting(tx, body),
         overdue_signatures=overdue["signatures"],
         overdue_ratifications=overdue["ratifications"],
         overdue_reviews=len({_SAME_REVIEW.get(name, name) for name in reviews}),

@@ -219,6 +219,12 @@ def find_next_meeting(tx: Transaction, body: Body) -> Meeting | None:
     return min(ahead, key=lambda meeting: meeting.held_at, default=None)
 
 
+def find_running_meeting(tx: Transaction, body: Body) -> Meeting | None:
+    """Return the body's latest meeting that has been started and not closed."""
+    running = (meeting for meeting, state in _list_not_closed(tx, body) if state is SittingState.SITTING)
+    return max(running, key=lambda meeting: meeting.held_at, default=None)
+
+
 def _list_not_closed(tx: Transaction, body: Body) -> Iterator[tuple[Meeting, SittingState]]:
     states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(body.id)}
     for meeting in tx.meetings_at_hand(body.id):

@@ -6,10 +6,10 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
-from bot.rules.terms.bands import get_class_title
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.rules.forecast.standing import outlook
+from bot.rules.terms.bands import get_class_title
 from bot.services.common.messages import get_body
 from bot.services.decisions.chairs_action import find_rejection, list_denied_links
 from bot.services.decisions.money import money_brief

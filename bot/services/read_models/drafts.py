@@ -14,12 +14,12 @@ from bot.services.bodies.holders import today
 from bot.services.bodies.interviews import find_interview
 from bot.services.bodies.parent_naming import possible_parents
 from bot.services.common.refusals import refuse_unknown
+from bot.services.people.parents import find_parent_by_terms
 from bot.services.people.places import in_charge, offices_of
 from bot.services.record.signatories import names_for
 from bot.services.setup.activation import check_answerer
 from bot.services.setup.approval import check_current, list_broken_cases, list_leavers
 from bot.services.setup.checks import others, terms_of, wanting
-from bot.services.people.parents import find_parent_by_terms
 from bot.services.setup.drafts import can_edit, find_later_change, find_replaced_terms, list_coming
 from bot.services.setup.offers import changes_of
 from bot.services.setup.people import posts

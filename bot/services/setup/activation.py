@@ -14,12 +14,12 @@ from bot.services.bodies.interviews import find_interview, keep_interview, list_
 from bot.services.bodies.languages import ENGLISH
 from bot.services.bodies.newcomers import welcome_members
 from bot.services.bodies.parent_naming import keep_parent
-from bot.services.people.parents import find_parent_by_terms
 from bot.services.bodies.terms_versions import NewVersion, add_version
 from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.messages import describe_body, notify_channel
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.by_email import list_invitees
+from bot.services.people.parents import find_parent_by_terms
 from bot.services.people.places import as_written, offices_of
 from bot.services.setup.approval import (
     Approval,

@@ -33,6 +33,14 @@ committee-no-minutes = { $count ->
     [one] Dim cofnodion ar gyfer { $day }
    *[other] Cyfarfodydd heb gofnodion: { $count }
   }
+committee-running = Cyfarfod ar y gweill: { $moment }
+committee-unsent-minutes = { $count ->
+    [one] Cofnodion heb eu hanfon ar gyfer { $day }
+   *[other] Cyfarfodydd â chofnodion heb eu hanfon: { $count }
+  }
+committee-declined = Llofnodion a wrthodwyd: { $count }
+committee-unconfirmed = Canlyniadau i’w gwirio: { $count }
+committee-overspent = { $budget }: { $amount } dros y gyllideb
 committee-signatures = Llofnodion hwyr: { $count }
 committee-ratifications = Cadarnhau’n hwyr: { $count }
 committee-reviews = Adolygiadau hwyr: { $count }

@@ -48,6 +48,20 @@ committee-no-minutes = { $count ->
     [one] No minutes for { $day }
    *[other] No minutes for { $count } meetings
   }
+committee-running = Meeting in progress: { $moment }
+committee-unsent-minutes = { $count ->
+    [one] Minutes not sent for { $day }
+   *[other] Minutes not sent for { $count } meetings
+  }
+committee-declined = { $count ->
+    [one] 1 signature declined
+   *[other] { $count } signatures declined
+  }
+committee-unconfirmed = { $count ->
+    [one] 1 result to confirm
+   *[other] { $count } results to confirm
+  }
+committee-overspent = { $budget }: { $amount } over budget
 committee-signatures = { $count ->
     [one] 1 signature overdue
    *[other] { $count } signatures overdue

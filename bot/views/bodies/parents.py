@@ -39,7 +39,9 @@ def fields(bodies: Iterable[Body], entered: dict[str, str], words: Words, *, hin
     """
     choices = [*((body.id, own(body.name, 70)) for body in bodies), (OUTSIDE, words.say("parent-outside"))]
     return [
-        form.chosen(Field(name="parent", label=words.say("parent-which"), hint=hint), choices, entered=entered.get("parent", "")),
+        form.chosen(
+            Field(name="parent", label=words.say("parent-which"), hint=hint), choices, entered=entered.get("parent", "")
+        ),
         form.typed(
             question("above_name", "parent-name", words, optional=True), entered=entered.get("name", ""), most=NAME
         ),

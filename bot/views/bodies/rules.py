@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from bot.interview.summary import list_left_to_people
 from bot.rules.editing.edit import Written, separate_limits
-from bot.services.people.places import as_written
 from bot.rules.facts.conditions import AllOf, weigh
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
 from bot.rules.terms.superseded import is_superseded
 from bot.rules.terms.supporting import short_notice_key
+from bot.services.people.places import as_written
 from bot.terms.ten_answers import find_presets
 from bot.text import body_words, own
 from bot.text.naming import kind_of_meeting

@@ -16,6 +16,7 @@ if TYPE_CHECKING:
 
     from bot.services.duties.committee_page import CommitteePage
     from bot.services.duties.committee_summary import CommitteeSummary
+    from storage.facts import Meeting
 
 MAX_ON_HOME = 5
 ALL = "all"
@@ -55,7 +56,12 @@ def _render_rows(summaries: Sequence[CommitteeSummary], words: Words) -> list[Bl
 def _describe_next_meeting(summary: CommitteeSummary, words: Words) -> str:
     if summary.next_meeting is None:
         return words.say("committee-no-meeting")
-    return words.say("committee-next-meeting", moment=words.deadline(summary.next_meeting.held_at, summary.zone))
+    return _describe_meeting(summary.next_meeting, summary, words)
+
+
+def _describe_meeting(meeting: Meeting, summary: CommitteeSummary, words: Words) -> str:
+    key = "committee-running" if meeting == summary.running_meeting else "committee-next-meeting"
+    return words.say(key, moment=words.deadline(meeting.held_at, summary.zone))
 
 
 def _describe_awaited(summary: CommitteeSummary, words: Words) -> list[str]:
@@ -68,23 +74,27 @@ def _describe_awaited(summary: CommitteeSummary, words: Words) -> list[str]:
     return _describe_counts(counts, words)
 
 
-def _describe_problems(summary: CommitteeSummary, words: Words) -> str:
-    if not summary.has_problem:
+def _describe_problems(summary: CommitteeSummary, words: Words, *more: str) -> str:
+    if not (summary.has_problem or more):
         return ""
-    missing = summary.without_minutes
-    day = words.past(missing[0], summary.zone) if missing else ""
+    meetings = {"committee-no-minutes": summary.without_minutes, "committee-unsent-minutes": summary.unsent_minutes}
+    minutes = [
+        words.say(key, count=len(starts), day=words.past(starts[0], summary.zone))
+        for key, starts in meetings.items()
+        if starts
+    ]
     counts = {
+        "committee-declined": summary.awaited.declined,
         "committee-signatures": summary.overdue_signatures,
         "committee-ratifications": summary.overdue_ratifications,
         "committee-reviews": summary.overdue_reviews,
         "committee-vacancies": summary.vacancies,
     }
-    minutes = words.say("committee-no-minutes", count=len(missing), day=day) if missing else ""
     has_other_overdue = (
-        missing or summary.overdue_signatures or summary.overdue_ratifications or summary.overdue_reviews
+        minutes or summary.overdue_signatures or summary.overdue_ratifications or summary.overdue_reviews
     )
     counts["committee-other-tasks" if has_other_overdue else "committee-tasks"] = summary.overdue_tasks
-    return f"⚠️ {join_facts(minutes, *_describe_counts(counts, words))}"
+    return f"⚠️ {join_facts(*more, *minutes, *_describe_counts(counts, words))}"
 
 
 def _describe_counts(counts: dict[str, int], words: Words) -> list[str]:
@@ -94,20 +104,34 @@ def _describe_counts(counts: dict[str, int], words: Words) -> list[str]:
 def render_page(page: CommitteePage, words: Words) -> Block:
     """Render a committee's page: how it stands, and a button for each of its screens."""
     summary, body = page.summary, page.summary.body
-    meeting, agenda = _describe_next_meeting(summary, words), None
-    if summary.next_meeting is not None:
-        action, key = (
-            ("agenda.edit", "button-home-edit-agenda") if page.is_secretary else ("agenda.show", "button-agenda")
-        )
-        agenda = row_button(action, key, summary.next_meeting.id, meeting, words)
-    counts = (*_describe_counts({"committee-open": page.open_votes}, words), *_describe_awaited(summary, words))
-    standing = [join_facts(*counts), _describe_problems(summary, words)]
-    blocks = [header(own(body.name, MAX_COMMITTEE_LENGTH)), section(strong(meeting), accessory=agenda)]
+    unconfirmed = summary.awaited.unconfirmed + page.unconfirmed_entries
+    counts = _describe_counts({"committee-open": page.open_votes, "committee-unconfirmed": unconfirmed}, words)
+    overspent = (
+        words.say("committee-overspent", budget=own(name, MAX_COMMITTEE_LENGTH), amount=words.money(pence))
+        for name, pence in page.overspent[:MAX_ON_HOME]
+    )
+    standing = [join_facts(*counts, *_describe_awaited(summary, words)), _describe_problems(summary, words, *overspent)]
+    blocks = [header(own(body.name, MAX_COMMITTEE_LENGTH)), *_render_meetings(page, words)]
     blocks += [section(*standing)] if any(standing) else []
     for block_id, places in _PLACES.items():
         row = (button(f"committee.{place}", words.say(f"button-committee-{place}"), body.id) for place in places)
         blocks.append(actions(block_id, *row))
     return modal("page.committee", words.say("title-committee"), blocks, close=words.say("close-page"), about=body.id)
+
+
+def _render_meetings(page: CommitteePage, words: Words) -> list[Block]:
+    """Render any meeting that is under way, and the next one."""
+    summary, rows = page.summary, []
+    running, coming = summary.running_meeting, summary.next_meeting
+    for meeting in filter(None, (running, None if coming == running else coming)):
+        action, key = "agenda.show", "button-agenda"
+        if meeting == running and page.is_officer:
+            action, key = "meeting.run", "button-run"
+        elif page.is_secretary:
+            action, key = "agenda.edit", "button-home-edit-agenda"
+        when = _describe_meeting(meeting, summary, words)
+        rows.append(section(strong(when), accessory=row_button(action, key, meeting.id, when, words)))
+    return rows or [section(strong(words.say("committee-no-meeting")))]
 
 
 def render_not_yours(words: Words) -> Block:

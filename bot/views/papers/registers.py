@@ -6,11 +6,11 @@ from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from bot.rules.terms.bands import get_class_title
 from bot.compatibility import Compatibility
 from bot.exports import for_export
 from bot.papers import Column
 from bot.rules.facts.record import Channel
+from bot.rules.terms.bands import get_class_title
 from bot.services.common.visibility import Readers
 from bot.services.people.came import Came
 from bot.services.registers.taking_part import PartLine

@@ -5,17 +5,22 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.services.bodies.parent_naming import NameParent, name_parent
-from bot.text import words
-from bot.views.duties.pages import duties
 from bot.services.duties.awaited import Awaited
 from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
+from bot.text import words
+from bot.views.duties.committees import render_page
+from bot.views.duties.pages import duties
 from tests.services.alternates.naming import answer, name
 from tests.services.alternates.test_alternates import answer as answer_nomination
 from tests.services.alternates.test_alternates import nominate
+from tests.services.bodies import test_budgets as budgets
 from tests.services.duties.test_years import carried
+from tests.services.meeting_world import gathered
+from tests.services.meetings.test_following import signs
 from tests.services.world import COLLEAGUE, MEETING, PEOPLE, SECRETARY, STRANGER, terms_data
+from tests.views.reading import buttons, read
 
 
 async def load_page(world, person, body=""):
@@ -77,3 +82,28 @@ async def test_the_review_of_the_terms_is_counted_once_and_listed_once(world):
     assert {"terms-review", "date-of-review", "financial-review", "peer-review"} <= names
     assert (await load_page(world, SECRETARY)).summary.overdue_reviews == 3
     assert str(duties(brief, words()).blocks).count("Review of the Cluster") == 1
+
+
+async def read_page(world, person=SECRETARY):
+    blocks = render_page(await load_page(world, person), words().at(world.now))["blocks"]
+    return "\n".join(read(blocks)), buttons(blocks)
+
+
+async def test_the_page_names_an_overspent_budget_and_a_declined_signature(world):
+    await budgets.enters(world, amount="12,000")
+    await world.close(decision := await budgets.carried(world))
+    text, _ = await read_page(world, PEOPLE["gp"])
+    assert ("1 decision unsigned" in text, "⚠️ Cluster money 2026/27: £500 over budget" in text) == (True, True)
+    await signs(world, decision, signed=False, reason="The quote differs.")
+    text, _ = await read_page(world)
+    assert ("1 signature declined" in text, "unsigned" in text, "overdue" in text) == (True, False, False)
+    (row,) = await load_rows(world, SECRETARY)
+    assert (row.awaited.declined, row.has_problem) == (1, True)
+
+
+async def test_the_page_offers_officers_a_meeting_that_is_under_way(world):
+    await gathered(world)
+    for person, can_run in ((SECRETARY, True), (PEOPLE["lead"], True), (PEOPLE["gp"], False)):
+        text, actions = await read_page(world, person)
+        assert ("Meeting in progress" in text, "Next meeting" in text) == (True, False)
+        assert ("meeting.run" in actions, "agenda.edit" in actions) == (can_run, False)
