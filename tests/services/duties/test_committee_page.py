@@ -12,6 +12,7 @@ from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.text import words
 from bot.views.duties.committees import render_page
 from bot.views.duties.pages import duties
+from tests.services import write_up_world as write_up
 from tests.services.alternates.naming import answer, name
 from tests.services.alternates.test_alternates import answer as answer_nomination
 from tests.services.alternates.test_alternates import nominate
@@ -81,12 +82,12 @@ async def test_the_review_of_the_terms_is_counted_once_and_listed_once(world):
     names = {line.owed.key.partition(":")[0] for line in brief.bodies[0].lines if line.late}
     assert {"terms-review", "date-of-review", "financial-review", "peer-review"} <= names
     assert (await load_page(world, SECRETARY)).summary.overdue_reviews == 3
-    assert str(duties(brief, words()).blocks).count("Review of the Cluster") == 1
+    assert "\n".join(read(duties(brief, words()).blocks)).count("Review of the Cluster's terms") == 1
 
 
 async def read_page(world, person=SECRETARY):
     blocks = render_page(await load_page(world, person), words().at(world.now))["blocks"]
-    return "\n".join(read(blocks)), buttons(blocks)
+    return "\n".join(read(blocks)), [button["action_id"] for button in buttons(blocks)]
 
 
 async def test_the_page_names_an_overspent_budget_and_a_declined_signature(world):
@@ -94,11 +95,16 @@ async def test_the_page_names_an_overspent_budget_and_a_declined_signature(world
     await world.close(decision := await budgets.carried(world))
     text, _ = await read_page(world, PEOPLE["gp"])
     assert ("1 decision unsigned" in text, "⚠️ Cluster money 2026/27: £500 over budget" in text) == (True, True)
+    signed_at, later = world.now, world.now + timedelta(days=30)
+    world.now = later
+    other_tasks = (await load_page(world, SECRETARY)).summary.overdue_tasks
+    world.now = signed_at
     await signs(world, decision, signed=False, reason="The quote differs.")
+    world.now = later
     text, _ = await read_page(world)
-    assert ("1 signature declined" in text, "unsigned" in text, "overdue" in text) == (True, False, False)
+    assert ("1 signature declined" in text, "unsigned" in text) == (True, False)
     (row,) = await load_rows(world, SECRETARY)
-    assert (row.awaited.declined, row.has_problem) == (1, True)
+    assert (row.awaited.declined, row.overdue_signatures, row.overdue_tasks) == (1, 0, other_tasks)
 
 
 async def test_the_page_offers_officers_a_meeting_that_is_under_way(world):
@@ -107,3 +113,14 @@ async def test_the_page_offers_officers_a_meeting_that_is_under_way(world):
         text, actions = await read_page(world, person)
         assert ("Meeting in progress" in text, "Next meeting" in text) == (True, False)
         assert ("meeting.run" in actions, "agenda.edit" in actions) == (can_run, False)
+
+
+async def test_the_page_follows_a_write_up_until_it_is_confirmed_and_its_minutes_are_sent(world):
+    meeting = await write_up.start_write_up(world, timedelta(days=10))
+    motion = await write_up.enter_motion(world, meeting)
+    assert "No minutes for" in (await read_page(world))[0]
+    await write_up.finish_meeting(world, meeting)
+    text, _ = await read_page(world)
+    assert ("1 result to confirm" in text, "Minutes not sent for" in text, "No minutes" in text) == (True, True, False)
+    await write_up.answer(world, "lead", motion)
+    assert "to confirm" not in (await read_page(world))[0]
