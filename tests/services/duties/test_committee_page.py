@@ -117,7 +117,7 @@ async def test_the_page_offers_officers_a_meeting_that_is_under_way(world):
 
 async def test_the_page_follows_a_write_up_until_it_is_confirmed_and_its_minutes_are_sent(world):
     meeting = await write_up.start_write_up(world, timedelta(days=10))
-    motion = await write_up.enter_motion(world, meeting)
+    motion = await write_up.enter_motion(world, meeting, **write_up.SPENDING)
     assert "No minutes for" in (await read_page(world))[0]
     await write_up.finish_meeting(world, meeting)
     text, _ = await read_page(world)
