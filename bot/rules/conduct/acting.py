@@ -18,12 +18,19 @@ def asks_for_authority(terms: Terms) -> bool:
     return terms.alternates is not None and terms.alternates.authority is not None
 
 
+def are_deputies_voteless(terms: Terms) -> bool:
+    """Return whether alternates may attend and speak, but never vote."""
+    return terms.alternates is not None and not terms.alternates.votes
+
+
 def may_act(terms: Terms, *, seat: str, authority: bool | None) -> Finding:
     """Check whether a seat's accepted alternate may vote. `authority` is whether the member delegated authority.
 
     None means that the member did not say. The nomination then covers only the decision on which it was made, and is
     sufficient authority.
     """
+    if are_deputies_voteless(terms):
+        return not_met("alternates-have-no-vote", terms.alternates, seat=seat)
     if authority is False and terms.alternates is not None and asks_for_authority(terms):
         return not_met("without-authority", terms.alternates.authority, seat=seat)
     return IN_ORDER

@@ -286,6 +286,7 @@ CODES: Mapping[str, str] = {
     "alternate-too-late": "The alternate was not named by the deadline for this meeting. facts: until",
     "alternate-too-often": "The member has reached the yearly limit on sending an alternate. facts: number",
     "alternate-of-an-alternate": "An alternate cannot appoint another alternate. facts: by",
+    "alternates-have-no-vote": "The terms let alternates attend, but not vote. facts: seat",
     "without-authority": "The alternate has no delegated authority, so cannot vote. facts: seat",
     "proxy-must-be-instructed": "The member must tell the proxy how to vote. facts: by",
     "no-casting-vote": "The terms do not give anyone a casting vote. facts: none",

@@ -6,6 +6,7 @@ import json
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Channel
 from bot.services.alternates.offers import end_nomination, nominations_for, proxies_of
@@ -252,7 +253,13 @@ def _is_barred(mandate: Mandate, ruled: Recusals) -> bool:
 def _apply_alternates(
     tx: Transaction, decision: Decision, holders: Mapping[str, str | None], mandates: list[Mandate], at: datetime
 ) -> list[Mandate]:
-    """Nominate deputies on a decision in rank order, and return the mandates used. Each gets at most one seat."""
+    """Nominate deputies on a decision in rank order, and return the mandates used. Each gets at most one seat.
+
+    A deputy who has no vote has a part only at a meeting, so a vote between meetings stays with the member.
+    """
+    is_voteless = are_deputies_voteless(tx.terms_on(decision))
+    if is_voteless and decision.channel is not Channel.MEETING:
+        return []
     nominated = {n.person for n in tx.nominations(decision=decision.id) if n.state in LIVE_OFFER_STATES}
     taken: dict[str, str] = {}
     carried = []
@@ -280,7 +287,7 @@ def _apply_alternates(
             standing=mandate.is_standing or _has_member_come(tx, decision, mandate),
         )
         tx.add_nomination(nomination)
-        if is_asked_to_vote(decision, nomination) and mandate.seat in tx.terms_on(decision).voters:
+        if not is_voteless and is_asked_to_vote(decision, nomination) and mandate.seat in tx.terms_on(decision).voters:
             data = {"nomination": nomination.id, "accepted": True}
             notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         carried.append(mandate)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.acting import may_send
+from bot.rules.conduct.acting import are_deputies_voteless, may_send
 from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.services.alternates.offers import end_nomination, nominations_for
 from bot.services.common.cover import list_cover_at, list_meeting_cover, list_register
@@ -253,7 +253,7 @@ def restore_deputies(tx: Transaction, decision: Decision) -> None:
 
 def ask_for_vote(tx: Transaction, house: MeetingFacts, decision: Decision, seat: str, person: str) -> None:
     """Send an alternate a direct request to vote, because they may not be in the channel where the vote is posted."""
-    if dispersed(house.terms, house.meeting, tx.now()) is not None:
+    if dispersed(house.terms, house.meeting, tx.now()) is not None or are_deputies_voteless(house.terms):
         return
     if seat in house.terms.voters and _find_authority(tx, decision, seat, person) is not False:
         notify(tx, "reminder", decision, person, f"{decision.id}:{seat}", data={"seat": seat, "here": True})

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.common.cover import (
@@ -77,7 +78,7 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         "free": mandate.kind is MandateKind.PROXY and mandate.instruction is None,
         **_describe_origin(mandate),
     }
-    if mandate.kind is MandateKind.ALTERNATE and terms.alternates is not None and not terms.alternates.votes:
+    if mandate.kind is MandateKind.ALTERNATE and are_deputies_voteless(terms):
         data["authority"] = False
     elif mandate.authority is not None:
         data["authority"] = mandate.authority

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.acting import asks_for_authority
+from bot.rules.conduct.acting import asks_for_authority, may_act
 from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel
@@ -156,6 +156,7 @@ def _check_nominee(tx: Transaction, decision: Decision, terms: Terms, nomination
     finding = may_nominate_alternate(
         terms, by=seat, person=person, holds_seat=find_barring_seat(terms, (*held, *now_held), seat), acts_for=others
     )
+    finding = may_act(terms, seat=seat, authority=None) if finding.met else finding
     return None if finding.met else finding
 
 

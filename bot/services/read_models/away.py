@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.acting import may_send
+from bot.rules.conduct.acting import are_deputies_voteless, may_send
 from bot.rules.conduct.votes import may_nominate_alternate
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
@@ -265,7 +265,7 @@ def add_vote_cover(away: AwayBrief, vote: DecisionBrief) -> AwayBrief:
         obstacles |= dict.fromkeys((DEPUTY, PROXY), not_met(terms, "already-voted", "membership", seat=seats[0]))
     elif seats and vote.reader is not None and vote.reader.recused:
         obstacles.setdefault(PROXY, not_met(terms, "recused", "conflicts", by=seats[0]))
-    if terms.alternates is not None and not terms.alternates.votes:
+    if are_deputies_voteless(terms):
         obstacles[DEPUTY] = not_met(terms, "no-alternates", "alternates")
     cover = [
         VoteCover(kind=MandateKind.ALTERNATE, person=n.person, state=n.state) for n in live_deputies if n.seat in seats

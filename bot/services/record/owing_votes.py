@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.quorum import resolve_rules
@@ -69,13 +70,16 @@ def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
         return ()
     settled = facts.responded | facts.recused | {proxy.grantor for proxy in _list_usable_proxies(facts)}
     settled |= spoken_for(terms, facts)
+    is_voteless = are_deputies_voteless(terms)
     if facts.room is not None:
+        settled |= facts.room.sent if is_voteless else frozenset()
         there = {} if facts.room.agreed or facts.room.has_dispersed else facts.room.there
         return tuple(
             (s, p) for s, p in there.items() if s in terms.voters and s not in settled and p not in facts.unconfirmed
         )
     settled |= facts.lapses.voteless.keys() | find_seats_voted_elsewhere(facts)
-    alternates = {seat: person for seat, person in facts.alternates.items() if person not in facts.unconfirmed}
+    alternates = {} if is_voteless else facts.alternates
+    alternates = {seat: person for seat, person in alternates.items() if person not in facts.unconfirmed}
     return tuple(
         (seat, alternates.get(seat, person))
         for seat, person in facts.holders.items()
@@ -101,7 +105,7 @@ def list_outstanding_votes(terms: Terms, facts: DecisionFacts) -> tuple[str, ...
         return ()
     record = build_record(facts)
     able = {seat for seat, person in facts.room.there.items() if person not in facts.ruled.people | facts.unconfirmed}
-    able -= {alternate.seat for alternate in record.alternates if alternate.attends}
+    able -= {alternate.seat for alternate in record.alternates if alternate.attends or are_deputies_voteless(terms)}
     able |= {proxy.grantor for proxy in list_uncast_proxies(facts) if proxy.grantor not in facts.room.there}
     if terms.ballots.unit == "organisation":
         voted = facts.answered.keys() - build_roll(terms, record).refused.keys()
@@ -115,7 +119,7 @@ def list_other_deputies(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, 
     These are mainly standing deputies, who are asked alongside their member. At a meeting only those present vote.
     """
     accepted = [nomination for nomination in facts.nominations if nomination.state is OfferState.ACCEPTED]
-    if not accepted or facts.room is not None or facts.discussing:
+    if not accepted or facts.room is not None or facts.discussing or are_deputies_voteless(terms):
         return ()
     owed = owing(terms, facts)
     seats = {seat for seat, _ in owed} | (facts.ruled.for_alternates & terms.voters) - facts.responded

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.missed import NO_LAPSES
@@ -120,7 +121,10 @@ def _convert_roll(tx: Transaction, roll: MeetingRoll) -> MeetingVote:
         for nomination in roll.facts.nominations
         if nomination.authority is False or only_attends(tx, meeting.meeting.id, nomination.seat, nomination.person)
     }
-    alternates = [replace(alternate, attends=alternate.seat in voteless) for alternate in record.alternates]
+    alternates = [
+        replace(alternate, attends=alternate.seat in voteless or are_deputies_voteless(meeting.terms))
+        for alternate in record.alternates
+    ]
 
     def in_order(seats: frozenset[str]) -> tuple[str, ...]:
         return tuple(seat.id for seat in meeting.terms.seats if seat.id in seats)

@@ -62,6 +62,11 @@ class TestActingForOthers:
         if not met:
             assert (found.code, found.clause, dict(found.facts)) == ("without-authority", "8.1", {"seat": "s2"})
 
+    @pytest.mark.parametrize("authority", [True, None, False])
+    def test_no_authority_gives_a_vote_where_the_terms_give_alternates_none(self, authority):
+        found = may_act(self.alternates(votes=False), seat="s2", authority=authority)
+        assert (found.met, found.code, found.clause) == (False, "alternates-have-no-vote", "8")
+
     def test_where_the_terms_ask_for_none_none_is_needed(self):
         for terms in (self.alternates(), ready(body(3))):
             assert not asks_for_authority(terms)
