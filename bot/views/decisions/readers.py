@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import are_deputies_voteless
 from bot.text import Words, body_words, holder_of
 from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.titles import by_names, sitting
@@ -95,7 +96,8 @@ def can_vote(brief: DecisionBrief) -> bool:
     reader = brief.reader
     if reader is None or reader.recused or not running(brief) or reader.my_ballot is not None:
         return False
-    seats = {*reader.seats, *reader.acting_for} & brief.terms.voters
+    acting_for = () if are_deputies_voteless(brief.terms) else reader.acting_for
+    seats = {*reader.seats, *acting_for} & brief.terms.voters
     if brief.room is not None:
         seats &= set(() if brief.is_being_recorded else brief.room.there)
     return any(seat.seat in seats and not (seat.answered or seat.in_count) for seat in brief.seats)
