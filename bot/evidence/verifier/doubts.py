@@ -29,13 +29,9 @@ def decided(terms: Terms, record: Any) -> Ended:
     doubts = sum(len(unanswered(record, name)) for name in QUESTIONS)
     if doubts > MAX_DOUBTS:
         raise TooManyDoubtsError
-    ended = whoever_voted(terms, record) if record.get("unnamed") else whatever(terms, record, QUESTIONS)
+    ended = whoever_voted(terms, record) if record.get("unnamed") else with_names(terms, record)
     if ended is None or record.get("entry") == "refused":
         return Ended("undetermined")
-    if record.get("casting_ended") == "corrected" and ended.result == "lost":
-        without_end = decided(terms, {**record, "casting_ended": None, "entry": None})
-        if without_end.result != "lost":  # A correction revealed the tie, so nothing is decided.
-            return ended._replace(result="undetermined", waiting=frozenset())
     if record.get("entry") == "without-notice":
         return ended._replace(result="undetermined", waiting=frozenset())
     if record.get("entry") and not ended.waiting & {"ruling", "member", "casting-vote"}:
@@ -65,11 +61,20 @@ def once_checked(terms: Terms, record: Any, ended: Ended) -> Ended:
     return ended
 
 
+def with_names(terms: Terms, record: Any) -> Ended:
+    """Return the outcome of a record whose votes all have names. A tie that a correction revealed decides nothing."""
+    ended = whatever(terms, record, QUESTIONS)
+    is_suspect = record.get("casting_ended") == "corrected" and ended.result == "lost"
+    if is_suspect and whatever(terms, {**record, "casting_ended": None}, QUESTIONS).result != "lost":
+        return ended._replace(result="undetermined", waiting=frozenset())
+    return ended
+
+
 def whoever_voted(terms: Terms, record: Any) -> Ended | None:
     """Return the outcome of a count without names, or None if it is too large or depends on who voted."""
     ways: list[Ended] = []
     for named in named_records(terms, record):
-        ways.append(whatever(terms, named, QUESTIONS))
+        ways.append(with_names(terms, named))
         if (ways[-1].result, ways[-1].waiting) != (ways[0].result, ways[0].waiting):
             return None
         if len(ways) > MAX_WAYS:

@@ -56,11 +56,6 @@ def decide(terms: Terms, record: Record, at: datetime | None = None) -> Outcome:
         outcome = _decide_named(terms, record)
     else:
         outcome = decide_count(terms, record, record.unnamed, partial(_decide_named, terms))
-    if record.casting_ended is CastingEnd.CORRECTED and any(
-        row.code == "casting-not-given" for row in outcome.findings
-    ):
-        tie = Finding(code="tie-revealed", clause=terms.tie.clause, met=False)
-        outcome = replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=(tie,))
     if record.closes_at is not None and at is not None and at < record.closes_at:
         findings = (Finding(code="still-open", facts={"closes_at": record.closes_at.isoformat()}), *outcome.findings)
         return replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=findings)
@@ -78,7 +73,16 @@ def judge_votes(terms: Terms, record: Record, at: datetime | None = None) -> Out
 
 
 def _decide_named(terms: Terms, record: Record) -> Outcome:
-    """Return the outcome of a record in which every vote has a name."""
+    """Return the outcome of a record whose votes all have names. A tie that a correction reveals decides nothing."""
+    outcome = _decide_despite_doubts(terms, record)
+    is_revealed = record.casting_ended is CastingEnd.CORRECTED
+    if is_revealed and any(finding.code == "casting-not-given" for finding in outcome.findings):
+        tie = Finding(code="tie-revealed", clause=terms.tie.clause, met=False)
+        return replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=(tie,))
+    return outcome
+
+
+def _decide_despite_doubts(terms: Terms, record: Record) -> Outcome:
     has_unruled_ballot = any(ballot.unruled for ballot in record.ballots)
     if not (record.unsure or record.unruled or record.alternates or record.proxies or has_unruled_ballot):
         return decide_certain(terms, record)  # No answer can be missing.

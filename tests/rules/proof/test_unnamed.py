@@ -110,7 +110,7 @@ def compare(name, times):
         endings = {(way.result, way.waiting_for) for way in named}
         if len(endings) == 1:
             assert {(outcome.result, outcome.waiting_for)} == endings, counted
-            assert not outcome.is_void, counted
+            assert outcome.is_void == any(way.is_void for way in named), counted
             assert_true_of_all(outcome, named)
         else:
             assert (outcome.count_problem.code, outcome.waiting_for) == ("names-needed", frozenset()), counted
@@ -141,4 +141,5 @@ def test_a_count_decides_exactly_when_every_assignment_agrees(name):
 @pytest.mark.long
 @pytest.mark.parametrize("name", SHIPPED)
 def test_the_shipped_terms_agree_on_many_more_counts(name):
-    assert compare(name, times=500).keys() >= {"carried", "inquorate", "names"}
+    times = 1_500 if name == "pmg" else 500  # With two voters, only about one count in 400 needs names.
+    assert compare(name, times).keys() >= {"carried", "inquorate", "names"}
