@@ -52,7 +52,7 @@ NOT_FROM_AN_ENUM = {
     *("decided-{}", "next-if-{}", "outcome-is-{}"),
     *("go-{}", "minute-list-{}", "interest-{}-done", "title-page-{}"),
     *("asked-words-{}", "asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
-    *("card-{}", "column-{}", "consensus-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
+    *("card-{}", "column-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
     *("duty-became-{}", "earlier-ruling-{}", "replay-{}", "setup-{}", "site-{}", "submit-{}", "title-{}"),
     *("terms-part-{}", "paper-short-{}", "corrected-{}", "corrected-{}-why"),
 }

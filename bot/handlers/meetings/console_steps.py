@@ -12,7 +12,6 @@ from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
 from bot.handlers.core.typed_people import describe_typed_address, read_typed_person, run_for_person
 from bot.rules.facts.findings import Refusal, Result
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.rules.terms.by_class import as_for
 from bot.services.bodies.new_people import check_new_person
 from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.refusals import refuse_unknown
@@ -32,6 +31,7 @@ from bot.services.console.commands import (
 from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.console.steps import Stage
+from bot.services.console.ways import choose_service
 from bot.services.decisions.casting_vote import (
     Confirmed,
     DeclineCastingVote,
@@ -49,7 +49,7 @@ from bot.services.meetings.ratification import Ratified, Ratify, ratify
 from bot.services.meetings.ratification_hands import add_hands, list_hands
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import CloseMeeting, MeetingClosed, close_meeting
-from bot.services.meetings.tabling import AGREED, VOTE, PutDecision, put_decision
+from bot.services.meetings.tabling import PutDecision
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
@@ -57,7 +57,6 @@ from bot.services.votes.counts import RecordCount
 from bot.services.votes.show_of_hands import (
     CONSENSUS_FIELD,
     RecordHands,
-    allows_show_of_hands,
     check_answers,
     resolve_answers,
 )
@@ -224,7 +223,7 @@ def _show_field_errors(
     added += render_questions(lacking, words, is_ratification=console.step.stage is Stage.RATIFICATION)
     names = {block.get("block_id") for block in added}
     others = {name: finding for name, finding in result.errors.items() if name not in names}
-    errors = field_errors(others, tap.view, words, terms)
+    errors = field_errors(others, tap.view, words, terms, can_defer=True)
     if not added:
         return _show_errors(tap, errors, has_saved_notes=has_saved_notes)
     view = form.amend(tap.view, errors)
@@ -384,10 +383,6 @@ def _plan_put(
     decision_class = values.get("class", implied)
     if how not in (motions.AGREED, motions.HANDS, motions.SLACK) or decision_class not in terms.classes:
         return None
-    rules = as_for(terms, decision_class)
-    is_consensus = how == motions.AGREED and rules.consensus is not None
-    if how != motions.SLACK and not is_consensus and not allows_show_of_hands(rules):
-        return Mistake("how", words.say("console-how-not-allowed"))
     replaces, rescinds = read_replaces(values.get("replaces", ""))
     command = PutDecision(
         act=act,
@@ -396,7 +391,6 @@ def _plan_put(
         text=values.get("text", entry.item.motion_text or ""),
         amount=amount,
         decision_class=decision_class,
-        consensus=AGREED if is_consensus else VOTE,
         papers=entry.item.papers,
         supported_by=(values.get("proposed_by", ""), *filter(None, values.get("seconded_by", "").split(","))),
         plan_line=values.get("plan_line", ""),
@@ -407,11 +401,9 @@ def _plan_put(
         rescinds=rescinds,
         same_matter=same_matter or {},
         can_ask=True,
-        is_counted=how == motions.HANDS,
     )
-    if is_consensus or how == motions.SLACK:
-        return Call(put_decision, command)
-    return Call(commands.put_for_show_of_hands if how == motions.HANDS else commands.put_with_all_in_favour, command)
+    chosen = choose_service(terms, command, how)
+    return Mistake("how", words.say("console-how-not-allowed")) if chosen is None else Call(*chosen)
 
 
 def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:

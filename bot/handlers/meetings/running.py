@@ -22,6 +22,7 @@ from bot.rules.facts.record import Channel
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.fields import FieldErrors, clean_text
+from bot.services.console.ways import choose_service
 from bot.services.decisions.decision_types import infer_type
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.ending_votes import CloseVote, close_vote
@@ -37,7 +38,8 @@ from bot.services.minutes.actions import (
 )
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.people.meeting_facts import ItemQuery
-from bot.services.read_models.meeting import meeting_of_decision, meeting_of_item
+from bot.services.read_models.items import ItemBrief
+from bot.services.read_models.meeting import MeetingBrief, meeting_of_decision, meeting_of_item
 from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
 from bot.views.components import form, pages
 from bot.views.components.check_step import Check
@@ -120,14 +122,12 @@ async def show_put_options(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-async def put(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Put a motion. While "More options" is closed, the motion takes its item's papers."""
-    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+def _read_motion(tap: Interaction, context: tuple[MeetingBrief, ItemBrief] | None) -> PutDecision:
     kind = tap.entered("class")
     if not kind and context is not None:
         kind = infer_type(context[0].terms, Channel.MEETING, tap.entered("amount"), tap.entered("money"))
     replaces, rescinds = meeting_forms.read_replaces(tap.entered("replaces"))
-    command = PutDecision(
+    return PutDecision(
         act=tap.act,
         item=tap.value,
         title=tap.entered("title"),
@@ -140,7 +140,6 @@ async def put(desk: HandlerContext, tap: Interaction) -> Answer:
         consulted=tap.entered("consulted"),
         papers=tap.all_entered.get("papers", context[1].item.papers if context else ""),
         money=tap.entered("money"),
-        consensus=tap.entered("consensus"),
         declared=tap.entered("declared"),
         looked_at=tap.entered("looked_at"),
         replaces=replaces,
@@ -149,7 +148,20 @@ async def put(desk: HandlerContext, tap: Interaction) -> Answer:
         same_matter=read_matter_answers(tap),
         can_ask=True,
     )
-    result = await desk.run(put_decision, command)
+
+
+async def put(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Put a motion. While "More options" is closed, the motion takes its item's papers."""
+    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    command = _read_motion(tap, context)
+    way = tap.entered("consensus")
+    chosen = choose_service(context[0].terms, command, way) if context else (put_decision, command)
+    if chosen is None:
+        return {
+            "response_action": "errors",
+            "errors": {"consensus": (await desk.words(tap)).say("console-how-not-allowed")},
+        }
+    result = await desk.run(*chosen)
     if context is not None and isinstance(result, FieldErrors):
         words = await desk.words(tap)
         options = meeting_forms.render_put_options(*context, words, is_open=True)
@@ -160,7 +172,10 @@ async def put(desk: HandlerContext, tap: Interaction) -> Answer:
         question := await ask_about_spending(desk, tap, result) or await ask_about_matters(desk, tap, result)
     ) is not None:
         return question
-    key = "put-decided-done" if getattr(result, "result", "") else "put-open-done"
+    is_counted = chosen[0] is not put_decision
+    key = (
+        "put-recorded-done" if is_counted else "put-decided-done" if getattr(result, "result", "") else "put-open-done"
+    )
     return await respond_to_meeting_form(desk, tap, result, key, context[0].meeting.id if context else "")
 
 

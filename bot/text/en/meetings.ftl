@@ -375,15 +375,11 @@ motion-hint-some = Some types of motion need this support before they’re put.
 motion-proposed = Proposed by { $who }.
 motion-seconded = Proposed by { $who }, seconded by { $others }.
 consensus-asked = How is it being decided?
-consensus-agreed = Agreed by consensus
-    .gloss = No one objected. The motion is decided now.
-consensus-vote = Vote in Slack
-    .gloss = Consensus was sought but not reached.
-    .away = Vote online
 put-looked-at = Evidence considered
     .hint = This goes in the minutes, for example a report or survey.
 put-open-done = Voting is open to members present. The vote card is going to the channel.
     .away = Voting is open to members present.
+put-recorded-done = The motion is recorded.
 put-decided-done = Decided by consensus. The result is going to the channel.
     .away = Decided by consensus. The result is going to the members.
 

@@ -6,13 +6,12 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
-from bot.rules.terms.by_class import as_for
 from bot.services.common.fields import parse_amount
 from bot.services.console.steps import Stage
+from bot.services.console.ways import list_ways
 from bot.services.decisions.decision_types import is_type_settled
 from bot.services.meetings.running import is_split
 from bot.services.record.matter_links import FIELD_PREFIX
-from bot.services.votes.show_of_hands import allows_show_of_hands
 from bot.text import holder_of, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, section
@@ -29,7 +28,16 @@ from bot.views.decisions.tallies import describe_figures
 from bot.views.decisions.unchecked_rules import render_own_rules
 from bot.views.meetings.before_vote import before_putting, dispute_line
 from bot.views.meetings.count_form import has_count_fields, render_count_form
-from bot.views.meetings.forms import AMOUNT, TEXT, TITLE, ask_replaces, list_classes, propose_text
+from bot.views.meetings.forms import (
+    AMOUNT,
+    TEXT,
+    TITLE,
+    ask_replaces,
+    hint_at_ways,
+    list_classes,
+    list_way_choices,
+    propose_text,
+)
 from bot.views.meetings.motions import ask_supporters, needs_supporters
 from bot.views.meetings.show_of_hands import render_show_of_hands
 
@@ -77,15 +85,8 @@ def render_discussion(console: Console, entered: Entered, words: Words) -> Middl
 
 def _list_shortcuts(console: Console) -> list[str]:
     """Return the ways of deciding that can be chosen with the wording. A write-up knows in advance of a count."""
-    terms = console.meeting.terms
-    can_count = console.has_dispersed and any(allows_show_of_hands(as_for(terms, name)) for name in terms.classes)
-    return [*([AGREED] if _can_agree(console) else []), *([HANDS] if can_count else [])]
-
-
-def _can_agree(console: Console) -> bool:
-    terms = console.meeting.terms
-    by_class = (as_for(terms, name) for name in terms.classes)
-    return any(rules.consensus is not None or allows_show_of_hands(rules) for rules in by_class)
+    ways = list_ways(console.meeting.terms, has_dispersed=console.has_dispersed)
+    return [way for way in ways if way == AGREED or (way == HANDS and console.has_dispersed)]
 
 
 def _ask_text(text: str, words: Words) -> Block:
@@ -100,18 +101,8 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     """Render the step that asks how a motion is being decided, and for anything else that the rules need."""
     brief, item = console.meeting, get_item(console)
     terms, cost = brief.terms, item.item.motion_cost or ""
-    by_class, values = [as_for(terms, name) for name in terms.classes], _entered.values
-    ways = {
-        AGREED: _can_agree(console),
-        HANDS: any(allows_show_of_hands(rules) for rules in by_class),
-        # Without a show of hands, this is the only way to open a vote so that each member's can be recorded.
-        SLACK: not console.has_dispersed or not all(allows_show_of_hands(rules) for rules in by_class),
-    }
-    choices = list_choices("console-how", (way for way, is_allowed in ways.items() if is_allowed), words)
-    if ways[AGREED] and all(rules.consensus is None for rules in by_class):
-        choices[0] = (AGREED, words.say("console-how-all-for"), words.say("console-how-all-for.gloss"))
-    hint = words.say("console-how-consensus") if terms.consensus is not None else ""
-    how = Field(name="how", label=words.say("consensus-asked"), hint=hint)
+    choices, values = list_way_choices(brief, words), _entered.values
+    how = Field(name="how", label=words.say("consensus-asked"), hint=hint_at_ways(terms, words))
     blocks = [render_quote(item.item.motion_text or "")]
     if cost and isinstance(pence := parse_amount(cost), int):
         blocks.append(section(words.say("console-cost", amount=words.money(pence))))
@@ -124,10 +115,16 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     blocks += [*ask_replaces(item, words), *(ask_supporters(brief, words) if has_supporters else ())]
     blocks += funding.asked(item.budgets, words, values, optional=True, preset=item.preset_budget) if cost else []
     blocks += [block for block in consulted.asked(terms, words) if not block["optional"]]
-    blocks += before_putting(item, terms, words)
+    blocks += _render_warnings(console, words)
     change = button("console.discuss", words.say("console-change-motion"), console.step.key)
     add = [] if has_supporters else [button("console.supporters", words.say("console-add-proposer"), brief.meeting.id)]
     return Middle(blocks=blocks, submit="console-continue", buttons=[change], menu=add)
+
+
+def _render_warnings(console: Console, words: Words) -> list[Block]:
+    item = get_item(console)
+    cost = parse_amount(item.item.motion_cost) if item.item.motion_cost else 0
+    return before_putting(item, console.meeting.terms, words, cost_pence=cost if isinstance(cost, int) else None)
 
 
 def _names_proposers(console: Console) -> bool:
@@ -142,7 +139,7 @@ def find_default_answers(console: Console, how: str, words: Words) -> dict[str, 
     decision_class = _suggest_class(terms, has_cost=has_cost) if len(terms.classes) > 1 else next(iter(terms.classes))
     fields = (block for block in render_motion(console, Entered(), words).blocks if block["type"] == "input")
     others = {field["block_id"] for field in fields} - {"how", "class", "proposed_by", "seconded_by"}
-    if others or not decision_class or needs_supporters(brief) or before_putting(item, terms, words):
+    if others or not decision_class or needs_supporters(brief) or _render_warnings(console, words):
         return None
     return {"how": how, "class": decision_class}
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
+from bot.rules.terms.bands import find_band
 from bot.text import Words, holder_of, own
 from bot.views.components import form
 from bot.views.components.blocks import Block, bullets, paragraph, rich, spaced
@@ -21,13 +22,18 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
 
 
-def before_putting(one: ItemBrief, terms: Terms, words: Words) -> list[Block]:
-    """Render an item's earlier motions, and the types of decision that too few members are present to carry."""
+def before_putting(one: ItemBrief, terms: Terms, words: Words, *, cost_pence: int | None = None) -> list[Block]:
+    """Render an item's earlier motions, and the types of decision that too few members are present to carry.
+
+    Once the cost is known, the rules for other costs are left out.
+    """
+    others = {band.id for band in terms.bands if cost_pence is not None and band != find_band(terms, cost_pence)}
+    shortfalls = [short for short in one.out_of_reach if short.decision_class not in others]
     lines = [put_line(put, words) for put in one.put]
-    lines += [too_few(short, terms, words) for short in one.out_of_reach]
-    if one.out_of_reach and terms.consensus is not None:
+    lines += [too_few(short, terms, words) for short in shortfalls]
+    if shortfalls and terms.consensus is not None:
         lines.append(words.say("reach-consensus"))
-    if one.out_of_reach and terms.channels[Channel.REMOTE].allowed:
+    if shortfalls and terms.channels[Channel.REMOTE].allowed:
         lines.append(words.say("reach-remote"))
     return [rich(paragraph(words.say("reach-label"), bold=True), bullets(lines))] if lines else []
 

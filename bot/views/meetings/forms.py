@@ -8,7 +8,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.links import PAPERS_LIMIT, PLACE_LIMIT
+from bot.services.console.ways import list_ways
 from bot.services.decisions.decision_types import is_type_settled
+from bot.services.meetings.tabling import AGREED
 from bot.text import Words, holder_of, kind_of_meeting, own
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, button, context, paragraph, rich
@@ -161,17 +163,38 @@ def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
     ]
     fields += funding.asked(one.budgets, words, {}, optional=True, preset=one.preset_budget)
     fields += [block for block in consulted.asked(terms, words) if not block["optional"]]
-    if (terms.consensus or _find_class_consensus(terms)) is not None:
-        choices = [
-            (name, words.say(f"consensus-{name}"), words.say(f"consensus-{name}.gloss")) for name in ("agreed", "vote")
-        ]
-        label = words.say("consensus-asked")
-        fields.append(form.picked(Field(name="consensus", label=label, optional=terms.consensus is None), choices))
+    fields.append(_ask_way(brief, words))
     fields += render_put_options(brief, one, words, is_open=False)
     warnings = (dispute_line(one, terms, words), declared_on(one, brief, words), recused_line(one, brief, words))
     intro = "\n".join(filter(None, (item_title(one, words), *warnings)))
     blocks = [*render_undeclared(brief, words), *before_putting(one, terms, words), *fields]
     return _render_form(brief, "meeting.put", "put", intro, blocks, words, about=one.item.id)
+
+
+def _ask_way(brief: MeetingBrief, words: Words) -> Block:
+    """Ask how a motion is being decided. During a meeting, a vote is preset unless consensus must be sought first."""
+    terms, choices = brief.terms, list_way_choices(brief, words)
+    is_preset = len(choices) == 1 or not (brief.has_dispersed or terms.consensus or _find_class_consensus(terms))
+    is_optional = not is_preset and not brief.has_dispersed and terms.consensus is None
+    field = Field(
+        name="consensus", label=words.say("consensus-asked"), hint=hint_at_ways(terms, words), optional=is_optional
+    )
+    return form.picked(field, choices, entered=choices[-1][0] if is_preset else "")
+
+
+def list_way_choices(brief: MeetingBrief, words: Words) -> list[tuple[str, str, str]]:
+    """List the ways of deciding a motion as options."""
+    terms = brief.terms
+    has_consensus = (terms.consensus or _find_class_consensus(terms)) is not None
+    all_for = (words.say("console-how-all-for"), words.say("console-how-all-for.gloss"))
+    return [
+        (way, *all_for) if way == AGREED and not has_consensus else (way, words.say(f"console-how-{way}"), "")
+        for way in list_ways(terms, has_dispersed=brief.has_dispersed)
+    ]
+
+
+def hint_at_ways(terms: Terms, words: Words) -> str:
+    return words.say("console-how-consensus") if terms.consensus is not None else ""
 
 
 def list_classes(terms: Terms, words: Words) -> list[tuple[str, str]]:

@@ -146,7 +146,12 @@ def disclose(brief: DecisionBrief, words: Words) -> Block:
 
 
 def field_errors(
-    errors: Mapping[str, Finding], view: Mapping[str, object], words: Words, terms: Terms | None = None
+    errors: Mapping[str, Finding],
+    view: Mapping[str, object],
+    words: Words,
+    terms: Terms | None = None,
+    *,
+    can_defer: bool = False,
 ) -> dict[str, str]:
     """Return error messages by field. An error whose field is not in the form goes on the first field."""
     blocks = view.get("blocks")
@@ -159,7 +164,10 @@ def field_errors(
         if _is_already_shown(text, form_blocks):
             text = words.say("field-change" if place == name else "field-see-below")
         if name == "against" and finding.code not in {"vote-unclear", "denied-before"}:
-            text += f" {words.say('ratify-short', refused=words.say('button-not-ratified'))}"
+            deferring = (
+                words.say("ratify-defer", defer=words.say("console-defer")) if can_defer else words.say("ratify-cancel")
+            )
+            text += f" {words.say('ratify-short', refused=words.say('button-not-ratified'))} {deferring}"
         messages[place] = f"{messages[place]} {text}" if place in messages else text
     return messages
 

@@ -11,7 +11,7 @@ from storage.facts import Act
 from tests.services.cost_world import banded_terms
 from tests.services.world import FILL, Query
 from tests.stories.forms import list_fields
-from tests.stories.meetings.running import begun, console
+from tests.stories.meetings.running import begun, called, console, day
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 LEAD = "U0LEAD"
@@ -109,3 +109,15 @@ async def test_a_proposal_and_a_budget_keep_their_forms_if_the_amount_is_wrong(w
     await workspace.fill_in("U0SECRETARY")
     await open_budget_form(workspace, "Added by", "budget.change")
     await check_wrong_amounts(workspace, "U0SECRETARY", name="Room hire", source="The PCPG")
+
+
+async def test_too_few_for_larger_spending_is_a_warning_only_at_that_cost(workspace):
+    await called(workspace)
+    await workspace.move(to=f"{day(workspace, 10)}T14:00:00+00:00")
+    chair = console(workspace)
+    await chair.start("lead", "gp", "dental", "pharmacy", "optometry", "nursing", "ahp")
+    await chair.open_business()
+    await chair.go_to("Winter pressures")
+    assert "only 7 present can vote" not in await chair.submit(text="That we mend the roof.", amount="2,400")
+    await chair.press("console.discuss")
+    assert "needs 9 in favour, but only 7 present can vote" in await chair.submit(amount="6,000")

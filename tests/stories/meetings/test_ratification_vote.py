@@ -51,7 +51,9 @@ async def test_a_vote_that_falls_short_is_recorded_as_a_refusal_with_its_votes(w
     await chair.choose("most", "For")
     await chair.choose("against", ["gp", "dental", "pharmacy"])
     await chair.choose("none", ["nursing"])
-    assert "not enough to ratify" in await chair.try_submit()
+    error = await chair.try_submit()
+    assert "not enough to ratify" in error
+    assert "If it was deferred, choose “Defer this item” from the menu." in error
     assert await read_answer(workspace) is None
     assert "8 for, 3 against" in await chair.choose("ratification", "Not ratified")
     await chair.choose("none", [])
