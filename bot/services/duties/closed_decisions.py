@@ -237,9 +237,7 @@ def _build_call_duty(here: BodyThatDay, terms: Terms, decision: Decision) -> Dut
         return None
     clause = "" if terms.ratification is None else terms.ratification.clause
     last_held_at = since[-1].held_at if since else None
-    return replace(
-        _build_duty(here, decision, "call-meeting", here.presiding, clause, asked=last_held_at), title=here.body.name
-    )
+    return _build_duty(here, decision, "call-meeting", here.presiding, clause, asked=last_held_at)
 
 
 def _find_ratifying_meeting(here: BodyThatDay, facts: DecisionFacts) -> Meeting | None:

@@ -55,7 +55,9 @@ if TYPE_CHECKING:
     from storage.facts import Decision, Meeting
     from storage.transaction import Transaction
 
-STILL_OPEN = frozenset({Waiting.RATIFICATION, Waiting.CASTING_VOTE, Waiting.RULING, Waiting.MEMBER})
+STILL_OPEN = frozenset(
+    {Waiting.RATIFICATION, Waiting.CASTING_VOTE, Waiting.RULING, Waiting.MEMBER, Waiting.CONFIRMATION}
+)
 """A decision announced as waiting for any of these may need ratification, either now or once that wait ends."""
 WAITING_LIMIT = 200
 """How many of a committee's latest closed decisions are searched for those that await ratification."""

@@ -10,6 +10,7 @@ from bot.services.agenda.coming import CheckAgendas, check_agendas
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.decisions.rule_answers import AnswerRules, answer_rules
 from bot.services.duties.owed import to_do
+from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome
 from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
 from storage.facts import ItemState
@@ -194,3 +195,12 @@ async def test_a_result_that_no_one_confirms_joins_the_next_agenda_until_someone
     assert await is_on_agenda()
     await answer(world, *await list_confirmers(world, decision), decision)
     assert not await is_on_agenda()
+
+
+async def test_a_confirmed_decision_is_among_those_that_the_next_meeting_must_ratify(world):
+    await adopt_rule(world)
+    decision = await carry(world)
+    await answer(world, LEAD, decision)
+    world.now = AFTER
+    pending = await world.look(lambda tx: [row.id for row, _ in find_pending_ratifications(tx, world.body, tx.now())])
+    assert pending == [decision]

@@ -117,5 +117,6 @@ async def test_where_no_meeting_is_called_that_could_ratify_the_chair_owes_calli
     assert (due.owners, due.act, due.clause, due.on) == (
         (PEOPLE["lead"],), "call-meeting", "3.2.6", DEADLINE.date() + timedelta(days=7),
     )  # fmt: skip
+    assert due.title == await world.look(lambda tx: tx.decision(decision).title)
     await called(world, date="2027-01-14")
     assert not named(await owed(world), "ratifying-meeting")
