@@ -12,7 +12,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.decisions.casting_vote import follow_step
 from bot.services.people.at_meeting import load_meeting, refresh_panel
 from bot.services.record.outcomes import ended
-from bot.services.record.unchecked_rules import map_rule_confirmers, request_rule_confirmations
+from bot.services.record.unchecked_rules import OTHERS, map_rule_confirmers, request_rule_confirmations, select_part
 from storage.facts.stating import RuleAnswer, Verdict
 from storage.queries.inbox import service_result
 
@@ -33,6 +33,8 @@ class AnswerRules:
     rule: str = ""
     reason: str = ""
     """Why a rule is not met."""
+    part: str = ""
+    """`AGREEMENT` or `OTHERS`, if the person was asked both for their agreement and about other rules."""
 
 
 @service_result
@@ -72,7 +74,11 @@ def answer_rules(tx: Transaction, command: AnswerRules) -> RulesAnswered | Refus
 
 
 def _list_asked(tx: Transaction, decision: Decision, command: AnswerRules) -> list[UncheckedForm]:
-    return [rule for rule in map_rule_confirmers(tx, decision).get(tx.act.person, ()) if command.rule in ("", rule.id)]
+    """That a rule doesn't apply is never an answer to a request for someone's own agreement."""
+    rules = select_part(map_rule_confirmers(tx, decision).get(tx.act.person, ()), command.part)
+    if command.verdict is Verdict.NOT_APPLICABLE:
+        rules = select_part(rules, OTHERS)
+    return [rule for rule in rules if command.rule in ("", rule.id)]
 
 
 def _record_answer(tx: Transaction, decision: Decision, rule: UncheckedForm, verdict: Verdict, reason: str) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.editing.between_meetings import is_agreement_rule
 from bot.services.common.messages import refresh_card
 from bot.services.matters.interests import has_interest
 from bot.services.people.on_decision import SECRETARIAT
@@ -20,6 +21,9 @@ if TYPE_CHECKING:
     from storage.facts import Decision
     from storage.transaction import Transaction
 
+AGREEMENT, OTHERS = "agreement", "others"
+"""The two parts of a request, which are answered separately."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HeldResult:
@@ -28,6 +32,11 @@ class HeldResult:
     decision: Decision
     outcome: Outcome
     rules: tuple[UncheckedForm, ...]
+
+
+def select_part(rules: tuple[UncheckedForm, ...], part: str) -> tuple[UncheckedForm, ...]:
+    """Return the rules that ask for someone's own agreement, or the others. With no part, return them all."""
+    return tuple(rule for rule in rules if not part or is_agreement_rule(rule) == (part == AGREEMENT))
 
 
 def list_awaited_rules(tx: Transaction, decision: Decision) -> list[UncheckedForm]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.editing.between_meetings import is_agreement_rule
+from bot.services.record.unchecked_rules import AGREEMENT, OTHERS, select_part
 from bot.text import own, own_lines, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary, section
@@ -62,19 +63,36 @@ def _list_parts(held: HeldResult, words: Words) -> list[Part]:
 
 
 def _render_question(held: HeldResult, words: Words) -> list[Block]:
-    decision, count = held.decision, len(held.rules)
+    """Ask for the reader's own agreement apart from any other rules, so that one answer can't stand for both."""
+    parts = [part for part in (AGREEMENT, OTHERS) if select_part(held.rules, part)]
+    return [block for part in (parts if len(parts) > 1 else [""]) for block in _render_part(held, part, words)]
+
+
+def _name_part(decision: str, part: str) -> str:
+    return f"{decision}~{part}" if part else decision
+
+
+def read_part(value: str) -> tuple[str, str]:
+    """Split the value of a button or form into what it is about and the part of the request that it answers."""
+    about, _, part = value.partition("~")
+    return about, part
+
+
+def _render_part(held: HeldResult, part: str, words: Words) -> list[Block]:
+    decision, rules = held.decision, select_part(held.rules, part)
+    value, count = _name_part(decision.id, part), len(rules)
     labels = {action: words.say(f"button-{action.replace('.', '-')}", count=count) for action in _ANSWERS}
-    if is_agreement := all(is_agreement_rule(rule) for rule in held.rules):
+    if is_agreement := all(is_agreement_rule(rule) for rule in rules):
         labels |= {MET: words.say("button-rules-agree"), NOT_MET: words.say("button-rules-disagree")}
     met, not_applicable, not_met = (
-        button(action, label, decision.id, f"{label}: {decision.ref}") for action, label in labels.items()
+        button(action, label, value, f"{label}: {decision.ref}") for action, label in labels.items()
     )
     return [
         section(words.say("rules-agreement"))
         if is_agreement
-        else section(words.say("rules-unchecked", count=count), *(quote_rule(rule, words) for rule in held.rules)),
+        else section(words.say("rules-unchecked", count=count), *(quote_rule(rule, words) for rule in rules)),
         actions(
-            f"rules.{decision.id}",
+            f"rules.{value}",
             _ask_first(primary(met), words),
             None if is_agreement else _ask_first(not_applicable, words),
             not_met,
@@ -91,11 +109,12 @@ def quote_rule(rule: UncheckedForm, words: Words) -> str:
     return words.say("quoted", text=own(rule.words, MAX_RULE).removesuffix(".")) + words.cited(rule.clause)
 
 
-def render_reason_form(brief: DecisionBrief, rules: tuple[UncheckedForm, ...], words: Words) -> Block:
+def render_reason_form(brief: DecisionBrief, rules: tuple[UncheckedForm, ...], words: Words, part: str = "") -> Block:
+    rules, about = select_part(rules, part), _name_part(brief.id, part)
     if all(map(is_agreement_rule, rules)):
         reason = form.typed(question("reason", "rule-disagree-reason", words), lines=True, most=MAX_REASON)
         lead = section(strong(words.called(own(brief.title, MAX_TITLE))), words.say("rule-not-met-effect"))
-        return form.sheet(NOT_MET, "rule-disagree", [lead, reason], words, about=brief.id)
+        return form.sheet(NOT_MET, "rule-disagree", [lead, reason], words, about=about)
     choices = [(rule.id, own(rule.words, MAX_OPTION)) for rule in rules]
     which = form.chosen(question("rule", "rule-which", words), choices)
     blocks = [
@@ -103,7 +122,7 @@ def render_reason_form(brief: DecisionBrief, rules: tuple[UncheckedForm, ...], w
         which if len(rules) > 1 else section(quote_rule(rules[0], words)),
         form.typed(question("reason", "rule-reason", words), lines=True, most=MAX_REASON),
     ]
-    return form.sheet(NOT_MET, "rule-not-met", blocks, words, about=brief.id)
+    return form.sheet(NOT_MET, "rule-not-met", blocks, words, about=about)
 
 
 def describe_answers(
