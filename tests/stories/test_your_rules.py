@@ -6,14 +6,21 @@ from datetime import timedelta
 
 import pytest
 
+from bot.rules.editing.between_meetings import is_agreement_rule
 from bot.rules.editing.edit import TOPICS
 from bot.rules.facts.record import Channel
 from bot.rules.terms.differences import changes
+from bot.services.bodies.terms_versions import NewVersion, add_version
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
+from bot.services.decisions.rule_answers import AnswerRules, answer_rules
+from bot.services.record.unchecked_rules import list_awaited_rules
 from bot.terms.reading import MODELS
 from bot.views.bodies.review import is_looking
+from storage.facts.stating import Verdict
+from tests.rules.editing import editing
 from tests.services.bodies.interviewed import LEFT, hall
+from tests.services.world import FILL, Query
 from tests.stories.body_set_up import BLANKS, GENERAL, send_for_activation, workspace
 from tests.stories.forms import list_fields, read_page, read_store, submit, submit_pages
 from tests.stories.hall import REQUEST, ask_chair, make_runner
@@ -165,6 +172,46 @@ async def test_a_limit_on_chairs_action_is_not_given_as_the_reason_for_a_majorit
     await workspace.answer("U0GP", "This needs your agreement.", "rule.not-met")
     await submit(workspace, "U0GP", reason="It can wait.")
     await workspace.told(CHAIR, "Dr Rhodri Pugh did not agree.")
+
+
+async def test_an_agreement_is_answered_apart_from_another_rule(workspace):
+    terms = editing.change(editing.load("cluster"), "urgent", agreeing=["gp"]).data
+    cleared = {"id": "cleared", "words": "Procurement has cleared it.", "applies": "spending", "confirmed_by": "gp"}
+    terms = {**terms, "unchecked": [*terms["unchecked"], cleared]}
+    version = NewVersion(terms=terms, fill=FILL, holds_from="2026-01-01", agreed="Minute 4", entered_by=CHAIR)
+    do, body = make_runner(workspace), await read_store(workspace, lambda tx: tx.body_in_channel(CHANNEL).id)
+    await do(lambda tx, _: add_version(tx, tx.body(body), version) and None, Query, CHAIR)
+    action = {"title": "Boiler", "text": "Mend it.", "amount": "800", "reason": "It is cold."}
+    opened = await do(
+        open_decision, OpenDecision, CHAIR, body=body, decision_class="financial", channel=Channel.URGENT, **action
+    )
+    request = await workspace.told("U0GP", "This needs your agreement.")
+    labels = [button["text"]["text"] for button in buttons(request["blocks"])]
+    assert labels == ["Agree", "Don’t agree", "Rule is met", "Doesn’t apply", "Rule is not met"]
+    answer = {"decisions": (opened.decision,), "verdict": Verdict.NOT_APPLICABLE}
+    await workspace.answer("U0GP", "This needs your agreement.", "rule.not-applicable")
+    await workspace.move(seconds=1)
+    assert len(await read_store(workspace, lambda tx: list_awaited_rules(tx, tx.decision(opened.decision)))) == 1
+    await do(answer_rules, AnswerRules, "U0GP", **answer)  # As a button on an earlier release's message would.
+    awaited = await read_store(workspace, lambda tx: list_awaited_rules(tx, tx.decision(opened.decision)))
+    assert [is_agreement_rule(rule) for rule in awaited] == [True]
+
+
+async def test_a_change_that_starts_later_is_mentioned_wherever_the_rules_are_read(workspace):
+    await workspace.slack.command(USER, CHANNEL, "/quorate terms")
+    assert "An approved change" not in read_page(workspace, USER)
+    await change_rule(workspace, "place", holidays="Scotland")
+    await approve_change(workspace, holds_from="2027-01-01")
+    await workspace.slack.command(USER, CHANNEL, "/quorate terms")
+    assert "An approved change starts on Fri 1 Jan. You’re changing those rules" in read_page(workspace, USER)
+    await workspace.slack.command("U0GP", CHANNEL, "/quorate terms")
+    assert "An approved change starts on Fri 1 Jan. It is not shown here." in read_page(workspace, "U0GP")
+
+
+async def test_the_approver_is_told_the_new_answer_about_deputies(workspace):
+    await workspace.slack.command(USER, CHANNEL, "/quorate terms")
+    await change_rule(workspace, "deputies", deputies="no")
+    assert "Can a member send a deputy? Was: " in await send_change(workspace)
 
 
 async def test_a_rule_that_cannot_be_met_is_refused_and_the_draft_is_kept(workspace):

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from bot.rules.terms.requirements import Rule
 
 _SECTIONS = {
-    "quorum": ("quorum.to_meet", "quorum.to_decide"),
+    "quorum": ("quorum.to_meet", "quorum.to_decide", "quorum.without"),
     "spending": ("signature",),
     "interests": ("conflicts",),
     "deputies": ("alternates", "proxies", "stand_in", "duties.apologies-cover"),

@@ -92,6 +92,8 @@ class DraftBrief:
     """The terms that a change replaces."""
     first_day: str = ""
     """The usual start of a change, as an ISO date: today, or when the last approved change starts."""
+    changes_on: str = ""
+    """The ISO date on which the last approved change starts, if that is still to come."""
     superseded_on: str = ""
     """The ISO date on which terms that are already approved would replace these."""
     documents: Sequence[Mapping[str, object]] = ()
@@ -124,6 +126,7 @@ def draft_brief(tx: Transaction, query: DraftQuery) -> DraftBrief | None:
     return DraftBrief(
         replaced=find_replaced_terms(tx, body, draft.holds_from) if body else None,
         first_day=days[-1],
+        changes_on=days[-1] if len(days) > 1 else "",
         superseded_on=find_later_change(tx, draft),
         documents=cast("Sequence[Mapping[str, object]]", kept.get("documents", ())),
         copyable=() if body else bodies_in_charge_of(tx, DraftsQuery(act=query.act)),

@@ -615,6 +615,7 @@ button-terms-offer = Gweld y newidiadau
 
 title-terms-read = Cylch gorchwyl
 terms-read-rules = Dyma’r rheolau sydd mewn grym.
+terms-read-coming = Bydd newid a gymeradwywyd yn dechrau ar { MEDDAL($day) }. Nid yw’n cael ei ddangos yma.
 terms-read-varied = Mae’r cymalau hyn hefyd yn gymwys, fel y’u dehonglir yma. Ni ddangosir geiriad gwreiddiol unrhyw reol y mae’r pwyllgor wedi’i newid.
 terms-read-intro = Dyma’r cymalau y mae Quorate yn eu dilyn, a sut mae’n eu dehongli.
 terms-read-none = Nid ydych ar bwyllgor eto. I ddarllen rheolau pwyllgor, defnyddiwch y gorchymyn hwn yn ei sianel.

@@ -31,6 +31,7 @@ rules-topic = Rheol
     .details = Manylion eraill
 rules-intro = Man cychwyn yw’r rhain. Cymharwch bob un â’ch cylch gorchwyl eich hun.
 rules-intro-unset = Gosodwch bob rheol fel y mae yn eich cylch gorchwyl.
+rules-intro-coming = Bydd newid a gymeradwywyd yn dechrau ar { MEDDAL($day) }. Rydych chi’n newid y rheolau hynny, nid y rhai sydd mewn grym heddiw.
 rules-intro-change = Ni fydd dim yn newid nes bod ail swyddog yn cymeradwyo.
 rules-changed = { $topic } · wedi newid
 rules-unset = Heb ei osod eto

@@ -636,6 +636,7 @@ button-terms-offer = Review changes
 
 title-terms-read = Terms of reference
 terms-read-rules = These are the rules in force.
+terms-read-coming = An approved change starts on { $day }. It is not shown here.
 terms-read-varied = These clauses also apply, as interpreted here. The original wording of any rule that the committee has changed is left out.
 terms-read-intro = These are the clauses that Quorate applies, and how it interprets them.
 terms-read-none = You’re not on a committee yet. To read a committee’s rules, use this command in its channel.

@@ -31,6 +31,7 @@ rules-topic = Rule
     .details = Other details
 rules-intro = These are a starting point. Compare each with your own terms of reference.
 rules-intro-unset = Set each rule as your terms of reference give it.
+rules-intro-coming = An approved change starts on { $day }. You’re changing those rules, not the ones in force today.
 rules-intro-change = Nothing changes until a second officer approves.
 rules-changed = { $topic } · changed
 rules-unset = Not set yet

@@ -39,6 +39,8 @@ class Describer:
     terms: Terms
     words: Words
     is_quorum: bool = False
+    gives_shares: bool = False
+    """Whether a number that is worked out from a share is followed by that share."""
 
     def describe(self, condition: Condition) -> str:
         """Return a phrase that starts in lower case, such as "more than half of the votes cast in favour"."""
@@ -99,6 +101,8 @@ class Describer:
         if count.groups is not None:
             phrase = say("rule-each-organisation", rule=phrase)
         notes = [*self._list_notes(count), *([say("rule-note-turnout")] if has_formula and not is_number else [])]
+        if self.gives_shares and is_number and not has_formula and count.base is not None:
+            notes.insert(0, self._describe_share(count))
         return f"{phrase} ({'; '.join(notes)})" if notes else phrase
 
     def _names_roles(self, part: Condition) -> bool:

@@ -22,19 +22,21 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 _MAX_COMPARED = 20
-_ANSWERED = ("quorum", "majority", "spending", "remote")
-"""The topics whose lines give numbers that are worked out from the answers."""
+_ANSWERED = ("quorum", "majority", "spending", "remote", "deputies")
+"""The topics whose lines don't show every answer: they give only a number, or leave out what is usual."""
 
 
 def name_topic(topic: str, terms: Terms, words: Words) -> str:
     return words.say(f"rules-topic.{topic}", **body_words(terms))
 
 
-def describe_topics(terms: Terms, words: Words, *, cites: bool = True) -> dict[str, list[str]]:
+def describe_topics(
+    terms: Terms, words: Words, *, cites: bool = True, gives_shares: bool = False
+) -> dict[str, list[str]]:
     """Return the lines of each topic, in the order of the page. A line is labelled if its topic has several rules."""
     topics: dict[str, list[str]] = {}
     unlimited, limits = separate_limits(open_terms(terms))
-    for topic, entries in group_rules(unlimited, words, cites=cites).items():
+    for topic, entries in group_rules(unlimited, words, cites=cites, gives_shares=gives_shares).items():
         plain = {label for label, _ in entries} if len(entries) == 1 else {name_topic(topic, terms, words)}
         topics[topic] = [
             line if label in plain or (at and cites) else words.say("colon", label=label, said=line)
@@ -42,7 +44,9 @@ def describe_topics(terms: Terms, words: Words, *, cites: bool = True) -> dict[s
             for at, line in enumerate(lines)
         ]
     if terms.quorum_to_meet and terms.quorum_to_decide:
-        rule = Describer(terms, words, is_quorum=True).describe(terms.quorum_to_meet.condition)
+        rule = Describer(terms, words, is_quorum=True, gives_shares=gives_shares).describe(
+            terms.quorum_to_meet.condition
+        )
         topics["quorum"].append(words.say("rules-to-meet", rule=rule))
     for topic, limit in (("urgent", limits.urgent), ("spending", limits.own)):
         topics[topic] += [] if limit is None else [words.say("rules-up-to", amount=words.money(100 * limit))]

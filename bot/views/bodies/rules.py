@@ -58,10 +58,10 @@ def list_rules(terms: Terms, words: Words, *, is_from_questions: bool = False) -
     return entries + [Entry(words.say(key, **body_words(terms)), lines) for key, lines in others if lines]
 
 
-def group_rules(terms: Terms, words: Words, *, cites: bool) -> dict[str, list[Entry]]:
+def group_rules(terms: Terms, words: Words, *, cites: bool, gives_shares: bool = False) -> dict[str, list[Entry]]:
     """Return the rules under the topic whose form changes them."""
     topics: dict[str, list[Entry]] = {topic: [] for topic in _TOPICS}
-    for topic, _, label, lines in _Writer(terms, words, cites=cites).write_all():
+    for topic, _, label, lines in _Writer(terms, words, cites=cites, gives_shares=gives_shares).write_all():
         topics[topic] += [Entry(label, lines)] if lines else []
     return topics
 
@@ -103,6 +103,7 @@ class _Writer:
     terms: Terms
     words: Words
     cites: bool
+    gives_shares: bool = False
 
     def write_all(self) -> Iterator[tuple[str, str, str, list[str]]]:
         """Yield each rule's topic, which of the ten questions it answers, its label and its lines."""
@@ -148,7 +149,7 @@ class _Writer:
                     yield self._say("rule-in-channel", channel=channel.value, rule=line)
 
     def _describe_quorums(self, quorums: Quorums) -> Iterator[str]:
-        describer = Describer(self.terms, self.words, is_quorum=True)
+        describer = Describer(self.terms, self.words, is_quorum=True, gives_shares=self.gives_shares)
         if not quorums.rules:
             yield self._say("rule-no-quorum")
             return
@@ -161,14 +162,16 @@ class _Writer:
             when = "meeting" if fallback.at_next_meeting else "later" if fallback.from_attempt > 1 else "now"
             rule = describer.describe(fallback.rule.condition)
             if fallback.vote is not None:
-                vote = Describer(self.terms, self.words).describe(fallback.vote.condition)
+                vote = Describer(self.terms, self.words, gives_shares=self.gives_shares).describe(
+                    fallback.vote.condition
+                )
                 rule = self._say("rule-with-vote", rule=rule, vote=vote)
             rule = self._say("rule-then-ratified", rule=rule) if fallback.needs_ratification else rule
             line = self._say("rule-fallback", when=when, attempt=fallback.from_attempt, rule=rule)
             yield self._cite(line, fallback.rule.clause)
 
     def _write_class(self, kind: DecisionClass) -> Iterator[str]:
-        describer = Describer(as_for(self.terms, kind.id), self.words)
+        describer = Describer(as_for(self.terms, kind.id), self.words, gives_shares=self.gives_shares)
         vote = describer.describe(kind.vote.condition)
         clause = self._get_clause("spending", kind.vote) if kind.financial else kind.vote.clause
         if kind.ratification_only:
@@ -302,7 +305,7 @@ class _Writer:
     def _write_short_notice(self) -> Iterator[str]:
         for name in self.terms.meetings.kinds:
             if (rule := self.terms.supports.get(short_notice_key(name))) is not None:
-                consent = Describer(self.terms, self.words).describe(rule.condition)
+                consent = Describer(self.terms, self.words, gives_shares=self.gives_shares).describe(rule.condition)
                 kind = kind_of_meeting(self.terms, name, self.words)
                 yield self._cite(self._say("rule-short-notice", kind=kind, rule=consent), rule.clause)
 

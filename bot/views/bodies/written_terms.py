@@ -43,7 +43,7 @@ _PARTS = re.compile(r"\d+|\D+")
 def written_terms(brief: MembersBrief, words: Words) -> Block:
     """Render the rules in force as "Your rules" words them, and then the clauses with their interpretations."""
     terms = brief.terms
-    blocks = [header(own(brief.body.name, 100)), *_render_rules(terms, words)]
+    blocks = [header(own(brief.body.name, 100)), *_render_rules(brief, words)]
     if clauses := list(_render_clauses(terms, words)):
         blocks += [divider(), section(words.say("terms-read-varied" if terms.varied else "terms-read-intro")), *clauses]
     ending = guidance(brief, words)
@@ -51,13 +51,15 @@ def written_terms(brief: MembersBrief, words: Words) -> Block:
     return modal("page.terms", words.say("title-terms-read"), [*blocks, *ending], close=words.say("close-page"))
 
 
-def _render_rules(terms: Terms, words: Words) -> list[Block]:
+def _render_rules(brief: MembersBrief, words: Words) -> list[Block]:
+    terms = brief.terms
     entries = (
         Entry(name_topic(topic, terms, words), [own(line[:1].upper() + line[1:], _MAX_LINE) for line in lines])
-        for topic, lines in describe_topics(terms, words).items()
+        for topic, lines in describe_topics(terms, words, gives_shares=True).items()
         if topic != "left"  # These are listed with the guidance.
     )
-    intro = section(words.say("terms-read-rules"))
+    days = dict.fromkeys(words.due(start, terms.time_zone) for start in sorted(row.holds_from for row in brief.coming))
+    intro = section(words.say("terms-read-rules"), *(words.say("terms-read-coming", day=day) for day in days))
     return [intro, *render_entries(entries), context(words.say("review-full-strength"))]
 
 

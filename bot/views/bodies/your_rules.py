@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.rules.editing.edit import list_unset
@@ -29,6 +30,8 @@ def render_page(brief: DraftBrief, terms: Terms, words: Words) -> Block:
     draft, is_change = brief.draft, brief.draft.body is not None
     intro = "rules-intro-change" if is_change else "rules-intro-unset" if list_unset(draft.terms) else "rules-intro"
     blocks = [*([] if is_change else [number_step("rules", words)]), section(words.say(intro))]
+    if brief.changes_on and not brief.superseded_on:
+        blocks.append(section(words.say("rules-intro-coming", day=words.due(date.fromisoformat(brief.changes_on)))))
     blocks += _render_rows(brief, terms, words)
     if is_change:
         blocks += [

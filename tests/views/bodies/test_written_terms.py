@@ -19,7 +19,7 @@ from tests.views.reading import read
 def brief_of(terms):
     """What the page asks of a body: its terms, its name, and what it entered of guidance."""
     body = type("Body", (), {"name": "The Body"})
-    return type("Brief", (), {"terms": terms, "body": body, "guidance": {}, "may_appoint": False})
+    return type("Brief", (), {"terms": terms, "body": body, "guidance": {}, "coming": (), "may_appoint": False})
 
 
 def test_clauses_follow_each_other_as_in_the_document():
@@ -74,11 +74,13 @@ def test_the_rules_in_force_come_first_and_a_changed_rule_has_none_of_the_models
     terms = editing.read(store(vary_cluster()))
     page = "\n".join(read(written_terms(brief_of(terms), words("en"))["blocks"]))
     rules, _, clauses = page.partition("These clauses also apply")
-    assert "8 of 12 members, including the Lead\n" in rules
-    assert "7 of 12 in favour, plus a signatory\n" in rules
-    assert "Ordinary decisions: 7 of 12 in favour (clause 3.2.4)" in rules
+    assert "8 of 12 members (at least two thirds of the members in post), including the Lead\n" in rules
+    assert "7 of 12 in favour (more than half of those who can vote), plus a signatory\n" in rules
+    assert "Ordinary decisions: 7 of 12 in favour (more than half of those who can vote) (clause 3.2.4)" in rules
     assert "A proxy vote may be given." in clauses
-    assert [old for old in ("a third", "75%", "(clause 3.1.1)", "without a clause number") if old in page] == []
+    assert [
+        old for old in ("a third", "75%", "may go ahead", "(clause 3.1.1)", "without a clause number") if old in page
+    ] == []
 
 
 def test_the_committees_own_clause_number_is_cited_without_the_models_text_for_that_number():
