@@ -175,7 +175,7 @@ async def test_a_limit_on_chairs_action_is_not_given_as_the_reason_for_a_majorit
 
 
 async def test_an_agreement_is_answered_apart_from_another_rule(workspace):
-    terms = editing.change(editing.load("cluster"), "urgent", agreeing=["gp"]).data
+    terms = editing.change(editing.load("cluster"), "urgent", agreeing="gp").data
     cleared = {"id": "cleared", "words": "Procurement has cleared it.", "applies": "spending", "confirmed_by": "gp"}
     terms = {**terms, "unchecked": [*terms["unchecked"], cleared]}
     version = NewVersion(terms=terms, fill=FILL, holds_from="2026-01-01", agreed="Minute 4", entered_by=CHAIR)

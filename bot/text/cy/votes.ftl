@@ -520,6 +520,7 @@ item-voted = drwy bleidlais
 
 result-in-dispute = Dan anghydfod (cyhoeddwyd: “{ $result }”)
 result-in-dispute-unconfirmed = Dan anghydfod, ac i’w gadarnhau
+result-overtaken-by = Wedi’i ailagor fel { $ref } (cyhoeddwyd: “{ $result }”).
 result-overtaken = Wedi’i ailagor (cyhoeddwyd: “{ $result }”)
 votes-objected = { $count ->
     [one] Mae { $seats } wedi gwrthwynebu’r bleidlais a gofnodwyd ar ran yr aelod.

@@ -554,6 +554,7 @@ item-voted = by a vote
 
 result-in-dispute = Disputed (announced as “{ $result }”)
 result-in-dispute-unconfirmed = Disputed, and to be confirmed
+result-overtaken-by = Reopened as { $ref } (announced as “{ $result }”).
 result-overtaken = Reopened (announced as “{ $result }”)
 votes-objected = { $count ->
     [one] { $seats } says the vote recorded for them is incorrect.

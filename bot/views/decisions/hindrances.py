@@ -75,8 +75,18 @@ def _describe_disputed(outcome: Outcome, dispute: Dispute, words: Words) -> str:
     if Waiting.CONFIRMATION in outcome.waiting_for and not dispute.overtaken:
         return words.say("result-in-dispute-unconfirmed")
     how = "result-overtaken" if dispute.overtaken else "result-in-dispute"
-    is_undetermined = outcome.result is Result.UNDETERMINED
-    return words.say(how, result=words.heading(outcome) if is_undetermined else words.say(f"result-{outcome.result}"))
+    return words.say(how, result=_name_announced(outcome, words))
+
+
+def _name_announced(outcome: Outcome, words: Words) -> str:
+    return words.heading(outcome) if outcome.result is Result.UNDETERMINED else words.say(f"result-{outcome.result}")
+
+
+def describe_in_log(outcome: Outcome, dispute: Dispute | None, words: Words) -> str:
+    """Describe an outcome for a row of the decision log, with what settles any dispute."""
+    if _is_open(dispute) and dispute.overtaken and dispute.again and not dispute.rescinded:
+        return words.say("result-overtaken-by", ref=dispute.again, result=_name_announced(outcome, words))
+    return f"{ended_as(outcome, dispute, words)}. {way_out(dispute, words)}".strip()
 
 
 def describe_successor(dispute: Dispute, words: Words) -> str:

@@ -22,7 +22,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.files import as_a_file
 from bot.views.decisions.funding import left_of, list_balances
-from bot.views.decisions.hindrances import ended_as, way_out
+from bot.views.decisions.hindrances import describe_in_log
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.wording import describe_withdrawn_action
 
@@ -130,7 +130,7 @@ def entry(line: RegisterLine, words: Words) -> str:
 def state(line: RegisterLine, words: Words) -> str:
     """Describe a log entry's state: its deadline if open, or else how and when it ended and what it awaits."""
     if line.outcome is not None:
-        ended = f"{ended_as(line.outcome, line.dispute, words)}. {way_out(line.dispute, words)}".strip()
+        ended = describe_in_log(line.outcome, line.dispute, words)
         ended = f"{ended} {words.say('money-unauthorised')}" if line.is_unauthorised else ended
         return (
             ended if line.closed_at is None else f"{ended} {_say_with_date('register-closed', line.closed_at, words)}"

@@ -202,3 +202,11 @@ def test_card_and_result_say_that_the_matter_was_opened_again_since(draw):
     for said in (drawn.text, "\n".join(read(drawn.blocks))):
         assert "Replaced by a later vote" in said
         assert ("has been replaced by cluster-2026-4." in said) is (draw is result)
+
+
+def test_the_log_says_once_that_a_decision_was_reopened():
+    dispute = Dispute(seats=(), stands=False, again="cluster-2026-4", overtaken=True)
+    row = line("Clinic", state=DecisionState.CLOSED, outcome=b.CARRIED, closed_at=b.CLOSES, dispute=dispute)
+    text = register([row], SAY).text
+    assert "Reopened as cluster-2026-4 (announced as “Carried”)." in text
+    assert text.count("Reopened") == 1
