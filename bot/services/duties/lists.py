@@ -81,6 +81,11 @@ class BodyDuties:
         """
         return merge_owners(_fold_ratifications(self.lines))
 
+    @property
+    def others(self) -> tuple[DutyLine, ...]:
+        """Like `by_duty`, without the reader's own tasks or the ratifications that those cover."""
+        return merge_owners(line for line in _fold_ratifications(self.lines) if not line.owed.concerns(self.reader))
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DutiesBrief:

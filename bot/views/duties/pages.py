@@ -63,8 +63,7 @@ def duties(brief: DutiesBrief, words: Words) -> Message:
 
 def _render_committee(committee: BodyDuties, words: Words) -> list[Block]:
     """Render other people's tasks, the overdue first, and then what was recently marked as done."""
-    others = tuple(line for line in committee.lines if not line.owed.concerns(committee.reader))
-    lines = replace(committee, lines=others).by_duty
+    lines = committee.others
     blocks = [
         render_row(describe_task(replace(line, mine=False), words), render_remind_button(line.owed, words))
         for line in lines[:EACH]
