@@ -108,9 +108,14 @@ def split_alternates(terms: Terms, record: Record) -> tuple[list[Alternate], lis
     return recognised[:limit], [] if limit is None else recognised[limit:]
 
 
+def find_casting_only(terms: Terms, presiding: str | None) -> str | None:
+    """Return the seat that votes only to break a tie, if any. `presiding` is who is in the chair, if not the Chair."""
+    return (presiding or terms.chair) if terms.tie.only_vote else None
+
+
 def build_facts(terms: Terms, record: Record, closes_at: datetime | None) -> Facts:
     acting, surplus = split_alternates(terms, record)
-    presiding = (record.presiding or terms.chair) if terms.tie.only_vote else None
+    presiding = find_casting_only(terms, record.presiding)
     exceptions = record.vacant | record.recused | (frozenset() if presiding is None else {presiding})
     if record.unreasoned:
         exceptions |= record.unreasoned

@@ -9,6 +9,7 @@ from datetime import datetime
 from bot.rules.days.dates import later
 from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.money import apply_cost
+from bot.rules.decision.rights import find_casting_only
 from bot.rules.engine.decide import judge_votes
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Choice, Record
@@ -56,7 +57,7 @@ def still_to_come(terms: Terms, record: Record) -> tuple[str, ...]:
     """Return the seats that may vote and have not yet done so, by ballot or by proxy."""
     roll = build_roll(terms, record)
     answered = {ballot.seat for ballot in record.ballots}.union(roll.proxied)
-    presiding = (record.presiding or terms.chair) if terms.tie.only_vote else None
+    presiding = find_casting_only(terms, record.presiding)
     able = (terms.voters & roll.in_post) - roll.recused - answered - {presiding}
     return tuple(seat.id for seat in terms.seats if seat.id in able)
 

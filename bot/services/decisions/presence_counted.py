@@ -7,7 +7,9 @@ from enum import StrEnum
 from functools import partial
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.rights import find_casting_only
 from bot.rules.facts.findings import Waiting
+from bot.rules.facts.record import MeetingVote
 from bot.services.common.messages import notify
 from bot.services.common.write_ups import find_held_batch, queue_receipts
 from bot.services.people.attendance import load_attendance_list
@@ -96,7 +98,7 @@ def _list_ratifiers(tx: Transaction, facts: DecisionFacts, meeting: Meeting, ans
                 by=answer.recorded_by,
                 how=Counts.RATIFIED,
                 held_at=meeting.held_at.isoformat(),
-                answer=_name_answer(answer, seat),
+                answer=_name_answer(tx, answer, seat),
             )
     if vote is not None:
         yield from _list_departed(tx, meeting, answer.at)
@@ -123,8 +125,17 @@ def _list_departed(tx: Transaction, meeting: Meeting, at: datetime | None) -> It
         )
 
 
-def _name_answer(answer: Ratification, seat: str) -> str:
+def _has_no_vote(tx: Transaction, vote: MeetingVote, seat: str) -> bool:
+    """Return whether the seat had a deputy who only attends or, in a count, a chair who only breaks ties."""
+    if any(alternate.attends for alternate in vote.alternates if alternate.seat == seat):
+        return True
+    return vote.voted and bool(vote.terms) and seat == find_casting_only(tx.terms(vote.terms), vote.presiding)
+
+
+def _name_answer(tx: Transaction, answer: Ratification, seat: str) -> str:
     vote = answer.vote
+    if vote is not None and _has_no_vote(tx, vote, seat):
+        return "present" if answer.ratified else "refused"
     if vote is None or not (answer.ratified or vote.voted):
         return "agreed" if answer.ratified else "refused"
     if seat in vote.not_voting:
@@ -237,7 +248,7 @@ def tell_ratified(tx: Transaction, decision: Decision, meeting: Meeting, answer:
     checked_in = load_attendance_list(tx, meeting.id).self_recorded
     for member in _list_ratifiers(tx, facts, meeting, answer):
         is_receipt = member.how is Counts.RATIFIED and answer.vote is not None and answer.vote.voted
-        unheard = is_receipt or (member.person not in checked_in and member.answer == "agreed")
+        unheard = is_receipt or (member.person not in checked_in and member.answer in ("agreed", "present"))
         gone = member.how is Counts.GONE and (kind.financial or kind.needs_signature or member.person not in checked_in)
         if member.person != member.by and (unheard or gone):
             _notify_counted(tx, decision, member)

@@ -6,6 +6,7 @@ from dataclasses import astuple, replace
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.rights import find_casting_only
 from bot.rules.facts.record import Capacity, Choice
 from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.record.ratification_votes import list_free_proxies
@@ -41,9 +42,11 @@ def add_hands(command: Ratify, asked: MeetingAsked, entered: HandsEntered) -> Ra
     votes = [(voter, answers[hand.key][0]) for hand in hands for voter in hand.voters]
     in_person = {voter.seat: answer for voter, answer in votes if not voter.proxy}
     cast = {voter.seat: Choice(answer) for voter, answer in votes if voter.proxy and answer != NO_VOTE}
+    # A chair with no ordinary vote has not withheld one, so the others can still be unanimous.
+    seats = [seat for seat in asked.vote.counted if seat != find_casting_only(asked.terms, asked.vote.presiding)]
 
     def list_seats(answer: str) -> tuple[str, ...]:
-        return tuple(seat for seat in asked.vote.counted if in_person.get(seat, NO_VOTE) == answer)
+        return tuple(seat for seat in seats if in_person.get(seat, NO_VOTE) == answer)
 
     return replace(
         command,
@@ -59,6 +62,7 @@ def add_hands(command: Ratify, asked: MeetingAsked, entered: HandsEntered) -> Ra
 def _list_voters(asked: MeetingAsked) -> Iterator[Voter]:
     vote, people = asked.vote, asked.people
     voteless = {alternate.seat for alternate in vote.alternates if alternate.attends}
+    voteless |= {find_casting_only(asked.terms, vote.presiding) or ""}
     for seat in vote.counted:
         if seat in people and seat in asked.terms.voters and seat not in voteless:
             capacity = Capacity.ALTERNATE if seat in vote.acting else Capacity.SELF

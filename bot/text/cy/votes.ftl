@@ -167,6 +167,7 @@ discussion-you = Byddwch yn cael cais i bleidleisio pan fydd y bleidlais yn agor
 
 ## Receipts and Check my vote
 
+you-only-break-ties = Chi sydd yn y gadair, felly nid yw eich pleidlais yn cyfrif o blaid nac yn erbyn. Dim ond dangos eich bod wedi cymryd rhan y mae. Os bydd y bleidlais yn gyfartal, gofynnir i chi am bleidlais fwrw.
 you-voted = { $choice ->
     [for] Rydych wedi pleidleisio O blaid.
     [against] Rydych wedi pleidleisio Yn erbyn.

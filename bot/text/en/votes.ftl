@@ -188,6 +188,7 @@ discussion-you = You’ll be asked to vote when voting opens.
 
 ## Receipts and Check my vote
 
+you-only-break-ties = You’re in the chair, so your vote is not counted for or against. It only shows that you took part. If there is a tie, you’re asked for a casting vote.
 you-voted = { $choice ->
     [for] You voted For.
     [against] You voted Against.

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import are_deputies_voteless
+from bot.rules.decision.rights import find_casting_only
 from bot.text import Words, body_words, holder_of
 from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.titles import by_names, sitting
@@ -54,7 +55,8 @@ def your_vote(brief: DecisionBrief, words: Words) -> list[str]:
     if brief.consenting and (answer := find_own_response(brief)):
         return [words.say("you-answered", answer=answer)]
     if reader.my_ballot is not None:
-        return [describe_ballot(brief, reader.my_ballot[0], reader.voted_for, words)]
+        voted = describe_ballot(brief, reader.my_ballot[0], reader.voted_for, words)
+        return list(filter(None, [voted, warn_of_casting_only(brief, words)]))
     if reader.deputy_vote is not None:
         return [describe_deputy_vote(brief, reader.deputy_vote, words)]
     owes = [words.say("you-owe-answer" if brief.consenting else "you-owe")] if reader.owes else []
@@ -68,6 +70,13 @@ def your_vote(brief: DecisionBrief, words: Words) -> list[str]:
         words.say(key, who=holder),
         words.say("you-instructed", choice=instruction(proxy.instruction, words)),
     ]
+
+
+def warn_of_casting_only(brief: DecisionBrief, words: Words) -> str:
+    """Tell a reader who votes only to break a tie what their ballot does. Return "" for anyone else."""
+    seat, reader = find_casting_only(brief.terms, brief.room.presiding if brief.room else None), brief.reader
+    applies = reader is not None and seat in (*reader.seats, *reader.acting_for)
+    return words.say("you-only-break-ties") if applies and not (brief.consenting or brief.needs_no_vote) else ""
 
 
 def describe_ballot(brief: DecisionBrief, choice: str, acting_for: str, words: Words) -> str:

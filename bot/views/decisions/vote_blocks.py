@@ -9,6 +9,7 @@ from bot.views.components.blocks import Block, Message, message, paragraph, quot
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.details import by_when, kept, to_read
 from bot.views.decisions.layout import join_facts
+from bot.views.decisions.readers import warn_of_casting_only
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -27,7 +28,9 @@ def render_vote(brief: DecisionBrief, words: Words, *notes: str, live: bool = Fa
     """
     status = join_facts(by_when(brief, words, live=live), *list_status_facts(brief, words))
     return [
-        section(strong(format_title(brief, words)), status, kept(brief, words), *notes),
+        section(
+            strong(format_title(brief, words)), status, kept(brief, words), *notes, warn_of_casting_only(brief, words)
+        ),
         *render_proposal(brief, words),
         *to_answer(brief, words),
     ]

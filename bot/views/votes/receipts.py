@@ -20,6 +20,7 @@ from bot.views.decisions.readers import (
     is_vote_changeable,
     may_fall,
     since_cast,
+    warn_of_casting_only,
     what_you_can_do,
 )
 from bot.views.decisions.titles import by_names
@@ -40,6 +41,8 @@ def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = 
     if ended:
         return render_notice(brief, words, [ended, voted], summary=[ended])
     lines = [*_list_next_steps(brief, words), *own_lines_for(brief, seat, words), may_fall(brief, seat, words)]
+    if warning := warn_of_casting_only(brief, words):
+        lines.insert(0, warning)
     if running(brief) and brief.terms.ballots.shown == "as-cast":
         lines.append(words.say("receipt-shown-as-cast"))
     recorded = ""
