@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.notice import check_notice
+from bot.rules.editing.voters import list_voting_units
 from bot.rules.engine.decide import judge_votes
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
@@ -66,10 +67,11 @@ def list_examples(terms: Terms, replaced: Terms | None = None) -> tuple[Example,
 
 
 def _list_decisions(terms: Terms) -> Iterator[Example]:
-    if not 1 < len(terms.units) <= len(terms.seats) <= _MAX_MEMBERS:
+    voters = len(list_voting_units(terms))
+    if not 1 < voters <= len(terms.seats) <= _MAX_MEMBERS:
         return
     kinds = list(terms.classes.values())
-    ordinary, (half, odd) = next((kind for kind in kinds if not kind.financial), kinds[0]), divmod(len(terms.units), 2)
+    ordinary, (half, odd) = next((kind for kind in kinds if not kind.financial), kinds[0]), divmod(voters, 2)
     if terms.channels[Channel.MEETING].allowed:
         yield from _list_quorum(terms, ordinary)
         yield _count(terms, ordinary, Tally(half, half - 1, odd + 1))
@@ -96,11 +98,11 @@ def _list_quorum(terms: Terms, kind: DecisionClass) -> Iterator[Example]:
 
 
 def _count(terms: Terms, kind: DecisionClass, tally: Tally) -> Example:
-    """Count a tally in which the Chair is in favour, and uses any casting vote."""
+    """Count a tally in which the Chair is in favour if they have an ordinary vote, and uses any casting vote."""
     by_organisation, is_meeting = terms.ballots.unit == "organisation", tally.channel is Channel.MEETING
     voters = (seat for seat in terms.seats if seat.votes)
     unit_of = {seat.id: seat.organisations[0] if by_organisation and seat.organisations else seat.id for seat in voters}
-    units = sorted(dict.fromkeys(unit_of.values()), key=lambda unit: unit != unit_of.get(terms.chair or ""))
+    units = sorted(list_voting_units(terms), key=lambda unit: unit != unit_of.get(terms.chair or ""))
     choices = [Choice.FOR] * tally.in_favour + [Choice.AGAINST] * tally.against
     chosen = dict(zip(units, choices + [Choice.ABSTAIN] * (tally.rest if is_meeting else 0), strict=False))
     record = Record(

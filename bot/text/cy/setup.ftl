@@ -375,7 +375,7 @@ rule-not-at-meetings = Dim penderfyniadau mewn cyfarfodydd
 rule-tie = Pleidlais gyfartal
 rule-tie-outcome = { $outcome ->
     [casting] Mae gan { Y($chair) } bleidlais fwrw
-    [only-vote] Dim ond os yw’r bleidlais yn gyfartal y bydd { Y($chair) } yn pleidleisio
+    [only-vote] Dim ond os yw’r bleidlais yn gyfartal y bydd y person yn y gadair yn pleidleisio
     [carried] Mae’r cynnig yn cael ei dderbyn. Dim pleidlais fwrw
     [referred] Cyfeirio at y cyfarfod nesaf. Dim pleidlais fwrw
     [above] Cyfeirio at y pwyllgor uwch. Dim pleidlais fwrw
@@ -442,6 +442,7 @@ rule-cover-allowed = { $allowed ->
  }
 rule-proxy-limit = { $rule }. Nifer y procsïau y gall aelod eu dal: { $count }
 rule-deputies-no-vote = { $deputies }: dim pleidlais
+rule-deputies-counted = { $deputies }: yn cyfrif tuag at y cworwm
 rule-deputies-not-counted = { $deputies }: ddim yn cyfrif tuag at y cworwm
 
 ## A quorum or majority in the list of rules
@@ -620,7 +621,12 @@ terms-read-varied = Mae’r cymalau hyn hefyd yn gymwys, fel y’u dehonglir yma
 terms-read-intro = Dyma’r cymalau y mae Quorate yn eu dilyn, a sut mae’n eu dehongli.
 terms-read-none = Nid ydych ar bwyllgor eto. I ddarllen rheolau pwyllgor, defnyddiwch y gorchymyn hwn yn ei sianel.
     .away = Nid ydych ar bwyllgor eto. I ymuno ag un, gofynnwch i’w ysgrifennydd.
-terms-read-clause = Cymal { $clause }:
+terms-read-clause = { $clause ->
+    [title] Teitl:
+    [version] Fersiwn:
+    [end] Diwedd y ddogfen:
+   *[other] Cymal { $clause }:
+ }
 terms-read-elsewhere = Heb gymal:
 terms-read-as = Dehongliad: { $how }
 clause-words = { $clause }: “{ $text }”

@@ -147,7 +147,7 @@ rules-majority-base = O blith pwy?
 rules-majority-tie = Beth os yw’r bleidlais yn gyfartal?
     .falls = Nid yw’n cael ei gario
     .casting = Mae gan { Y($chair) } ail bleidlais, sef pleidlais fwrw
-    .only-vote = Mae { Y($chair) } yn pleidleisio dim ond os yw’n gyfartal
+    .only-vote = Mae’r person yn y gadair yn pleidleisio dim ond os yw’n gyfartal
 rules-majority-failure = Beth os nad yw’n cael ei gario?
     .falls = Mae’n methu
     .returns = Mae’n dychwelyd i’r cyfarfod nesaf, yna’n mynd i anghydfod
@@ -296,6 +296,7 @@ rules-examples = Profwch y rheolau hyn. Beth mae eich cylch gorchwyl eich hun yn
            *[other] , gyda { $rest } yn ymatal
          }
      }
+    .left-out = Nid yw’r pleidleisiau isod yn cynnwys y person yn y gadair.
     .meeting = Mae { $votes }. Derbynnir y cynnig: ie neu na?
     .tie = Mae { $votes }, ac mae’r { CAP($chair) } am iddo gael ei dderbyn. Derbynnir y cynnig: ie neu na?
     .spending = Mae { $votes }. Mae hynny’n ddigon i wario union { $cost }: ie neu na?

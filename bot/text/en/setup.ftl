@@ -393,7 +393,7 @@ rule-not-at-meetings = No decisions at meetings
 rule-tie = Tied vote
 rule-tie-outcome = { $outcome ->
     [casting] The { CAP($chair) } has a casting vote
-    [only-vote] The { CAP($chair) } votes only to break a tie
+    [only-vote] The person in the chair votes only to break a tie
     [carried] The motion is carried. No casting vote
     [referred] Referred to the next meeting. No casting vote
     [above] Referred to the parent committee. No casting vote
@@ -463,6 +463,7 @@ rule-proxy-limit = { $rule }. A member can hold { $count ->
    *[other] { $count } proxies
  }
 rule-deputies-no-vote = { $deputies } can’t vote
+rule-deputies-counted = { $deputies } count towards the quorum
 rule-deputies-not-counted = { $deputies } don’t count towards the quorum
 
 ## A quorum or majority in the list of rules
@@ -641,7 +642,12 @@ terms-read-varied = These clauses also apply, as interpreted here. The original 
 terms-read-intro = These are the clauses that Quorate applies, and how it interprets them.
 terms-read-none = You’re not on a committee yet. To read a committee’s rules, use this command in its channel.
     .away = You’re not on a committee yet. To join one, ask its secretary.
-terms-read-clause = Clause { $clause }:
+terms-read-clause = { $clause ->
+    [title] Title:
+    [version] Version:
+    [end] End of the document:
+   *[other] Clause { $clause }:
+ }
 terms-read-elsewhere = Not covered by a clause:
 terms-read-as = Interpretation: { $how }
 clause-words = { $clause }: “{ $text }”

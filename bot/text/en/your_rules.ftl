@@ -147,7 +147,7 @@ rules-majority-base = Of whom?
 rules-majority-tie = What if the vote is tied?
     .falls = It is not carried
     .casting = The { CAP($chair) } has a second, casting vote
-    .only-vote = The { CAP($chair) } votes only to break a tie
+    .only-vote = The person in the chair votes only to break a tie
 rules-majority-failure = What if it is not carried?
     .falls = It falls
     .returns = It returns to the next meeting, then goes to dispute
@@ -296,6 +296,7 @@ rules-examples = Test these rules. What do your own terms of reference say?
            *[other] , with { $rest } abstaining
          }
      }
+    .left-out = The votes below leave out the person in the chair.
     .meeting = Is a motion carried by { $votes }?
     .tie = Is a motion carried by { $votes }, if the { CAP($chair) } wants it carried?
     .spending = Are there enough votes to spend exactly { $cost }, with { $votes }?

@@ -6,6 +6,7 @@ import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.editing.voters import list_voting_units
 from bot.rules.facts.comparing import Count
 from bot.rules.facts.conditions import AllOf, AnyOf, Condition, NotOf
 from bot.rules.facts.sets import HEADS, IN_PERSON, SUM, VOTES, is_of_heads
@@ -20,7 +21,9 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.text import Words
 
-_FIXED_BASES = frozenset({None, "seats", "in_post", "eligible", "entitled"})
+_MEMBERSHIP_BASES = frozenset({"seats", "in_post", "entitled"})
+"""Bases that include a Chair who votes only to break a tie."""
+_FIXED_BASES = _MEMBERSHIP_BASES | {None, "eligible"}
 """Bases whose size is known before the vote, so that a share of them can be shown as a fixed number."""
 _ROLE_NUMBER = re.compile(r" \d+$")
 
@@ -29,7 +32,8 @@ def count_full_turnout(terms: Terms) -> Sets:
     """Return the sets that the rules count when every role is filled and everyone takes part."""
     sets: dict[str, frozenset[str]] = dict.fromkeys((*HEADS, *VOTES), frozenset())
     sets |= dict.fromkeys(("seats", "in_post", "present", IN_PERSON), terms.seat_ids)
-    return sets | dict.fromkeys(("eligible", "entitled", "votes_cast", "responded"), terms.unit_ids)
+    sets |= dict.fromkeys(("eligible", "votes_cast", "responded"), frozenset(list_voting_units(terms)))
+    return sets | {"entitled": terms.unit_ids}
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,7 +127,7 @@ class Describer:
         sets = count_full_turnout(self.terms)
         limit = count.weigh(sets).limit or 0
         is_heads = is_of_heads(count.what)
-        total = count.size("seats" if is_heads else "eligible", sets)
+        total = count.size("seats" if is_heads else "entitled" if count.base in _MEMBERSHIP_BASES else "eligible", sets)
         unit = "none"
         if is_heads and not count.weighs:
             unit = "voters" if self._is_voters(count.among) else "members"

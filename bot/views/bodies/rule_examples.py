@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 from typing import TYPE_CHECKING
 
-from bot.rules.editing.examples import Attendance, Notice, list_examples
+from bot.rules.editing.examples import Attendance, Notice, Tally, list_examples
 from bot.services.setup.drafts import ASKED
 from bot.text import body_words, own, plainly
 from bot.text.naming import kind_of_meeting
@@ -31,7 +31,11 @@ def render_examples(brief: DraftBrief, words: Words) -> list[Block]:
         for name, example in _map_examples(brief).items()
         if brief.terms is not None
     ]
-    return [section(words.say("rules-examples")), *fields] if fields else []
+    intro = [words.say("rules-examples")]
+    if brief.terms is not None and brief.terms.tie.only_vote:
+        has_votes = any(isinstance(example.situation, Tally) for example in _map_examples(brief).values())
+        intro += [words.say("rules-examples.left-out")] if has_votes else []
+    return [section(*intro), *fields] if fields else []
 
 
 def check_answers(brief: DraftBrief, entered: Mapping[str, str], words: Words) -> dict[str, str]:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from bot.interview.summary import list_left_to_people
 from bot.rules.editing.edit import Written, separate_limits
+from bot.rules.editing.voters import list_voting_units
 from bot.rules.facts.conditions import AllOf, weigh
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
@@ -233,8 +234,9 @@ class _Writer:
     def _can_tie_carry(self, kind: DecisionClass) -> bool:
         """Return whether equal votes for and against can meet the majority, as they do with "at least half"."""
         terms = as_for(self.terms, kind.id)
-        half = len(terms.units) // 2
-        votes_for, against = frozenset(terms.units[:half]), frozenset(terms.units[half : 2 * half])
+        voters = list_voting_units(terms)
+        half = len(voters) // 2
+        votes_for, against = frozenset(voters[:half]), frozenset(voters[half : 2 * half])
         if not half or terms.weight_of(votes_for) != terms.weight_of(against):
             return False
         cast = dict.fromkeys(("votes_cast", "responded"), votes_for | against)
@@ -359,3 +361,5 @@ class _Writer:
             yield self._say("rule-deputies-no-vote", deputies=deputies)
         if alternates is not None and not alternates.counts_as_present:
             yield self._say("rule-deputies-not-counted", deputies=deputies)
+        elif alternates is not None and not alternates.votes:
+            yield self._say("rule-deputies-counted", deputies=deputies)

@@ -66,3 +66,15 @@ def test_a_change_has_only_its_own_example():
     before = change(start_own(), "notice", days__ordinary="3", days__extraordinary="5")
     (example,) = list_examples(read(change(before, "notice", days__extraordinary="10")), read(before))
     assert example.situation == Notice("extraordinary", date(2027, 3, 4), date(2027, 3, 15))
+
+
+def test_a_chair_who_only_breaks_ties_is_not_among_the_votes():
+    written = change(start_own(voters="Chair\n8 x Member"), "majority", tie="only-vote")
+    written = change(written, "spending", larger="over", amount="500", share="all")
+    written = change(written, "remote", carries="half", starters="member")
+    assert {case: outcome for case, outcome in map_examples(written).items() if isinstance(case, Tally)} == {
+        Tally(4, 3, 1): True,
+        Tally(4, 4, 0): True,
+        Tally(5, 3, 0, pence=50_000): True,
+        Tally(4, 3, 1, Channel.REMOTE): False,
+    }

@@ -34,7 +34,8 @@ def test_each_clause_and_reading_of_the_shipped_terms_is_there(name, language):
     page = written_terms(brief_of(terms), words(language))
     said = json.dumps(page, ensure_ascii=False)
     assert len(page["blocks"]) <= 100
-    assert all(f' {clause}: "' in said for clause in terms.clauses)
+    version = {"en": '"Version: "', "cy": '"Fersiwn: "'}[language]
+    assert all((version if clause == "version" else f' {clause}: "') in said for clause in terms.clauses)
     assert all(reading.words[:40].replace('"', '\\"') in said for reading in terms.readings.values())
 
 
@@ -103,3 +104,32 @@ def test_a_limit_on_chairs_action_is_not_shown_as_a_type_of_decision(limit, titl
     assert rules.keys() == dict(list_rules(editing.read(vary_cluster()), words())).keys()
     assert rules["Chair’s action"][-1] == f"Up to £{limit:,}"
     assert get_class_title(terms, find_band(terms, 100 * limit + 1).id) == title
+
+
+def read_page(written, language="en"):
+    return "\n".join(read(written_terms(brief_of(editing.read(written)), words(language))["blocks"]))
+
+
+def test_a_chair_who_only_breaks_ties_is_left_out_as_in_a_real_vote():
+    written = editing.change(editing.load("cluster"), "majority", tie="only-vote")
+    written = editing.change(written, "remote", carries="half")
+    written = editing.change(written, "spending", larger="over", amount="2000", share="two-thirds")
+    said = read_page(written)
+    assert "8 of 11 in favour (at least two thirds of those who can vote)" in said
+    assert "7 of 12 in favour (at least 51% of the members in post)" in said
+    assert "The person in the chair votes only to break a tie" in said
+    assert "y bydd y person yn y gadair yn pleidleisio" in read_page(written, "cy")
+
+
+def test_parts_of_the_document_that_are_not_clauses_are_named():
+    said = read_page(
+        Written(data=editing.load("cluster").data, fill={"cluster_name": "Teifi", "agreed_on": "2026-06-10"})
+    )
+    assert "Title:" in said
+    assert "End of the document:" in said
+
+
+def test_deputies_without_a_vote_are_said_to_count_towards_the_quorum():
+    data = editing.load("cluster").data
+    said = read_page(Written(data={**data, "alternates": {**data["alternates"], "votes": False}}))
+    assert "Deputies can’t vote\nDeputies count towards the quorum" in said
