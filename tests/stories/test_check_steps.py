@@ -99,8 +99,9 @@ async def test_the_web_page_has_the_same_check_and_back_keeps_what_was_typed(tmp
     async with open_prepared_workspace(tmp_path, with_email=True) as workspace:
         phone = await sign_in_without_slack(workspace, SECRETARY)
         before = await read_state(workspace)
-        await phone.open()
-        for label in ("Members", "Change members"):
+        home = await phone.open()
+        cluster = next(item for item in home.buttons if item.attributes.get("aria-label") == "Open: Rhydfelin Cluster")
+        for label in (cluster, "Members", "Change members"):
             await phone.press(label)
         page = await phone.press(
             "Save", {"What has": "Someone is leaving", "Role": "Community Pharmacy", "Who agreed": "Minute 3"}

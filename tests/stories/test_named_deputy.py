@@ -104,8 +104,8 @@ async def test_a_member_with_no_deputy_ends_a_recorded_absence_and_keeps_their_o
     assert (await read_home(away, MEMBER)).count("You’ve sent apologies") == 2
     await away.workspace.answer(MEMBER, "No one will deputise", "away.back")
     assert not away.slack.actions(await away.workspace.told(MEMBER, "said that you’re back"))
-    december, february = (await read_home(away, MEMBER)).split("11 Feb", 1)
-    assert ("You’ve sent apologies" in december, "You’ve sent apologies" in february) == (True, False)
+    home = await read_home(away, MEMBER)  # It lists February's meeting only while the member will miss it.
+    assert (home.count("You’ve sent apologies"), "17 Dec" in home, "11 Feb" in home) == (1, True, False)
 
 
 async def test_either_person_can_end_cover_for_one_vote(away):
