@@ -72,6 +72,6 @@ def _keep_close_button(tap: Interaction, view: Block) -> Block:
     return {**view, "close": tap.view.get("close") or view["close"]}
 
 
-ACTIONS = dict.fromkeys(("decisions.search", "decisions.older", "decisions.newest"), show_page)
+ACTIONS = {"decisions.search": show_page, "decisions.older": show_page, "decisions.newest": show_page}
 VIEWS = {"decisions.search": submit_search}
 VERBS = dict.fromkeys(("decisions", "register", "find"), decisions)

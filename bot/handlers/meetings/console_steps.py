@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from bot.handlers.core.answers import read_matter_answers
 from bot.handlers.core.console_answers import read_entered, render_current
 from bot.handlers.core.context import mark_origin
+from bot.handlers.core.motion_services import choose_service
 from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
 from bot.handlers.core.typed_people import describe_typed_address, read_typed_person, run_for_person
 from bot.rules.facts.findings import Refusal, Result
@@ -31,7 +32,6 @@ from bot.services.console.commands import (
 from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.console.steps import Stage
-from bot.services.console.ways import choose_service
 from bot.services.decisions.casting_vote import (
     Confirmed,
     DeclineCastingVote,

@@ -16,13 +16,13 @@ from bot.handlers.core.meeting_answers import (
     refuse_if_forbidden,
     respond_to_meeting_form,
 )
+from bot.handlers.core.motion_services import choose_service
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
 from bot.rules.facts.record import Channel
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.fields import FieldErrors, clean_text
-from bot.services.console.ways import choose_service
 from bot.services.decisions.decision_types import infer_type
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.ending_votes import CloseVote, close_vote

@@ -64,6 +64,21 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
         for line in brief.overdue[:MAX_OVERDUE]
     ]
     overdue += [_render_show_all("overdue", len(brief.overdue), words)] if len(brief.overdue) > MAX_OVERDUE else []
+    sections = {
+        "home-cover": _render_own_cover(brief, words, several=several)[:MAX_ROWS],
+        "home-overdue": overdue,
+        "home-open": [_render_open_vote(read_in(vote, words), words) for vote in brief.open_votes],
+        "home-coming": [_render_meeting(entry, brief.names, words) for entry in brief.meetings if _is_coming_up(entry)],
+        "home-committees": render_committees(brief.committees, words),
+    }
+    blocks = _render_to_do(brief, words, several=several)
+    for key, rows in sections.items():
+        blocks += [header(words.say(key)), *rows] if rows else []
+    blocks += [divider(), *render_footer(brief, words, visit), *render_roles(brief.roles, brief.names, words)]
+    return {"type": "home", "blocks": blocks}
+
+
+def _render_own_cover(brief: HomeBrief, words: Words, *, several: bool) -> list[Block]:
     cover = [
         _render_absence(absence, role, words, several=several)
         for role in brief.roles
@@ -88,18 +103,7 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
         for request in brief.cover_asked[:MAX_ROWS]
         if request.task.body.id == role.body.id
     ]
-    sections = {
-        "home-cover": cover[:MAX_ROWS],
-        "home-overdue": overdue,
-        "home-open": [_render_open_vote(read_in(vote, words), words) for vote in brief.open_votes],
-        "home-coming": [_render_meeting(entry, brief.names, words) for entry in brief.meetings if _is_coming_up(entry)],
-        "home-committees": render_committees(brief.committees, words),
-    }
-    blocks = _render_to_do(brief, words, several=several)
-    for key, rows in sections.items():
-        blocks += [header(words.say(key)), *rows] if rows else []
-    blocks += [divider(), *render_footer(brief, words, visit), *render_roles(brief.roles, brief.names, words)]
-    return {"type": "home", "blocks": blocks}
+    return cover
 
 
 def _render_without_committee(brief: HomeBrief, words: Words) -> list[Block]:
