@@ -22,7 +22,7 @@ def find_acts() -> dict[str, Callable]:
     """Return, by name, each service that those packages refer to other than as the query of a `read`."""
     acts: dict[str, Callable] = {}
     for name, module in list(sys.modules.items()):
-        if name.startswith(PACKAGES) and module.__name__ == name:
+        if name.startswith(PACKAGES) and module.__name__ == name and "__file__" in vars(module):  # Not a moved name.
             for service in list_services(module, inspect.getsource(module)):
                 assert acts.setdefault(service.__name__, service) is service, f"two acts are called {service.__name__}"
     return acts

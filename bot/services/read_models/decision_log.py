@@ -138,7 +138,7 @@ def find_lines(tx: Transaction, bodies: Collection[Body], search: Search, limit:
 def _list_candidates(
     tx: Transaction, bodies: Collection[Body], search: Search, terms: Sequence[Term]
 ) -> Iterator[tuple[Candidate, date | None]]:
-    """Yield each decision that could match, with its local date if that matters, whoever may read it."""
+    """Yield each decision that could match, with its local date if that matters, even if it is confidential."""
     zones = {body.id: ZoneInfo(tx.terms(body.terms).time_zone) for body in bodies}
     is_dated = bool(search.year) or any(term.month or term.year for term in terms)
     checks = [(term, tx.decisions_that_may_be(zones, term.outcome) if term.outcome else frozenset()) for term in terms]
