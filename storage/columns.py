@@ -6,7 +6,7 @@ import json
 from collections.abc import Callable, Mapping
 from datetime import UTC, datetime
 from enum import StrEnum
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from operator import methodcaller
 from types import UnionType
 from typing import Any, cast
@@ -135,7 +135,10 @@ class Kept(TypeDecorator[Any]):
     def __init__(self, cls: type[Any] | UnionType) -> None:
         super().__init__()
         self.cls = cls
-        self.adapter: TypeAdapter[Any] = TypeAdapter(cast("Any", cls))
+
+    @cached_property
+    def adapter(self) -> TypeAdapter[Any]:
+        return TypeAdapter(cast("Any", self.cls))
 
     def process_bind_param(self, value: Any, dialect: Dialect) -> str | None:  # noqa: ARG002 - SQLAlchemy's signature
         return None if value is None else self.adapter.dump_json(value).decode()

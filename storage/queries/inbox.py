@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from dataclasses import dataclass
+from functools import cache
 from typing import Any, TypeVar
 
 from pydantic import TypeAdapter
@@ -18,7 +19,7 @@ C = TypeVar("C")
 REJECTIONS = ("Refusal", "FieldErrors")
 """The result classes which mean that the request was rejected and had no effect."""
 _table = t.table_of(t.Inbox)
-_ADAPTERS: dict[str, tuple[type[Any], TypeAdapter[Any]]] = {}
+_RESULT_CLASSES: dict[str, type] = {}
 
 _FIND = Prepared(
     select(_table.c.answer_type, _table.c.answer).where(
@@ -42,16 +43,13 @@ class StoredResult:
 def service_result(cls: type[C]) -> type[C]:
     """Register a frozen dataclass as a service result that the inbox can store.
 
-    The class name is stored with each result, so never rename the class. Annotations are evaluated here, so the types
-    they name must be imported at run time, not only under `TYPE_CHECKING`.
+    The class name is stored with each result, so never rename the class. The types that its annotations name
+    must be imported at run time, not only under `TYPE_CHECKING`.
     """
-    registered = _ADAPTERS.get(cls.__name__)
-    if registered is not None and (registered[0].__module__, registered[0].__qualname__) != (
-        cls.__module__,
-        cls.__qualname__,
-    ):
+    registered = _RESULT_CLASSES.get(cls.__name__, cls)
+    if (registered.__module__, registered.__qualname__) != (cls.__module__, cls.__qualname__):
         raise TypeError(f"two answers are called {cls.__name__}")
-    _ADAPTERS[cls.__name__] = (cls, TypeAdapter(cls))
+    _RESULT_CLASSES[cls.__name__] = cls
     return cls
 
 
@@ -66,7 +64,7 @@ def find_result(link: DbConnection, act: Act) -> StoredResult | None:
     if row is None:
         return None
     name, answer = row
-    value = None if name == "None" else _ADAPTERS[name][1].validate_json(answer)
+    value = None if name == "None" else _build_adapter(_RESULT_CLASSES[name]).validate_json(answer)
     return StoredResult(value, recorded=name not in REJECTIONS)
 
 
@@ -93,7 +91,13 @@ def _serialise(answer: Any) -> tuple[str, str]:
     if answer is None:
         return "None", "null"
     name = type(answer).__name__
-    cls, adapter = _ADAPTERS.get(name, (None, None))
-    if adapter is None or cls is not type(answer):
+    cls = _RESULT_CLASSES.get(name)
+    if cls is not type(answer):
         raise TypeError(f"{name} cannot be stored in the inbox: decorate it with @service_result")
-    return name, adapter.dump_json(answer).decode()
+    return name, _build_adapter(cls).dump_json(answer).decode()
+
+
+@cache
+def _build_adapter(cls: type) -> TypeAdapter[Any]:
+    """Build an adapter on first use, because building all of them would slow every start."""
+    return TypeAdapter(cls)

@@ -6,7 +6,7 @@ import ast
 from pathlib import Path
 
 from bot import app
-from storage.queries.inbox import _ADAPTERS
+from storage.queries.inbox import _RESULT_CLASSES
 
 HERE = Path(__file__).parent
 SOURCES = [path for top in ("bot", "storage") for path in sorted((HERE.parents[1] / top).rglob("*.py"))]
@@ -19,7 +19,7 @@ def released(name):
 
 def test_an_answer_that_was_kept_is_found_by_the_name_of_its_class():
     assert app, "it loads every service that answers"
-    assert released("answers.txt") <= _ADAPTERS.keys()
+    assert released("answers.txt") <= _RESULT_CLASSES.keys()
 
 
 def test_whoever_looks_for_a_line_of_the_log_finds_it_under_its_old_words():
