@@ -6,9 +6,11 @@ import argparse
 import asyncio
 import contextlib
 import gc
+import importlib
 import shutil
 import sys
 
+from bot.cli.demo_database import EmptyDatabase, prepare_empty_database
 from bot.settings import read_settings
 from bot.shutdown import ShutdownSignal
 
@@ -44,31 +46,34 @@ def run_demo(given: argparse.Namespace, *, database: str) -> int:
 
     async def run() -> None:
         shutdown = ShutdownSignal()
-        while not shutdown.to_end:
-            await _run_one_demo(given, database, shutdown)
+        with contextlib.nullcontext(database) if database else prepare_empty_database() as source:
+            importlib.import_module("bot.cli.demo")
+            gc.freeze()  # Otherwise the collection in `tune_python` would scan every module.
+            while not shutdown.to_end:
+                await _run_one_demo(given, source, shutdown)
         print("The demo has stopped.", flush=True)
 
     asyncio.run(run())
     return 0
 
 
-async def _run_one_demo(args: argparse.Namespace, database: str, shutdown: ShutdownSignal) -> None:
+async def _run_one_demo(args: argparse.Namespace, source: str | EmptyDatabase, shutdown: ShutdownSignal) -> None:
     """Run until shutdown or a restart from the page. A named database cannot be reset, so it offers no restart."""
     from bot.cli.demo import Demo  # noqa: PLC0415
 
-    demo = Demo(
-        port=args.port,
-        bot_port=args.bot_port,
-        socket=args.socket,
-        database=database,
-        with_email=True,
-        with_history=True,
-    )
     restart = asyncio.Event()
     async with contextlib.AsyncExitStack() as stack:
+        demo = Demo(
+            port=args.port,
+            bot_port=args.bot_port,
+            socket=args.socket,
+            database=source if isinstance(source, str) else stack.enter_context(source.copy()),
+            with_email=True,
+            with_history=True,
+        )
         await demo.start(stack)
         args.port = demo.rehearsal.port  # A restart must use the port that the open page knows.
-        demo.rehearsal.guide.begin_anew = None if database else restart.set
+        demo.rehearsal.guide.begin_anew = None if isinstance(source, str) else restart.set
         print(
             f"\n  The demo workspace is open: {demo.url}\n"
             "  Press Ctrl-C to stop. To read its record from another terminal:\n"
