@@ -23,6 +23,11 @@ def are_deputies_voteless(terms: Terms) -> bool:
     return terms.alternates is not None and not terms.alternates.votes
 
 
+def find_casting_only(terms: Terms, presiding: str | None) -> str | None:
+    """Return the seat that votes only to break a tie, if any. `presiding` is who is in the chair, if not the Chair."""
+    return (presiding or terms.chair) if terms.tie.only_vote else None
+
+
 def may_act(terms: Terms, *, seat: str, authority: bool | None) -> Finding:
     """Check whether a seat's accepted alternate may vote. `authority` is whether the member delegated authority.
 

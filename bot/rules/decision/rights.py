@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal
 
+from bot.rules.conduct.acting import are_deputies_voteless, find_casting_only
 from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Capacity, Choice, Record
 from bot.rules.terms.parts import Terms
 
@@ -108,9 +109,14 @@ def split_alternates(terms: Terms, record: Record) -> tuple[list[Alternate], lis
     return recognised[:limit], [] if limit is None else recognised[limit:]
 
 
-def find_casting_only(terms: Terms, presiding: str | None) -> str | None:
-    """Return the seat that votes only to break a tie, if any. `presiding` is who is in the chair, if not the Chair."""
-    return (presiding or terms.chair) if terms.tie.only_vote else None
+def find_voteless(terms: Terms, record: Record) -> frozenset[str]:
+    """Return the seats in which whoever takes part has no ordinary vote.
+
+    These are a chair who only breaks ties, and alternates who have no vote, only attend or are over the terms' limit.
+    """
+    seats = {alternate.seat for alternate in record.alternates if alternate.attends or are_deputies_voteless(terms)}
+    seats |= {alternate.seat for alternate in split_alternates(terms, record)[1]}
+    return frozenset(seats.union(filter(None, [find_casting_only(terms, record.presiding)])))
 
 
 def build_facts(terms: Terms, record: Record, closes_at: datetime | None) -> Facts:

@@ -6,10 +6,10 @@ from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime
 
+from bot.rules.conduct.acting import find_casting_only
 from bot.rules.days.dates import later
 from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.money import apply_cost
-from bot.rules.decision.rights import find_casting_only
 from bot.rules.engine.decide import judge_votes
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Choice, Record

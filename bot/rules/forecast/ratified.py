@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.rules.conduct.actors import IN_ORDER, not_met
 from bot.rules.decision.franchise import build_roll, find_proxies_against
+from bot.rules.decision.rights import find_voteless
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, enumerate_rulings, judge_votes
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import EDITION, Alternate, Ballot, Capacity, Channel, Choice, MeetingVote, Record
@@ -59,6 +60,11 @@ def count_proxy_votes(terms: Terms, vote: MeetingVote) -> dict[str, Choice | Non
     """Return the choice of each seat whose proxy counts in a meeting's vote on a ratification."""
     counted = build_roll(terms, _build_record("", vote)).proxied
     return {proxy.grantor: proxy.instruction for proxy in vote.proxies if proxy.grantor in counted}
+
+
+def find_voteless_in(terms: Terms, vote: MeetingVote) -> frozenset[str]:
+    """Return the seats that have no ordinary vote on a ratification, although someone is present in them."""
+    return find_voteless(terms, _build_record("", vote))
 
 
 def count_votes(terms: Terms, vote: MeetingVote) -> dict[Choice, int]:

@@ -7,7 +7,7 @@ from enum import StrEnum
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.rights import find_casting_only
+from bot.rules.conduct.acting import find_casting_only
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import MeetingVote
 from bot.services.common.messages import notify

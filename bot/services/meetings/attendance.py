@@ -41,6 +41,7 @@ from bot.services.people.meeting_notices import redraw_invited
 from bot.services.people.proxy_notices import update_proxy_notices
 from bot.services.people.ruling_requests import forward_meeting_requests
 from bot.services.people.stays import NOT_THERE, find_attenders
+from bot.services.record.displaced_votes import void_displaced_votes
 from storage.facts import Act, MandateKind, Presence, PresenceState, SittingState
 from storage.queries.inbox import service_result
 
@@ -134,7 +135,13 @@ def _start_deputising(tx: Transaction, meeting: MeetingFacts, seat: str, state: 
         note(tx, meeting, seat, person, state, now)
     if state is PresenceState.ACTING:
         named_since(tx, meeting, seat, person, now)
-        take_seat(tx, meeting, seat, person, now)
+        _seat_deputy(tx, meeting, seat, person, now)
+
+
+def _seat_deputy(tx: Transaction, meeting: MeetingFacts, seat: str, person: str, now: datetime) -> None:
+    take_seat(tx, meeting, seat, person, now)
+    for decision in open_at(tx, meeting.meeting.id):
+        void_displaced_votes(tx, decision)
 
 
 def _find_seat_to_cover(tx: Transaction, meeting: MeetingFacts, person: str) -> str:
@@ -288,7 +295,7 @@ def note_acting(tx: Transaction, command: NoteActing) -> Noted | Refusal:
     now = tx.now()
     vouch(tx, meeting, command.seat, command.person, now)
     note(tx, meeting, command.seat, command.person, PresenceState.ACTING, now)
-    take_seat(tx, meeting, command.seat, command.person, now)
+    _seat_deputy(tx, meeting, command.seat, command.person, now)
     request_address_checks(tx, meeting.body.id)
     return noted(tx, meeting)
 

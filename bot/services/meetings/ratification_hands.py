@@ -6,9 +6,9 @@ from dataclasses import astuple, replace
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.rights import find_casting_only
+from bot.rules.conduct.acting import find_casting_only
 from bot.rules.facts.record import Capacity, Choice
-from bot.rules.forecast.ratified import count_proxy_votes
+from bot.rules.forecast.ratified import count_proxy_votes, find_voteless_in
 from bot.services.record.ratification_votes import list_free_proxies
 from bot.services.votes.show_of_hands import NO_VOTE, Hand, ShowOfHands, Voter, resolve_answers
 
@@ -61,8 +61,7 @@ def add_hands(command: Ratify, asked: MeetingAsked, entered: HandsEntered) -> Ra
 
 def _list_voters(asked: MeetingAsked) -> Iterator[Voter]:
     vote, people = asked.vote, asked.people
-    voteless = {alternate.seat for alternate in vote.alternates if alternate.attends}
-    voteless |= {find_casting_only(asked.terms, vote.presiding) or ""}
+    voteless = find_voteless_in(asked.terms, vote)
     for seat in vote.counted:
         if seat in people and seat in asked.terms.voters and seat not in voteless:
             capacity = Capacity.ALTERNATE if seat in vote.acting else Capacity.SELF

@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.conduct.acting import may_act
+from bot.rules.conduct.acting import are_deputies_voteless, may_act
 from bot.rules.conduct.actors import ATTENDEE, is_one_of, name_secretary
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding
@@ -195,7 +195,8 @@ def _explain_no_seat(tx: Transaction, decision: Decision, terms: Terms, person: 
     if former_seats:
         return not_met(terms, "seat-left", "membership", seat=former_seats[0])
     return (
-        check_cover_started(tx, decision, terms, person)
+        check_voteless_deputy(tx, decision, terms, person)
+        or check_cover_started(tx, decision, terms, person)
         or check_deputy_period(tx, decision, terms, person)
         or check_only_named(tx, decision, terms, person)
         or explain_non_voter(tx, decision, terms, person)
@@ -248,6 +249,15 @@ def _check_ruling_stands(tx: Transaction, decision: Decision, terms: Terms, nomi
     if mandate is None or not mandate.only_when_away or nomination.seat in recusals_on(tx, decision.id).for_alternates:
         return None
     return check_only_named(tx, decision, terms, nomination.person)
+
+
+def check_voteless_deputy(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding | None:
+    """Return a `Finding` for someone who is named or covering as a deputy, if the terms give deputies no vote."""
+    if not are_deputies_voteless(terms) or decision.state is not DecisionState.OPEN:
+        return None
+    mandates = (*list_current_cover(tx, decision.body, MandateKind.ALTERNATE), *list_register(tx, decision.body))
+    seat = next((mandate.seat for mandate in mandates if mandate.person == person), None)
+    return None if seat is None else may_act(terms, seat=seat, authority=None)
 
 
 def check_cover_started(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding | None:

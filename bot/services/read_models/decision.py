@@ -92,6 +92,10 @@ class SeatBrief:
     """`voted` was cast on the web page. It is false whenever `voted` is hidden."""
     in_count: bool = False
     """A count without names can include its vote, so it is treated as having voted."""
+    voteless: bool = False
+    """Whoever is at the meeting in this seat has no ordinary vote, so the turnout leaves it out."""
+    over_limit: bool = False
+    """The vote is open, and its deputy can't vote, because of the limit on deputies."""
 
     @property
     def has_voted(self) -> bool:

@@ -29,6 +29,7 @@ from bot.services.record.settlements import Settlement, list_settlements
 from bot.services.record.spending import find_spending_status
 from bot.services.record.spending_reports import with_cost
 from bot.services.record.unnamed_counts import map_count_voters
+from bot.services.record.voteless import find_voteless_present
 from storage.facts import DecisionState, ItemKind, MinutesState, SittingState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
@@ -236,10 +237,12 @@ class ItemBrief:
 
 
 def _count_votes(tx: Transaction, decision: Decision) -> int:
-    """Count the ballots and, as the card of an open vote does, the votes cast by proxy."""
-    has_proxies = decision.state is DecisionState.OPEN and tx.proxies(decision.id)
-    proxied = find_proxied_seats(tx.terms_on(decision), load_facts(tx, decision)) if has_proxies else ()
-    return len({*proxied, *(ballot.seat for ballot in tx.ballots(decision.id)), *map_count_voters(tx, decision.id)})
+    """Count the ballots. For an open vote, as its card does, add proxies and leave out anyone who has no vote."""
+    seats = {*(ballot.seat for ballot in tx.ballots(decision.id)), *map_count_voters(tx, decision.id)}
+    if decision.state is not DecisionState.OPEN:
+        return len(seats)
+    terms, facts = tx.terms_on(decision), load_facts(tx, decision)
+    return len(seats - find_voteless_present(terms, facts) | find_proxied_seats(terms, facts))
 
 
 def _list_participants(tx: Transaction, decision: Decision, tabled: Tabled) -> frozenset[str]:

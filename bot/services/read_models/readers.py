@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import are_deputies_voteless, may_act
 from bot.rules.conduct.meetings import stands_down
 from bot.rules.facts.record import Capacity
 from bot.services.agenda.agenda import check_may_agree
@@ -24,9 +25,11 @@ from bot.services.people.on_decision import (
     check_deputy_address,
     check_deputy_period,
     check_only_named,
+    check_voteless_deputy,
     offices,
 )
 from bot.services.record.owing_votes import list_asked, unused_proxies
+from bot.services.record.voteless import explain_deputy_limit, find_seats_over_limit
 from bot.services.record.withdrawals import check_free_to_end, check_withdrawal
 from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState, Statement
 
@@ -84,7 +87,7 @@ class ReaderBrief:
     voted_for: str = ""
     """The seat in which the reader cast `my_ballot` as an alternate, if they did."""
     not_yet: Finding | None = None
-    """Why a deputy has no part in the decision yet: their cover lies ahead, or their address is not confirmed."""
+    """Why a deputy can't vote now: their cover lies ahead, their address is not confirmed, or the terms stop them."""
     withdraws: bool | None = None
     """Whether the reader may withdraw it now. If None, the Chair and the proposer are taken to."""
     proxies_to_cast: tuple[tuple[str, str], ...] = ()
@@ -159,13 +162,28 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         has_no_role=not is_open and bool(seats or acting) and not get_viewer_roles(tx, decision.body, reader),
         has_cover_ended=check_deputy_period(tx, decision, terms, reader) is not None if acting else bool(voted_for),
         has_left_seat=own is not None and own.capacity is Capacity.SELF and own.seat not in seats,
-        not_yet=None
+        not_yet=_explain_acting(facts, terms, acting if terms.voters.isdisjoint(seats) else ())
         if seats or acting
-        else unconfirmed
-        or check_cover_started(tx, decision, terms, reader)
-        or check_only_named(tx, decision, terms, reader),
+        else unconfirmed or _explain_no_part(tx, facts, terms, reader),
         deputy_vote=_find_deputy_vote(tx, facts, terms, reader, frozenset(seats) - barred),
         proxies_to_cast=_list_proxies_to_cast(tx, facts, reader) if is_open else (),
+    )
+
+
+def _explain_acting(facts: DecisionFacts, terms: Terms, acting: tuple[str, ...]) -> Finding | None:
+    """Return why the deputy in these seats can't vote in an open decision, if the terms stop them."""
+    if not acting or facts.decision.state is not DecisionState.OPEN:
+        return None
+    if are_deputies_voteless(terms):
+        return may_act(terms, seat=acting[0], authority=None)
+    return explain_deputy_limit(terms) if find_seats_over_limit(terms, facts).issuperset(acting) else None
+
+
+def _explain_no_part(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str) -> Finding | None:
+    return (
+        check_voteless_deputy(tx, facts.decision, terms, reader)
+        or check_cover_started(tx, facts.decision, terms, reader)
+        or check_only_named(tx, facts.decision, terms, reader)
     )
 
 

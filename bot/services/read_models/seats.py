@@ -10,6 +10,7 @@ from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.read_models.decision import SeatBrief, Via
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.owing_votes import find_proxied_seats, find_seats_voted_elsewhere
+from bot.services.record.voteless import find_seats_over_limit, find_voteless_present
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -21,7 +22,10 @@ if TYPE_CHECKING:
 def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBrief]:
     alternates, barred, responded = facts.alternates, facts.recused, facts.responded
     people = facts.holders
-    proxied = find_proxied_seats(terms, facts) if facts.decision.state is DecisionState.OPEN else frozenset()
+    is_open = facts.decision.state is DecisionState.OPEN
+    proxied = find_proxied_seats(terms, facts) if is_open else frozenset()
+    over_limit = find_seats_over_limit(terms, facts) if is_open else frozenset()
+    voteless = find_voteless_present(terms, facts) - proxied
     voted_elsewhere = find_seats_voted_elsewhere(facts)
     return [
         SeatBrief(
@@ -36,6 +40,8 @@ def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBr
             awaits_alternate=seat.id in facts.ruled.for_alternates - responded,
             doubled=seat.id in facts.doubled,
             voted_elsewhere=seat.id in voted_elsewhere,
+            voteless=seat.id in voteless,
+            over_limit=seat.id in over_limit,
             organisations=tuple(seat.organisations),
         )
         for seat in terms.seats

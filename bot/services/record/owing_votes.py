@@ -9,8 +9,10 @@ from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.quorum import resolve_rules
+from bot.rules.decision.rights import find_voteless
 from bot.rules.forecast.early import still_to_come
 from bot.services.record.rules_input import build_record
+from bot.services.record.voteless import find_seats_over_limit, find_voteless_present
 from storage.facts import OfferState
 
 if TYPE_CHECKING:
@@ -70,16 +72,16 @@ def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
         return ()
     settled = facts.responded | facts.recused | {proxy.grantor for proxy in _list_usable_proxies(facts)}
     settled |= spoken_for(terms, facts)
-    is_voteless = are_deputies_voteless(terms)
     if facts.room is not None:
-        settled |= facts.room.sent if is_voteless else frozenset()
+        settled |= find_voteless_present(terms, facts)
         there = {} if facts.room.agreed or facts.room.has_dispersed else facts.room.there
         return tuple(
             (s, p) for s, p in there.items() if s in terms.voters and s not in settled and p not in facts.unconfirmed
         )
     settled |= facts.lapses.voteless.keys() | find_seats_voted_elsewhere(facts)
-    alternates = {} if is_voteless else facts.alternates
-    alternates = {seat: person for seat, person in alternates.items() if person not in facts.unconfirmed}
+    alternates = {} if are_deputies_voteless(terms) else facts.alternates
+    over = find_seats_over_limit(terms, facts)
+    alternates = {s: person for s, person in alternates.items() if person not in facts.unconfirmed and s not in over}
     return tuple(
         (seat, alternates.get(seat, person))
         for seat, person in facts.holders.items()
@@ -105,7 +107,7 @@ def list_outstanding_votes(terms: Terms, facts: DecisionFacts) -> tuple[str, ...
         return ()
     record = build_record(facts)
     able = {seat for seat, person in facts.room.there.items() if person not in facts.ruled.people | facts.unconfirmed}
-    able -= {alternate.seat for alternate in record.alternates if alternate.attends or are_deputies_voteless(terms)}
+    able -= find_voteless(terms, record)
     able |= {proxy.grantor for proxy in list_uncast_proxies(facts) if proxy.grantor not in facts.room.there}
     if terms.ballots.unit == "organisation":
         voted = facts.answered.keys() - build_roll(terms, record).refused.keys()
@@ -123,6 +125,7 @@ def list_other_deputies(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, 
         return ()
     owed = owing(terms, facts)
     seats = {seat for seat, _ in owed} | (facts.ruled.for_alternates & terms.voters) - facts.responded
+    seats -= find_seats_over_limit(terms, facts)
     deputies = dict.fromkeys(
         (nomination.seat, nomination.person)
         for nomination in accepted

@@ -9,6 +9,7 @@ from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.missed import NO_LAPSES
+from bot.rules.decision.rights import split_alternates
 from bot.rules.facts.record import Alternate, Choice, MeetingVote
 from bot.services.matters.interests import list_interests
 from bot.services.people.addresses import is_unconfirmed_on
@@ -130,9 +131,10 @@ def _convert_roll(tx: Transaction, roll: MeetingRoll) -> MeetingVote:
         return tuple(seat.id for seat in meeting.terms.seats if seat.id in seats)
 
     acting = frozenset(alternate.seat for alternate in alternates)
+    surplus = frozenset(alternate.seat for alternate in split_alternates(meeting.terms, record)[1])
     return MeetingVote(
         present=in_order((record.present | acting) - record.doubled),
-        acting=in_order(acting),
+        acting=in_order(acting - surplus) + in_order(surplus),  # The count takes them in this order.
         vacant=in_order(record.vacant),
         doubled=in_order(record.doubled),
         recused=in_order(build_roll(meeting.terms, record).recused),

@@ -26,7 +26,9 @@ from bot.services.people.on_decision import Right, check_alternate_authority, ri
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import check_voter_present
 from bot.services.record.consensus_sought import at_consensus
+from bot.services.record.displaced_votes import void_displaced_votes
 from bot.services.record.periods import still_discussed
+from bot.services.record.voteless import check_deputy_limit
 from bot.services.votes.calling import call_vote_if_opposed
 from storage.facts import Act, CastBallotFact
 from storage.queries.inbox import service_result
@@ -106,6 +108,8 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
     with tx.batch_redraws(decision.id):
         if previous is None and not is_crowd(terms.voters):
             refresh_cover_messages(tx, decision, right.seat)
+        if right.capacity is Capacity.ALTERNATE:
+            void_displaced_votes(tx, decision)
         return _log_and_notify(tx, decision, ballot, previous)
 
 
@@ -157,7 +161,7 @@ def _check_eligibility(
     acting = right.capacity is Capacity.ALTERNATE
     recused = recusals_on(tx, decision.id).barred({right.seat: person}, acting=acting)
     finding = may_cast(terms, by=right.seat, channel=decision.channel, recused=recused, acting=acting, voted=voted)
-    return None if finding.met else finding
+    return check_deputy_limit(tx, decision, terms, right) if finding.met else finding
 
 
 def _explain_conflicting_ballot(terms: Terms, right: Right, other: CastBallotFact) -> Finding:

@@ -22,9 +22,11 @@ from bot.services.people.on_decision import Right, check_alternate_authority, ri
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
+from bot.services.record.displaced_votes import void_displaced_votes
 from bot.services.record.owing_votes import list_asked
 from bot.services.record.periods import still_discussed
 from bot.services.record.rules_input import load_facts
+from bot.services.record.voteless import check_deputy_limit
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, Said, Statement, Step, StepKind
 from storage.facts.stating import CONSENSUS_ANSWERS
@@ -128,7 +130,7 @@ def _check_may_answer(
     person = command.act.person
     if previous and previous.person != person and not can_replace_deputy_vote(tx, decision, terms, previous, person):
         return not_met(terms, "seat-has-answered", "alternates", seat=right.seat)
-    return None
+    return check_deputy_limit(tx, decision, terms, right)
 
 
 def _find_answer(tx: Transaction, decision: Decision, seat: str) -> Statement | None:
@@ -142,6 +144,7 @@ def _store_answer(tx: Transaction, decision: Decision, terms: Terms, statement: 
         tx.end_statement(previous.id, "superseded")
         refresh_deputy_vote(tx, previous)
     tx.add_statement(statement)
+    void_displaced_votes(tx, decision)
     tell_member_covered(tx, decision, statement)
     facts = {"statement": statement.id, "seat": statement.seat, "capacity": statement.capacity.value}
     data = {**facts, "answer": statement.kind.value}

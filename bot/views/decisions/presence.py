@@ -19,7 +19,7 @@ def is_asked(brief: DecisionBrief, seat: SeatBrief) -> bool:
 
     At a meeting, the seat must be represented, and no one is asked if the motion was agreed without a vote.
     """
-    if seat.person is None or seat.recused or seat.seat not in brief.terms.voters:
+    if seat.person is None or seat.recused or seat.voteless or seat.seat not in brief.terms.voters:
         return False
     return brief.room is None or (not brief.room.agreed and seat.seat in brief.room.there)
 
@@ -29,7 +29,7 @@ def count_turnout(brief: DecisionBrief) -> tuple[int, int]:
 
     Those who voted and then left the meeting or the committee still count, and so do those who vote by proxy.
     """
-    seats = (seat for seat in brief.seats if seat.seat in brief.terms.voters and not seat.recused)
+    seats = (seat for seat in brief.seats if seat.seat in brief.terms.voters and not (seat.recused or seat.voteless))
     invited = tuple(seat for seat in seats if seat.has_voted or is_asked(brief, seat))
     return len(_collect_units(brief, (seat for seat in invited if seat.has_voted))), len(_collect_units(brief, invited))
 

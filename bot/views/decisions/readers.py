@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.acting import are_deputies_voteless
-from bot.rules.decision.rights import find_casting_only
+from bot.rules.conduct.acting import find_casting_only
 from bot.text import Words, body_words, holder_of
 from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.titles import by_names, sitting
@@ -50,6 +49,8 @@ def your_vote(brief: DecisionBrief, words: Words) -> list[str]:
     if reader.recused:
         deputy = [words.say("you-may-send", **body_words(brief.terms))] if _can_send_deputy(brief, reader) else []
         return [words.say("you-are-recused", cited=words.cited(clause_of(brief, "conflicts"))), *deputy]
+    if stopped := explain_voteless_deputy(brief, words):
+        return [stopped]
     if brief.periods.discussed_until and lodged(brief) is None:
         return [words.say("discussion-you")]
     if brief.consenting and (answer := find_own_response(brief)):
@@ -70,6 +71,12 @@ def your_vote(brief: DecisionBrief, words: Words) -> list[str]:
         words.say(key, who=holder),
         words.say("you-instructed", choice=instruction(proxy.instruction, words)),
     ]
+
+
+def explain_voteless_deputy(brief: DecisionBrief, words: Words) -> str:
+    """Tell a deputy on this decision why the terms give them no vote. Return "" for anyone else."""
+    reader = brief.reader
+    return words.finding(reader.not_yet, brief.terms) if reader and reader.acting_for and reader.not_yet else ""
 
 
 def warn_of_casting_only(brief: DecisionBrief, words: Words) -> str:
@@ -105,7 +112,7 @@ def can_vote(brief: DecisionBrief) -> bool:
     reader = brief.reader
     if reader is None or reader.recused or not running(brief) or reader.my_ballot is not None:
         return False
-    acting_for = () if are_deputies_voteless(brief.terms) else reader.acting_for
+    acting_for = () if reader.not_yet is not None else reader.acting_for
     seats = {*reader.seats, *acting_for} & brief.terms.voters
     if brief.room is not None:
         seats &= set(() if brief.is_being_recorded else brief.room.there)

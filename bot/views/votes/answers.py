@@ -110,6 +110,8 @@ def _describe_deputy(brief: DecisionBrief, offer: Nomination | None, who: str, w
         return words.say("request-voted")
     if offer is not None and _has_answered(brief, offer.seat) and not find_own_response(brief):
         return words.say("you-voted-by", who=who)
+    if offer is not None and any(seat.over_limit for seat in brief.seats if seat.seat == offer.seat):
+        return words.say("deputy-over-limit", who=who)
     return words.say("you-vote-by" if running(brief) else "cover-closed", who=who)
 
 

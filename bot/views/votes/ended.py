@@ -10,6 +10,7 @@ from bot.views.components.blocks import Message
 from bot.views.components.message_data import text_of
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.layout import Part, compose_about
+from bot.views.decisions.readers import can_vote
 from bot.views.decisions.titles import by_names, sitting
 from bot.views.decisions.wording import running, until
 
@@ -22,7 +23,12 @@ _WHY_UNCOVERED = {"period-over": "alternate-ended-period-over", "holder-left": "
 
 
 def ballot_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """Tell a member that their vote no longer counts, and why."""
+    """Tell a member that their vote no longer counts, and why, or that their deputy's does not."""
+    if (deputy := text_of(data, "deputy")) and brief.reader is not None and brief.reader.person.id != deputy:
+        lead = words.say("void-deputy", who=by_names(brief, [deputy], words))
+        return compose_about(
+            brief, words, lead, words.say("void-over-limit"), *(to_answer(brief, words) if can_vote(brief) else ())
+        )
     return compose_about(
         brief,
         words,

@@ -17,6 +17,7 @@ from bot.views.decisions.readers import (
     can_vote,
     describe_ballot,
     describe_deputy_vote,
+    explain_voteless_deputy,
     is_vote_changeable,
     may_fall,
     since_cast,
@@ -38,7 +39,7 @@ def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = 
     acting_for = seat if text_of(data, "capacity") == "alternate" else ""
     voted = describe_ballot(brief, text_of(data, "choice"), acting_for, words)
     ended = words.say("receipt-overtaken") if data.get("stands") is False else since_cast(brief, ballot, words)
-    if ended:
+    if ended := ended or explain_voteless_deputy(brief, words):
         return render_notice(brief, words, [ended, voted], summary=[ended])
     lines = [*_list_next_steps(brief, words), *own_lines_for(brief, seat, words), may_fall(brief, seat, words)]
     if warning := warn_of_casting_only(brief, words):

@@ -7,9 +7,13 @@ import pytest
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
 from bot.services.record.owing_votes import list_asked, list_outstanding_votes
 from bot.services.record.rules_input import load_facts
+from bot.text import words
+from bot.views.decisions.presence import so_far
+from bot.views.decisions.readers import can_vote, what_you_can_do
 from tests.services.alternates.naming import answer, name
-from tests.services.meeting_world import called, put
+from tests.services.meeting_world import SEVEN, called, put
 from tests.services.participation.test_deputies import WITH_DEPUTY, start
+from tests.services.participation.test_deputy_limit import read
 from tests.services.world import COLLEAGUE, PEOPLE, refused, terms_data
 
 MEMBER = PEOPLE["dental"]
@@ -41,7 +45,8 @@ async def test_a_vote_between_meetings_stays_with_the_member(covered):
     decision = await covered.opened()
     assert await find_asked(covered, decision) == (MEMBER, False)
     assert COLLEAGUE not in await list_told(covered, decision)
-    assert not (await covered.vote(decision, COLLEAGUE)).finding.met
+    refused(await covered.vote(decision, COLLEAGUE), "alternates-have-no-vote")
+    assert "don’t let" in what_you_can_do(await read(covered, decision, COLLEAGUE), words("en"))[0]
     asked = await covered.do(nominate_alternate, NominateAlternate, MEMBER, decision=decision, person=COLLEAGUE)
     refused(asked, "alternates-have-no-vote")
     assert (await covered.vote(decision, "dental")).stands
@@ -55,3 +60,18 @@ async def test_a_meeting_neither_asks_the_deputy_to_vote_nor_waits_for_them(cove
     assert await find_asked(covered, motion) == (None, False)
     assert COLLEAGUE not in await list_told(covered, motion)
     refused(await covered.vote(motion, COLLEAGUE), "alternates-have-no-vote")
+    seen = await read(covered, motion, COLLEAGUE)
+    assert (so_far(seen, words("en")), can_vote(seen)) == ("0 of 6 have voted", False)
+
+
+async def test_a_meetings_turnout_leaves_out_a_chair_who_only_breaks_ties(world):
+    terms = terms_data()
+    terms["tie"] |= {"casting_vote": True, "only_vote": True}
+    world.body = (await world.adopt(key="south", name="South", channel="C0SOUTH", terms=terms)).body
+    meeting = await called(world)
+    await start(world, meeting, SEVEN)
+    motion = (await put(world, meeting)).decision
+    assert not (await read(world, motion, PEOPLE["lead"])).reader.owes
+    for seat in ("lead", "dental"):
+        await world.vote(motion, seat)
+    assert so_far(await read(world, motion, MEMBER), words("en")) == "1 of 6 has voted"

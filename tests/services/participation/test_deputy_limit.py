@@ -1,0 +1,113 @@
+"""Where the terms limit how many deputies act at once, no vote is accepted and then dropped without a word."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.rules.facts.record import Choice
+from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
+from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
+from bot.services.meetings.ratification_hands import list_hands
+from bot.services.read_models.register import BriefQuery, brief
+from bot.text import words
+from bot.views.decisions.presence import so_far
+from bot.views.decisions.readers import can_vote
+from bot.views.votes.answers import alternate_answered
+from bot.views.votes.ended import ballot_void
+from tests.services.alternates.naming import answer, name
+from tests.services.meeting_world import SEVEN, called, here, put
+from tests.services.meetings.test_ratification_roll import carry
+from tests.services.participation.test_deputies import start
+from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, refused, terms_data
+
+FIRST, SECOND = "dental", "gp"
+MEMBERS = tuple(seat for seat in SEVEN if seat not in (FIRST, SECOND))
+
+
+@pytest.fixture
+async def limited(world):
+    terms = terms_data()
+    terms["alternates"]["at_most"] = 1
+    world.body = (await world.adopt(key="south", name="South", channel="C0SOUTH", terms=terms)).body
+    return world
+
+
+async def name_both(world, scope="open"):
+    await answer(world, await name(world, COLLEAGUE, FIRST, scope=scope), COLLEAGUE)
+    await answer(world, await name(world, OTHER, SECOND, scope="open"), OTHER)
+
+
+async def read(world, decision, reader):
+    query = BriefQuery(act=world.act(reader, ""), decision=decision, reader=reader, names=True)
+    return await world.store.run(brief, query)
+
+
+async def list_voted(world, decision):
+    return [ballot.seat for ballot in await world.look(lambda tx: tx.ballots(decision))]
+
+
+async def test_between_meetings_the_later_deputy_is_told_and_their_member_is_asked(limited):
+    await name_both(limited)
+    decision = await limited.opened()
+    seen = await read(limited, decision, OTHER)
+    (request,) = [parcel for parcel in await limited.parcels("alternate-answered") if parcel["to"] == OTHER]
+    shown = repr(alternate_answered(seen, request["data"], words("en")))
+    assert "only 1 can deputise at once" in shown
+    assert "vote.for" not in shown
+    assert (seen.reader.owes, can_vote(seen)) == (False, False)
+    assert (await read(limited, decision, PEOPLE[SECOND])).reader.owes
+    refused(await limited.vote(decision, OTHER), "too-many-deputies")
+    assert (await limited.vote(decision, COLLEAGUE)).stands
+    refused(await limited.vote(decision, OTHER), "too-many-deputies")
+    assert (await limited.vote(decision, SECOND)).stands
+
+
+async def test_a_member_who_votes_in_person_frees_the_place(limited):
+    await name_both(limited)
+    decision = await limited.opened()
+    await limited.vote(decision, FIRST)
+    assert (await limited.vote(decision, OTHER)).stands
+    assert await list_voted(limited, decision) == [FIRST, SECOND]
+
+
+async def test_a_deputy_who_was_asked_first_keeps_the_place_until_they_answer(limited):
+    decision = await limited.opened()
+    await limited.do(nominate_alternate, NominateAlternate, PEOPLE[FIRST], decision=decision, person=COLLEAGUE)
+    await answer(limited, await name(limited, OTHER, SECOND, scope="open"), OTHER)
+    refused(await limited.vote(decision, OTHER), "too-many-deputies")
+
+
+async def test_a_vote_that_is_displaced_is_set_aside_and_both_people_are_told(limited):
+    await name_both(limited, scope="standing")
+    decision = await limited.opened()
+    assert (await limited.vote(decision, OTHER)).stands
+    assert (await limited.vote(decision, COLLEAGUE, Choice.AGAINST)).stands
+    assert await list_voted(limited, decision) == [FIRST]
+    told = {parcel["to"]: parcel["data"] for parcel in await limited.parcels("ballot-void")}
+    assert told.keys() == {OTHER, PEOPLE[SECOND]}
+    shown = {to: repr(ballot_void(await read(limited, decision, to), told[to], words("en"))) for to in told}
+    assert "Your vote no longer counts." in shown[OTHER]
+    assert "cast for you no longer counts." in shown[PEOPLE[SECOND]]
+    assert "vote.for" in shown[PEOPLE[SECOND]]
+
+
+async def test_at_a_meeting_the_deputy_named_first_takes_the_place_on_arriving(limited):
+    await name_both(limited)
+    meeting = await called(limited)
+    await start(limited, meeting, (*MEMBERS, f"{SECOND}:{OTHER}"))
+    motion = (await put(limited, meeting)).decision
+    assert (await limited.vote(motion, OTHER)).stands
+    await here(limited, meeting, COLLEAGUE)
+    assert OTHER in {parcel["to"] for parcel in await limited.parcels("ballot-void")}
+    refused(await limited.vote(motion, OTHER), "too-many-deputies")
+    assert (await limited.vote(motion, COLLEAGUE)).stands
+    assert so_far(await read(limited, motion, COLLEAGUE), words("en")) == "1 of 6 has voted"
+
+
+async def test_a_ratification_lists_only_the_deputy_who_was_named_first(limited):
+    decision, meeting = await carry(limited)
+    await name_both(limited)
+    await start(limited, meeting, (*MEMBERS, f"{SECOND}:{OTHER}", f"{FIRST}:{COLLEAGUE}"), at=MEETING)
+    asked = await limited.ask(find_ratifying_meeting, AskedToRatify, PEOPLE["lead"], decision=decision)
+    listed = {voter.person for hand in list_hands(decision, asked).hands for voter in hand.voters}
+    assert listed & {COLLEAGUE, OTHER} == {COLLEAGUE}
