@@ -23,6 +23,11 @@ def are_deputies_voteless(terms: Terms) -> bool:
     return terms.alternates is not None and not terms.alternates.votes
 
 
+def can_deputies_vote(terms: Terms) -> bool:
+    """Return whether the terms allow alternates, and give them a vote."""
+    return terms.alternates is not None and not are_deputies_voteless(terms)
+
+
 def find_casting_only(terms: Terms, presiding: str | None) -> str | None:
     """Return the seat that votes only to break a tie, if any. `presiding` is who is in the chair, if not the Chair."""
     return (presiding or terms.chair) if terms.tie.only_vote else None

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Literal
 
+from bot.rules.conduct.acting import find_casting_only
 from bot.rules.conduct.meetings import may_give_casting_vote
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Outcome, Result
@@ -62,7 +63,7 @@ def _list_acts(
     answered = any(ballot.seat == seat for ballot in record.ballots)
     lodged = any(proxy.grantor == seat for proxy in record.proxies)
     acts: list[Act] = []
-    only_ties = terms.tie.only_vote and seat == presiding
+    only_ties = seat == find_casting_only(terms, record.presiding)
     if vote.met and started and not only_ties:
         acts.append("change-vote" if answered else "vote")
     if seat not in record.recused:

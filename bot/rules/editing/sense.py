@@ -5,6 +5,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from typing import TYPE_CHECKING
 
+from bot.rules.editing.voters import list_voting_units
 from bot.rules.facts.conditions import AllOf, weigh
 from bot.rules.facts.sets import HEADS, IN_PERSON, VOTES
 from bot.rules.terms.by_class import as_for
@@ -34,7 +35,7 @@ def list_faults(terms: Terms) -> Iterator[tuple[str, dict[str, str | int]]]:
     ordinary = next((needed[name] for name, kind in terms.classes.items() if not kind.financial), None)
     for name, kind in terms.classes.items():
         if (votes := needed[name]) is None:
-            yield "vote-never-met", {"line": str(kind.title), "members": len(terms.units)}
+            yield "vote-never-met", {"line": str(kind.title), "members": len(list_voting_units(terms))}
         elif kind.financial and kind.voters is None and ordinary and 0 < votes < ordinary:
             yield "spending-needs-fewer", {"spending": votes, "ordinary": ordinary}
 
@@ -44,19 +45,19 @@ def _count_needed(terms: Terms, condition: Condition, counted: str = "present") 
 
     It is None if everyone is not enough, and 0 if a blank is still open.
     """
-    people = (
-        sorted(terms.seat_ids, key=lambda seat: seat not in terms.may_preside) if counted == "present" else terms.units
-    )
+    voters = list_voting_units(terms)
+    people = sorted(terms.seat_ids, key=lambda seat: seat not in terms.may_preside) if counted == "present" else voters
 
     def is_met(count: int) -> bool | None:
         sets: dict[str, frozenset[str]] = dict.fromkeys((*HEADS, *VOTES), frozenset())
         sets |= dict.fromkeys(("seats", "in_post", "present", IN_PERSON), terms.seat_ids)
-        sets |= dict.fromkeys(("eligible", "entitled", "votes_cast", "responded", "for"), terms.unit_ids)
+        sets |= dict.fromkeys(("eligible", "votes_cast", "responded", "for"), frozenset(voters))
+        sets["entitled"] = terms.unit_ids
         chosen = frozenset(people[:count])
         sets |= (
             {"present": chosen, IN_PERSON: chosen}
             if counted == "present"
-            else {"for": chosen, "against": terms.unit_ids - chosen}
+            else {"for": chosen, "against": frozenset(voters) - chosen}
         )
         return weigh(condition, sets, counted).met
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from bot.rules.conduct.acting import can_deputies_vote
 from bot.services.common.messages import is_decided_alone, notify, notify_about_body
 from bot.services.matters.interests import awaits_answer, get_interest_id
 from bot.services.people.at_meeting import load_meeting, open_at
@@ -109,9 +110,7 @@ def describe_interest(meeting: MeetingFacts, item: AgendaItem, entry: ItemConfli
         "nature": entry.nature,
         "clause": terms.conflicts.clause,
         "words": dict(terms.words),
-        "alternates": terms.alternates is not None
-        and terms.alternates.votes
-        and bool(meeting.seats_of(entry.declared_by)),
+        "alternates": can_deputies_vote(terms) and bool(meeting.seats_of(entry.declared_by)),
         **({} if entry.in_error is None else {"in_error": entry.in_error.value}),
         **({} if entry.ruling is None else {"ruling": entry.ruling.value, "by": entry.ruled_by}),
     }

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import find_casting_only
 from bot.rules.editing.examples import Attendance, Notice, Tally, list_examples
 from bot.services.setup.drafts import ASKED
 from bot.text import body_words, own, plainly
@@ -32,7 +33,7 @@ def render_examples(brief: DraftBrief, words: Words) -> list[Block]:
         if brief.terms is not None
     ]
     intro = [words.say("rules-examples")]
-    if brief.terms is not None and brief.terms.tie.only_vote:
+    if brief.terms is not None and find_casting_only(brief.terms, None) is not None:
         has_votes = any(isinstance(example.situation, Tally) for example in _map_examples(brief).values())
         intro += [words.say("rules-examples.left-out")] if has_votes else []
     return [section(*intro), *fields] if fields else []

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
 from bot.interview.summary import list_left_to_people
+from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.editing.edit import Written, separate_limits
 from bot.rules.editing.voters import list_voting_units
 from bot.rules.facts.conditions import AllOf, weigh
@@ -357,9 +358,9 @@ class _Writer:
         if proxies is not None:
             rule = self._say("rule-proxy-limit", rule=rule, count=proxies.per_holder)
         yield self._cite(rule, *(part.clause for part in (alternates, proxies) if part is not None))
-        if alternates is not None and not alternates.votes:
+        if are_deputies_voteless(self.terms):
             yield self._say("rule-deputies-no-vote", deputies=deputies)
         if alternates is not None and not alternates.counts_as_present:
             yield self._say("rule-deputies-not-counted", deputies=deputies)
-        elif alternates is not None and not alternates.votes:
+        elif are_deputies_voteless(self.terms):
             yield self._say("rule-deputies-counted", deputies=deputies)

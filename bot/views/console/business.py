@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import can_deputies_vote
 from bot.rules.facts.record import Ruling
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.dispute_stage import END, NOTICE
@@ -166,7 +167,7 @@ def render_ruling(console: Console, _entered: Entered, words: Words) -> Middle:
         raise LookupError(console.step.key)
     is_open = not isinstance(conflict, Conflict) or bool(console.meeting.open_votes)
     labels = _RULING_LABELS if is_open else _LATE_RULING_LABELS
-    can_deputise = terms.alternates is not None and terms.alternates.votes
+    can_deputise = can_deputies_vote(terms)
     if is_open and can_deputise and (not isinstance(conflict, Conflict) or conflict.bars_seat):
         labels = labels | {Ruling.SEND_ALTERNATE: "ruling-let-alternate"}
     choices = [(ruling.value, words.say(key, **body_words(terms)), "") for ruling, key in labels.items()]

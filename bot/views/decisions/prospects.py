@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import can_deputies_vote
 from bot.rules.facts.conditions import counts
 from bot.rules.forecast.missing import out_of_reach
 from bot.text import body_words, holder_of
@@ -86,7 +87,7 @@ def needs_in_person(brief: DecisionBrief, seats: Collection[str] | None = None) 
 def _get_alternate_suffix(brief: DecisionBrief) -> str:
     if needs_in_person(brief):
         return ""
-    return "-unless" if brief.terms.alternates is not None and brief.terms.alternates.votes else ""
+    return "-unless" if can_deputies_vote(brief.terms) else ""
 
 
 def prospects(brief: DecisionBrief, words: Words) -> list[str]:

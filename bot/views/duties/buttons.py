@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import can_deputies_vote
 from bot.text import Words, body_words, own
 from bot.views.bodies.setup import waiting
 from bot.views.components.blocks import Block, asking_first, button, row_button
@@ -170,8 +171,8 @@ def duty_buttons(one: Duty, words: Words) -> list[Block]:
 def _render_rulings(duty: Duty, pending: ToRule, words: Words) -> list[Block]:
     if pending.final:
         return final_rulings(duty.subject, duty.ref, by_name(pending.name, own(pending.seat, CALLED), words), words)
-    rule, vocabulary = pending.terms.alternates, body_words(pending.terms)
-    choices = rulings(pending.channel, instead=pending.conflict.bars_seat and rule is not None and rule.votes)
+    vocabulary = body_words(pending.terms)
+    choices = rulings(pending.channel, instead=pending.conflict.bars_seat and can_deputies_vote(pending.terms))
     labels = [(action, words.say(key, **vocabulary)) for action, key in choices]
     return [
         button(action, label, duty.subject, words.say("button-about", label=label, ref=duty.ref))

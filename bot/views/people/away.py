@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import are_deputies_voteless, can_deputies_vote
 from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.mandate_spans import MEETING, PERIOD
 from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, VOTE
@@ -87,7 +88,7 @@ def render_naming_form(away: AwayBrief, words: Words, entered: Mapping[str, str]
         *fields.authority(away.terms, words),
     ]
     votes = [(vote.id, own(vote.title, MAX_TITLE), "") for vote in away.absences if vote.kind == VOTE]
-    if votes and away.terms.alternates is not None and away.terms.alternates.votes:
+    if votes and can_deputies_vote(away.terms):
         label = words.say("naming-votes", count=len(votes))
         also = Field(
             name="votes",
@@ -154,7 +155,7 @@ def _ask_cover(away: AwayBrief, covers: list[str], chosen: str, words: Words) ->
     if covers == [NO_ONE]:
         return []
     glosses = {DEPUTY: words.say("away-cover-deputy.gloss"), PROXY: words.say("away-cover-proxy.gloss")}
-    if away.terms.alternates is not None and not away.terms.alternates.votes:
+    if are_deputies_voteless(away.terms):
         glosses[DEPUTY] = words.say("away-cover-deputy.no-vote")
     own_words = body_words(away.terms)
     choices = [(cover, words.say(f"away-cover-{cover}", **own_words), glosses.get(cover, "")) for cover in covers]

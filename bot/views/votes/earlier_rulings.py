@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import can_deputies_vote
 from bot.rules.facts.record import Ruling
 from bot.text import HOME_ZONE, body_words, own, own_lines, person
 from bot.views.components import form, pages
@@ -57,8 +58,8 @@ def render_form(current: RulingToChange | None, words: Words) -> Block:
     """Render the form for changing the ruling on a member's interest, or say that there is none to change."""
     if current is None:
         return pages.page(words, "change-ruling", [words.say("change-ruling-none")])
-    own_words, alternates = body_words(current.terms), current.terms.alternates
-    may_send = current.is_member and alternates is not None and alternates.votes
+    own_words = body_words(current.terms)
+    may_send = current.is_member and can_deputies_vote(current.terms)
     choices = [
         (ruling.value, words.say(key, **own_words), "")
         for ruling, key in _LABELS.items()

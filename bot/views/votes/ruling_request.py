@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import can_deputies_vote
 from bot.rules.facts.findings import Waiting
 from bot.text import body_words, own_lines
 from bot.views.components.blocks import Block, Message, actions, button, menu, select_menu
@@ -173,8 +174,7 @@ def _list_notes(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> 
 def _list_rulings(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[Block]:
     if not running(brief):
         return final_rulings(conflict.id, brief.ref, by_names(brief, [conflict.declared_by], words), words)
-    rule = brief.terms.alternates
-    labels = dict(rulings(brief.channel, instead=conflict.of_member and rule is not None and rule.votes))
+    labels = dict(rulings(brief.channel, instead=conflict.of_member and can_deputies_vote(brief.terms)))
     if SEND_ALTERNATE in labels:
         labels[SEND_ALTERNATE] = "ruling-let-alternate"
     return [button(action, words.say(key, **body_words(brief.terms)), conflict.id) for action, key in labels.items()]
@@ -194,8 +194,7 @@ def _describe_effect(brief: DecisionBrief, conflict: ConflictBrief, words: Words
         return []
     barred, now, name = forecast.if_recused, forecast.if_taking_part, get_first_name(brief, conflict.declared_by)
     if now.reachable and not barred.reachable:
-        rule = brief.terms.alternates
-        cover = "yes" if rule is not None and rule.votes else "no"
+        cover = "yes" if can_deputies_vote(brief.terms) else "no"
         return [words.say("ruling-effect-quorum", name=name, cover=cover, **body_words(brief.terms))]
     sums = {"needed": barred.needed, "base": barred.base, "needed_now": now.needed, "base_now": now.base}
     is_same = (barred.needed, barred.base) == (now.needed, now.base)

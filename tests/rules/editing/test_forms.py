@@ -1,5 +1,6 @@
 """The rules that Quorate was built for can each be chosen on a form. Thresholds are worked out from the answers."""
 
+from copy import deepcopy
 from datetime import UTC, date, datetime
 from functools import cache
 
@@ -9,6 +10,7 @@ from bot.rules.calendar.duties import from_calendar
 from bot.rules.calendar.notice import check_notice
 from bot.rules.editing.between_meetings import is_agreement_rule
 from bot.rules.editing.edit import Written, list_unset, separate_limits
+from bot.rules.editing.sense import list_faults
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Channel, Choice, Record
 from bot.text import words
@@ -194,6 +196,18 @@ def test_a_change_is_refused_if_it_breaks_another_rule():
         refuse(change(start_own(), "quorum", least="8"), "members", voters="Chair\n6 x Member")[1] == "quorum-never-met"
     )
     assert refuse(load("cluster"), "majority", share="all")[1] == "spending-needs-fewer"
+
+
+def test_a_chair_who_only_breaks_ties_is_not_one_of_the_votes_that_a_rule_can_reach():
+    data = deepcopy(load("cluster").data)
+    data["classes"][0]["vote"]["rule"] = {"count": "for", "at_least": 12}
+
+    def list_unreachable():
+        return [facts["members"] for name, facts in list_faults(read(Written(data=data))) if name == "vote-never-met"]
+
+    assert list_unreachable() == []
+    data["tie"] |= {"casting_vote": True, "only_vote": True}
+    assert list_unreachable() == [11]
 
 
 def test_a_limit_on_chairs_action_is_told_apart_from_the_bands_that_hold_it():
