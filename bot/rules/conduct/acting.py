@@ -28,6 +28,11 @@ def can_deputies_vote(terms: Terms) -> bool:
     return terms.alternates is not None and not are_deputies_voteless(terms)
 
 
+def get_deputy_limit(terms: Terms) -> int | None:
+    """Return how many alternates may act at once, or None if there is no limit."""
+    return None if terms.alternates is None else terms.alternates.at_most
+
+
 def find_casting_only(terms: Terms, presiding: str | None) -> str | None:
     """Return the seat that votes only to break a tie, if any. `presiding` is who is in the chair, if not the Chair."""
     return (presiding or terms.chair) if terms.tie.only_vote else None

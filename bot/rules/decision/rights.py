@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal
 
-from bot.rules.conduct.acting import are_deputies_voteless, find_casting_only
+from bot.rules.conduct.acting import are_deputies_voteless, find_casting_only, get_deputy_limit
 from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Capacity, Choice, Record
 from bot.rules.terms.parts import Terms
 
@@ -105,7 +105,7 @@ def needs_reason(terms: Terms, what: Literal["against", "block"]) -> bool:
 def split_alternates(terms: Terms, record: Record) -> tuple[list[Alternate], list[Alternate]]:
     """Split the recognised alternates, in order of notice, into those who may act and those over the terms' limit."""
     recognised = [alternate for alternate in record.alternates if is_recognised(terms, alternate)]
-    limit = None if terms.alternates is None else terms.alternates.at_most
+    limit = get_deputy_limit(terms)
     return recognised[:limit], [] if limit is None else recognised[limit:]
 
 

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import get_deputy_limit
 from bot.services.common.messages import notify, refresh_card, refresh_deputy_vote, refresh_receipt
 from bot.services.record.rules_input import load_facts
-from bot.services.record.voteless import find_seats_over_limit, get_deputy_limit
+from bot.services.record.voteless import find_seats_over_limit
 
 if TYPE_CHECKING:
     from storage.facts import Decision

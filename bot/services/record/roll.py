@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.record import EDITION, Channel
@@ -191,7 +192,11 @@ def _draft_motion(meeting: MeetingFacts) -> Decision:
 def _list_nominations(
     meeting: MeetingFacts, acting: Mapping[str, str], mandates: Iterable[Mandate]
 ) -> tuple[Nomination, ...]:
-    named = (mandate for mandate in mandates if mandate.kind is MandateKind.ALTERNATE)
+    """If the terms limit how many deputies act, those who cover come first, in the order in which they were named."""
+    named = [mandate for mandate in mandates if mandate.kind is MandateKind.ALTERNATE]
+    if get_deputy_limit(meeting.terms) is not None:
+        covered = (mandate.seat for mandate in named if not mandate.only_when_away and mandate.seat in acting)
+        acting = {seat: acting[seat] for seat in (*covered, *acting)}
     authority = {(mandate.seat, mandate.person): mandate.authority for mandate in named}
     return tuple(
         Nomination(

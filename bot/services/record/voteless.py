@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.decision.rights import find_voteless, split_alternates
 from bot.rules.facts.record import Capacity
 from bot.services.common.permissions import not_met
@@ -18,10 +19,6 @@ if TYPE_CHECKING:
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision
     from storage.transaction import Transaction
-
-
-def get_deputy_limit(terms: Terms) -> int | None:
-    return None if terms.alternates is None else terms.alternates.at_most
 
 
 def find_voteless_present(terms: Terms, facts: DecisionFacts) -> frozenset[str]:

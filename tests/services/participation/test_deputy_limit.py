@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from bot.rules.facts.record import Choice
@@ -20,7 +22,8 @@ from tests.services.meetings.test_ratification_roll import carry
 from tests.services.participation.test_deputies import start
 from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, refused, terms_data
 
-FIRST, SECOND = "dental", "gp"
+FIRST, SECOND = "pharmacy", "gp"
+"""The order in which these members name deputies. It is neither alphabetical nor that of the terms."""
 MEMBERS = tuple(seat for seat in SEVEN if seat not in (FIRST, SECOND))
 
 
@@ -34,6 +37,7 @@ async def limited(world):
 
 async def name_both(world, scope="open"):
     await answer(world, await name(world, COLLEAGUE, FIRST, scope=scope), COLLEAGUE)
+    world.now += timedelta(minutes=1)
     await answer(world, await name(world, OTHER, SECOND, scope="open"), OTHER)
 
 
