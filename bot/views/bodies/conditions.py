@@ -13,6 +13,7 @@ from bot.rules.facts.sets import HEADS, IN_PERSON, SUM, VOTES, is_of_heads
 from bot.rules.terms.titles import each
 from bot.text import body_words, own
 from bot.text.naming import title_of
+from bot.text.shares import simplify_share
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -142,6 +143,7 @@ class Describer:
         return number if unit == "none" else self.words.say(f"rule-unit-{unit}", number=number, total=total)
 
     def _describe_share(self, count: Count) -> str:
+        count = simplify_share(count, len(self.terms.seats))
         base = self._name_set(count.base or "")
         if count.base_among is not None and count.base_among != self.terms.voters:
             base = f"{base} ({self._name_group(count.base_among)})"

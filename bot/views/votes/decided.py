@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.terms.superseded import is_superseded
 from bot.text import Words, body_words, holder_of, own, own_lines, strong, width
+from bot.text.shares import is_more_than_half
 from bot.views.components.blocks import (
     PIECE,
     Block,
@@ -190,7 +191,10 @@ def _is_plain_share(finding: Finding) -> bool:
     facts = finding.facts
     if facts.keys() != _PLAIN_SHARE_FACTS or facts["unit"] != "seat" or facts["of"] == "against" or not facts["base"]:
         return False
-    exact = Fraction(str(facts["share"])) * int(str(facts["base"]))
+    share, base = Fraction(str(facts["share"])), int(str(facts["base"]))
+    if is_more_than_half(share, base):
+        return False
+    exact = share * base
     return "/" not in str(facts["exact"]) and Fraction(str(facts["exact"])) == exact and facts["needed"] == ceil(exact)
 
 
