@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
+from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.console.note_drafts import find_draft
 from bot.services.console.starting import Expected, list_expected
@@ -26,6 +27,8 @@ from bot.services.read_models.meeting import brief_of_house, meeting_known_to
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.record.budgets import offer_motion_budgets
 from bot.services.record.owing_votes import list_outstanding_votes
+from bot.services.record.ratification_roll import cast_free_proxies
+from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.ballots import check_ballot
 from bot.services.votes.counts import CountForm, find_count_form
@@ -65,6 +68,8 @@ class Console:
     """The seats whose vote on the open motion can still be cast or recorded."""
     unheard: Unheard | None = None
     ratification: MeetingAsked | None = None
+    is_out_of_reach: bool = False
+    """The meeting is quorate, but can't ratify the decision even if everyone present agrees."""
     hands: ShowOfHands | None = None
     """The list for a show of hands, if the reader can record one on the open motion."""
     count_form: CountForm | None = None
@@ -129,7 +134,7 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
         return _add_matters_arising(tx, console, entry.item)
     if step.stage is Stage.RATIFICATION:
         asked = find_ratifying_meeting(tx, AskedToRatify(act=query.act, decision=step.decision))
-        return replace(console, ratification=asked)
+        return replace(console, ratification=asked, is_out_of_reach=_is_out_of_reach(tx, step.decision, asked))
     if step.stage is Stage.MOTION and entry is not None:
         replaceable = list_replaceable(tx, entry.item)
         budgets, preset = offer_motion_budgets(tx, meeting.body, meeting.meeting, replaceable)
@@ -165,6 +170,14 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
             unheard=still_to_ask(tx, ItemQuery(act=query.act, about=vote.id)),
         )
     return console
+
+
+def _is_out_of_reach(tx: Transaction, decision_id: str, asked: MeetingAsked | None) -> bool:
+    decision = tx.decision(decision_id)
+    if decision is None or asked is None or asked.short is not None:
+        return False
+    finding = judged_there(tx, decision, cast_free_proxies(asked.vote, {}), ratified=True)
+    return not finding.met and finding.code != RULING_NEEDED
 
 
 def _can_vote(tx: Transaction, meeting: MeetingFacts, vote: Decision, seat: str) -> bool:

@@ -274,7 +274,9 @@ def render_ratification(console: Console, entered: Entered, words: Words) -> Mid
     )
     lead = " · ".join([strong(carried), *([words.money(decision.amount_pence)] if decision.amount_pence else [])])
     can_ratify = item.dispute is None or item.dispute.stands
-    choices = list_choices("console-ratify", ("consensus", "vote", "refused") if can_ratify else ("refused",), words)
+    obstacle = _explain_no_consensus(console, words)
+    ways = ("vote", "refused") if obstacle else ("consensus", "vote", "refused")
+    choices = list_choices("console-ratify", ways if can_ratify else ("refused",), words)
     blocks = [
         render_quote(decision.text),
         section(lead, words.say("ratification-declined") if item.is_declined else ""),
@@ -285,10 +287,16 @@ def render_ratification(console: Console, entered: Entered, words: Words) -> Mid
         blocks += render(list_hands(decision.id, ratification), entered.hands, words)
     details = [
         way_out(item.dispute, words),
-        describe_proxies_against(ratification, words) if ratification and answer not in ("vote", "refused") else "",
+        obstacle if answer not in ("vote", "refused") else "",
     ]
     explain = button("decision.explain", words.say("button-how-decided"), decision.id)
     return Middle(blocks=blocks, submit="console-record-outcome", buttons=[explain], details=details)
+
+
+def _explain_no_consensus(console: Console, words: Words) -> str:
+    """Say why the meeting can't ratify by consensus, or return "" if it can."""
+    proxies = describe_proxies_against(console.ratification, words) if console.ratification else ""
+    return proxies or (words.say("console-ratify-too-few") if console.is_out_of_reach else "")
 
 
 def render_end(console: Console, _entered: Entered, words: Words) -> Middle:

@@ -200,7 +200,10 @@ def test_a_change_is_refused_if_it_breaks_another_rule():
 
 def test_a_chair_who_only_breaks_ties_is_not_one_of_the_votes_that_a_rule_can_reach():
     data = deepcopy(load("cluster").data)
-    data["classes"][0]["vote"]["rule"] = {"count": "for", "at_least": 12}
+    data["classes"].append(
+        {"id": "special", "title": "Special", "financial": False, "vote": {"clause": "9", "words": "Twelve in favour."}}
+    )
+    data["classes"][-1]["vote"]["rule"] = {"count": "for", "at_least": 12}
 
     def list_unreachable():
         return [facts["members"] for name, facts in list_faults(read(Written(data=data))) if name == "vote-never-met"]

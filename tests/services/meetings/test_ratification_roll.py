@@ -18,15 +18,18 @@ from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.console.reading import read_console
 from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.record.ratification_meetings import list_free_recorders
 from bot.services.record.ratification_roll import apply_later_rulings, cast_free_proxies
 from bot.services.record.ratification_votes import judged_there, on_record
 from bot.services.record.roll import take_roll
 from bot.text import plainly
+from bot.views.console.screen import render_console
 from bot.views.decisions.tallies import ratified_how
 from bot.views.votes import decision_forms
 from storage.facts import ItemState
@@ -34,9 +37,11 @@ from tests.services.alternates.naming import answer, lodge
 from tests.services.alternates.naming import meeting as next_meeting
 from tests.services.deciding import adopt
 from tests.services.meeting_world import LEAD
+from tests.services.meetings.test_agreed import remove_consensus
 from tests.services.meetings.test_everybody_heard import sits
 from tests.services.meetings.test_ratification_interests import item_of, records
 from tests.services.meetings.test_roll import EN, assert_verifies, hand_over, name_deputy, rule_out, seat_deputy
+from tests.services.meetings.test_secretary_closes import adopt_with
 from tests.services.world import COLLEAGUE, FILL, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 
@@ -232,6 +237,18 @@ async def test_no_one_learns_whose_proxy_is_against_before_the_vote(world):
     assert "A vote is needed, because a proxy is against." in json.dumps(form)
     on_motion = await world.look(lambda tx: check_consensus(take_roll(tx, load_meeting(tx, meeting, lock=False))))
     assert EN.bare(on_motion, asked.terms).endswith("a proxy vote is against")
+
+
+@pytest.mark.parametrize(("present", "is_offered"), [(8, False), (9, True)])
+async def test_consensus_is_offered_only_if_it_would_ratify(world, present, is_offered):
+    await adopt_with(world, remove_consensus)
+    decision, meeting = await carry(world)
+    await convene(world, meeting, present)
+    await world.do(take_item, TakeItem, LEAD, item=(await item_of(world, meeting)).id)
+    console = await world.ask(read_console, MeetingQuery, LEAD, meeting=meeting)
+    shown = json.dumps(render_console(console, EN))
+    assert (console.step.decision, "Take a vote" in shown) == (decision, True)
+    assert ("Ratified by consensus" in shown, "Too few here" in shown) == (is_offered, not is_offered)
 
 
 async def rule_lead_out_of_ratification(world):
