@@ -91,10 +91,9 @@ def _serialise(answer: Any) -> tuple[str, str]:
     if answer is None:
         return "None", "null"
     name = type(answer).__name__
-    cls = _RESULT_CLASSES.get(name)
-    if cls is not type(answer):
+    if _RESULT_CLASSES.get(name) is not type(answer):
         raise TypeError(f"{name} cannot be stored in the inbox: decorate it with @service_result")
-    return name, _build_adapter(cls).dump_json(answer).decode()
+    return name, _build_adapter(_RESULT_CLASSES[name]).dump_json(answer).decode()
 
 
 @cache
