@@ -67,7 +67,7 @@ Day = Annotated[date, BeforeValidator(read_day)]
 class Form(BaseModel):
     """The base model for every part of a case. It rejects unknown keys and never coerces types."""
 
-    model_config = ConfigDict(extra="forbid", frozen=True, strict=True, defer_build=True)
+    model_config = ConfigDict(extra="forbid", frozen=True, strict=True)
 
 
 class AlternateFacts(Form):

@@ -36,7 +36,6 @@ class Row(SQLModel):
     """The base class of all tables. Rows never leave storage: other packages see only `storage.facts`."""
 
     metadata: ClassVar[MetaData] = METADATA
-    model_config = SQLModel.model_config | {"defer_build": True}  # No row is validated, so don't build validators.
 
 
 def table_of(row: Any) -> Table:
