@@ -36,7 +36,7 @@ from storage.queries.decisions import DecisionQueries
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
-    from sqlalchemy import ColumnElement
+    from sqlalchemy import Column, ColumnElement
 
 BATCHES = (100, 1_000, 2**30)
 """How many candidates to read at a time. A batch is read only if the earlier ones did not fill the page."""
@@ -54,17 +54,17 @@ _held_at = (
 _dated_at = type_coerce(
     func.coalesce(case((_row.channel == "meeting", _held_at)), _row.closed_at, _row.opened_at), Instant()
 )
-_SELECT_FIRST = Prepared(
-    select(
-        type_coerce(select(func.min(_row.opened_at)).where(*_in_bodies).scalar_subquery(), Instant()),
-        type_coerce(
-            select(func.min(_meetings.c.held_at))
-            .where(_meetings.c.team == bindparam("team"), among(_meetings.c.body))
-            .scalar_subquery(),
-            Instant(),
-        ),
-    )
-)
+
+
+def _find_earliest(moment: Column[datetime]) -> ColumnElement[datetime]:
+    """Build the earliest moment in the bodies. Asking body by body reads one index entry each, instead of every row."""
+    rows, bodies = moment.table.c, t.table_of(t.Bodies).c
+    in_body = select(func.min(moment)).where(rows.team == bodies.team, rows.body == bodies.id).scalar_subquery()
+    earliest = select(func.min(in_body)).where(bodies.team == bindparam("team"), among(bodies.id))
+    return type_coerce(earliest.scalar_subquery(), Instant())
+
+
+_SELECT_FIRST = Prepared(select(_find_earliest(_row.opened_at), _find_earliest(_meetings.c.held_at)))
 
 
 class Candidate(NamedTuple):
