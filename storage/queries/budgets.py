@@ -43,7 +43,8 @@ _SELECT_UNFUNDED = Prepared(
     DECISIONS.select().where(
         _d.body == bindparam("body"),
         _d.amount_pence > 0,
-        ~select(_f.decision).where(_f.team == _d.team, _f.decision == _d.id, _f.budget.is_not(None)).exists(),
+        # Without statistics, PostgreSQL would answer NOT EXISTS by reading every funding for each decision.
+        select(_f.budget).where(_f.team == _d.team, _f.decision == _d.id).scalar_subquery().is_(None),
     )
 )
 _SELECT_FIRST_OPENED = Prepared(
