@@ -20,32 +20,41 @@ class _QueryCollectedError(Exception):
 class PipelinedConnection(BatchReadConnection):
     """A read-only transaction on PostgreSQL."""
 
-    __slots__ = ("_collected", "_connection", "_sent")
+    __slots__ = ("_collected", "_connection", "_sent", "_wanted")
 
     def __init__(self, line: ServerConnection, dialect: Dialect, known: dict[str, Any]) -> None:
         super().__init__(line, dialect, known)
         self._connection = line
         self._collected: dict[tuple[object, ...], tuple[Prepared, dict[str, Any]]] | None = None
         self._sent: dict[tuple[object, ...], Cursor] = {}
+        self._wanted: list[tuple[Prepared, dict[str, Any]]] = []
+        """The collected queries as they were asked, before they were rewritten for a batch."""
 
     def at_once(self, questions: Iterable[Callable[[], object]]) -> None:
         """Prefetch the first uncached query of each callback, all in one round trip.
 
-        Each callback is aborted at that query, and the result is held until the query is really run. A missing or
+        Each callback is aborted at that query, and its rows are cached until the query is really run. A missing or
         unnecessary callback therefore affects only speed.
         """
         if not self.remembers:
             return
-        self._collected = {}
+        self._collected, self._wanted = {}, []
         try:
             for question in questions:
                 with suppress(_QueryCollectedError):
                     question()
         finally:
             collected, self._collected = self._collected, None
-        if unsent := [key for key in collected if key not in self._sent]:
+        if collected:
             with self._connection.pipeline():
-                self._sent |= {key: self.run(*collected[key]) for key in unsent}
+                self._sent = {key: self.run(*query) for key, query in collected.items()}
+        for statement, values in self._wanted:  # If this waited, a change of batch would have the query sent again.
+            self.rows(statement, **values)
+
+    def _load(self, statement: Prepared, values: dict[str, Any]) -> None:
+        if self._collected is not None:
+            self._wanted.append((statement, values))
+        super()._load(statement, values)
 
     def _answer(self, statement: Prepared, values: dict[str, Any]) -> list[tuple[Any, ...]]:
         key = (statement, *values.items())

@@ -24,6 +24,7 @@ INVITATIONS = RowMapper(Invitation, t.Invitations)
 TABLED = RowMapper(Tabled, t.TabledDecisions, by="decision")
 ACTIONS, CORRECTIONS = RowMapper(ActionPoint, t.ActionPoints), RowMapper(Correction, t.Corrections)
 ENTRIES = RowMapper(MeetingEntry, t.MeetingEntries)
+_WithSittings = tuple[tuple[Meeting, ...], tuple[Sitting, ...]]
 
 
 def of_meeting(shelf: RowMapper[Any], *order: str) -> Prepared:
@@ -66,16 +67,18 @@ _active = (
 _SELECT_ACTIVE, _SELECT_ACTIVE_AFTER = Prepared(_active), Prepared(_active.where(_m.held_at > bindparam("after")))
 _with_sitting = MEETINGS.select().add_columns(*SITTINGS.columns).order_by(_m.held_at, _m.id)
 # These are two queries because an OR across the two tables would join every meeting that was ever held.
-_SELECT_RECENT = Prepared(
-    _with_sitting.outerjoin(SITTINGS.table, _same_meeting).where(*_in_body, _m.held_at > bindparam("after"))
+_recent = _with_sitting.outerjoin(SITTINGS.table, _same_meeting).where(*_in_body, _m.held_at > bindparam("after"))
+_old_unapproved = _with_sitting.join(SITTINGS.table, _same_meeting).where(
+    _s.body == bindparam("body"),
+    text("sittings.minutes <> 'approved'"),
+    _m.earlier.is_(None),
+    _m.held_at <= bindparam("after"),
 )
-_SELECT_OLD_UNAPPROVED = Prepared(
-    _with_sitting.join(SITTINGS.table, _same_meeting).where(
-        _s.body == bindparam("body"),
-        text("sittings.minutes <> 'approved'"),
-        _m.earlier.is_(None),
-        _m.held_at <= bindparam("after"),
-    )
+_SELECT_AT_HAND = Prepared(_old_unapproved), Prepared(_recent)
+_unfinished = text("sittings.state IN ('called', 'sitting')")
+_SELECT_LIVE = (
+    Prepared(_old_unapproved.where(_unfinished)),
+    Prepared(_recent.where(or_(_s.state.is_(None), _unfinished, _m.held_at > bindparam("now")))),
 )
 _LOCK_MEETING = Prepared(MEETINGS.select().where(MEETINGS.table.c.id == bindparam("by")).with_for_update())
 _SELECT_DEFERRED_ITEMS = Prepared(
@@ -108,7 +111,10 @@ class MeetingQueries(OutcomeQueries):
             return self._all(MEETINGS, _SELECT_ACTIVE, body=body)
         if not self._link.remembers:
             return self._all(MEETINGS, _SELECT_ACTIVE_AFTER, body=body, after=after)
-        meetings = self.meetings_at_hand(body) if after >= self.now() - LATELY else self.meetings(body)
+        if after >= self.now():
+            meetings = self._read_live(body)[0]
+        else:
+            meetings = self.meetings_at_hand(body) if after >= self.now() - LATELY else self.meetings(body)
         return tuple(meeting for meeting in meetings if meeting.held_at > after)
 
     def meetings_at_hand(self, body: str) -> tuple[Meeting, ...]:
@@ -122,20 +128,33 @@ class MeetingQueries(OutcomeQueries):
         """Return the states of a body's recent and future meetings, and of older ones whose minutes are unapproved."""
         return self._read_at_hand(body)[1]
 
-    def _read_at_hand(self, body: str) -> tuple[tuple[Meeting, ...], tuple[Sitting, ...]]:
-        if (known := self._listed.get((_SELECT_RECENT, body))) is None:
-            values = {"team": self.team, "body": body, "after": self.now() - LATELY}
-            rows, split = (
-                self._link.rows(_SELECT_OLD_UNAPPROVED, **values) + self._link.rows(_SELECT_RECENT, **values),
-                len(MEETINGS.names),
-            )
+    def unfinished_meetings(self, body: str) -> tuple[tuple[Meeting, SittingState], ...]:
+        """Return those of `meetings_at_hand` that have not been closed, each with its state."""
+        meetings, sittings = self._read_live(body)
+        states = {sitting.meeting: sitting.state for sitting in sittings}
+        pairs = ((meeting, states.get(meeting.id, SittingState.CALLED)) for meeting in meetings)
+        return tuple(pair for pair in pairs if pair[1] is not SittingState.CLOSED)
+
+    def _read_at_hand(self, body: str) -> _WithSittings:
+        return self._read_with_sittings(_SELECT_AT_HAND, body)
+
+    def _read_live(self, body: str) -> _WithSittings:
+        """Return at least the meetings at hand that are unfinished or in the future. Most are neither."""
+        return self._listed.get((_SELECT_AT_HAND, body)) or self._read_with_sittings(_SELECT_LIVE, body, now=self.now())
+
+    def _read_with_sittings(self, queries: tuple[Prepared, ...], body: str, **values: object) -> _WithSittings:
+        if (known := self._listed.get((queries, body))) is None:
+            values |= {"team": self.team, "body": body, "after": self.now() - LATELY}
+            rows, split = [row for query in queries for row in self._link.rows(query, **values)], len(MEETINGS.names)
             sittings = tuple(SITTINGS.read(row[split:]) for row in rows if row[split] is not None)
             cancelled = {sitting.meeting for sitting in sittings if sitting.state is SittingState.STOOD_DOWN}
             meetings = (MEETINGS.read(row[:split]) for row in rows)
             standing = tuple(meeting for meeting in meetings if meeting.id not in cancelled)
             known = self._remember(MEETINGS, standing), self._remember(SITTINGS, sittings)
             if self._link.remembers:
-                self._listed[_SELECT_RECENT, body] = known
+                self._listed[queries, body] = known
+                for meeting in standing:  # The join has also shown which meetings have no sitting.
+                    self._listed.setdefault((SITTINGS, meeting.id), None)
         return known
 
     def lock_meeting(self, meeting: str) -> Meeting | None:
@@ -150,7 +169,7 @@ class MeetingQueries(OutcomeQueries):
 
     def sitting_now(self, body: str) -> str | None:
         """Return the ID of the body's meeting that is in progress, if any."""
-        if (_SELECT_RECENT, body) in self._listed:  # Its minutes cannot be approved yet, so it has been read already.
+        if (_SELECT_AT_HAND, body) in self._listed:  # Its minutes cannot be approved yet, so it has been read already.
             sittings = self.sittings_at_hand(body)
             return next((sitting.meeting for sitting in sittings if sitting.state is SittingState.SITTING), None)
         rows = self._link.rows(_SELECT_IN_STATE, team=self.team, body=body, state="sitting")

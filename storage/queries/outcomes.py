@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from itertools import takewhile
 
-from sqlalchemy import bindparam, select, text, union_all
+from sqlalchemy import bindparam, select, union_all
 
 from storage import tables as t
 from storage.database.connection import Prepared
@@ -20,9 +20,7 @@ RATIFICATIONS = RowMapper(Ratification, t.Ratifications, by="decision")
 _s, _m, _r = SIGNATURES.table.c, MEETINGS.table.c, RATIFICATIONS.table.c
 
 _SELECT_SIGNATURE = Prepared(SIGNATURES.select().where(_s.decision == bindparam("decision")).order_by(_s.number.desc()))
-_of_decision = RATIFICATIONS.select().where(_r.decision == bindparam("decision"))
-_SELECT_RATIFICATIONS = Prepared(_of_decision.order_by(_r.number))
-_SELECT_FINAL_RATIFICATION = Prepared(_of_decision.where(text("NOT waits")).order_by(_r.number.desc()))
+_SELECT_RATIFICATIONS = Prepared(RATIFICATIONS.select().where(_r.decision == bindparam("decision")).order_by(_r.number))
 _SELECT_BY_MEETING = Prepared(RATIFICATIONS.select().where(_r.meeting == bindparam("meeting")).order_by(_r.number))
 _since_adopted = (_m.body == bindparam("body"), _m.earlier.is_(None))
 _of_body = MEETINGS.select().where(*_since_adopted).order_by(_m.held_at, _m.id)
@@ -91,10 +89,11 @@ class OutcomeQueries(MandateQueries):
 
     def ratification(self, decision: str) -> Ratification | None:
         """Return a decision's latest ratification result, ignoring any that waits for a ruling."""
-        latest = self._one(RATIFICATIONS, _SELECT_FINAL_RATIFICATION, decision=decision)
+        answers = self._all(RATIFICATIONS, _SELECT_RATIFICATIONS, decision=decision)
+        latest = next((answer for answer in reversed(answers) if not answer.waits), None)
         if latest is None or not latest.voided_by:
             return latest
-        return next((answer for answer in reversed(self.meeting_answers(decision)) if not answer.waits), None)
+        return next((answer for answer in reversed(_drop_voided(answers)) if not answer.waits), None)
 
     def meeting_answers(self, decision: str) -> tuple[Ratification, ...]:
         """Return all of a decision's ratification results, oldest first, including any that waited for a ruling."""

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable
 from datetime import datetime
 from functools import partial
 from hashlib import sha256
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from sqlalchemy import bindparam, select
 
@@ -109,7 +109,9 @@ class TransactionScope:
         return self._link.facts(statement, mapper.read, team=self.team, **values)
 
     def _find(self, mapper: RowMapper[F], by: str) -> F | None:
-        return self._listed.get((mapper, by)) or mapper.one(self._link, mapper.find, team=self.team, by=by)
+        if (mapper, by) in self._listed:
+            return cast("F | None", self._listed[mapper, by])
+        return mapper.one(self._link, mapper.find, team=self.team, by=by)
 
     def _remember(self, mapper: RowMapper[F], facts: tuple[F, ...]) -> tuple[F, ...]:
         """Return the facts. While reads are batched, `_find` then returns each of them without another query."""

@@ -61,7 +61,7 @@ async def test_a_ballot_runs_no_more_statements(*, world, decision, statements, 
 
 @pytest.mark.parametrize(
     ("person", "first_limit", "cached_limit"),
-    [(PEOPLE["gp"], 50, 33), (PEOPLE["lead"], 51, 34), (SECRETARY, 47, 33)],
+    [(PEOPLE["gp"], 48, 32), (PEOPLE["lead"], 49, 33), (SECRETARY, 44, 32)],
     ids=["member", "chair", "secretary"],
 )
 async def test_home_runs_no_more_statements(*, world, decision, statements, person, first_limit, cached_limit):
@@ -75,7 +75,7 @@ async def test_home_runs_no_more_statements_to_show_who_covers(*, world, stateme
     await answer(world, await name(world, scope="period", last="2026-12-05"))
     await world.ask(home_of, HomeQuery, PEOPLE["dental"], tab_only=True)
     await world.vote(await world.opened(), "gp")
-    for limit in (49, 31):
+    for limit in (47, 30):
         statements.clear()
         await world.ask(home_of, HomeQuery, PEOPLE["dental"], tab_only=True)
         assert 0 < len(statements) <= limit, "\n".join(statements)
@@ -110,7 +110,7 @@ async def test_a_free_proxys_ballot_runs_no_more_statements(world, statements):
 
 @pytest.mark.parametrize(
     ("person", "first_limit", "cached_limit"),
-    [(DENTIST, 44, 17), (PEOPLE["lead"], 57, 18), (SECRETARY, 54, 19)],
+    [(DENTIST, 42, 16), (PEOPLE["lead"], 53, 18), (SECRETARY, 50, 19)],
     ids=["member", "chair", "secretary"],
 )
 async def test_home_runs_no_more_statements_while_a_ruling_is_awaited(
@@ -126,7 +126,7 @@ async def test_home_runs_no_more_statements_while_a_ruling_is_awaited(
 async def test_home_runs_no_more_statements_to_offer_a_way_back(world, statements):
     await close_awaiting_ruling(world)
     await record_absence(world, last="2026-12-10")
-    for limit in (45, 17):
+    for limit in (44, 17):
         statements.clear()
         assert (await world.ask(home_of, HomeQuery, DENTIST, tab_only=True)).absences
         assert 0 < len(statements) <= limit, "\n".join(statements)

@@ -36,3 +36,9 @@ def read_decisions(tx: Transaction, decisions: Collection[Decision], meetings: I
     tabled = [motion.meeting for decision_id in by_id if (motion := tx.tabled(decision_id)) is not None]
     answered = [answer.meeting for decision_id in by_id for answer in tx.meeting_answers(decision_id)]
     tx.together("meetings", [*tabled, *answered, *meetings])
+
+
+def read_votes(tx: Transaction, decisions: Iterable[Decision]) -> None:
+    """Prefetch what `load_facts` reads of every decision. Call `read_decisions` first."""
+    queries = (tx.electorate, tx.conflicts, tx.proxies, tx.statements, tx.steps, tx.ballots, tx.signature)
+    tx.at_once((decision.id for decision in decisions), *queries, lambda ident: tx.nominations(decision=ident))

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.rules.terms.interests import NOTHING
-from bot.services.common.batch_reads import read_decisions
+from bot.services.common.batch_reads import read_decisions, read_votes
 from bot.services.common.cover import list_current_cover
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.duties.committee_summary import CommitteeSummary, summarise_committee
@@ -244,8 +244,10 @@ def _load_votes(
     to_vote = list(_select_votes(tasks))
     first = tx.decision(to_vote[0]) if to_vote else None
     open_votes = list_open_votes(tx, roles, tasks)
-    read_decisions(tx, [*open_votes, *filter(None, [first])])
+    shown = [*open_votes, *filter(None, [first])]
+    read_decisions(tx, shown)
     tx.together("decisions", [*to_vote, *(decision.id for decision in open_votes)])
+    read_votes(tx, shown)
     briefs = tuple(brief_of(tx, decision, person, now, reckon=False) for decision in open_votes)
     voted_at = (brief.reader.voted_at for brief in briefs if brief.reader and brief.reader.voted_at)
     has_just_voted = any(timedelta() <= now - moment < JUST_VOTED for moment in voted_at)

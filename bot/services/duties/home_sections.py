@@ -205,7 +205,7 @@ def _list_unfinished(
         if not attends_all and all(cover.is_for_one_vote for cover in role.deputises):
             continue
         now, zone = tx.now(), ZoneInfo(role.terms.time_zone)
-        for meeting, state in _list_not_closed(tx, role.body):
+        for meeting, state in tx.unfinished_meetings(role.body.id):
             attends = attends_all or any(cover.covers(meeting) for cover in role.deputises)
             if meeting.id in runs or (attends and day_of(meeting.held_at, zone) >= day_of(now, zone)):
                 yield meeting, role, state is SittingState.SITTING
@@ -214,22 +214,15 @@ def _list_unfinished(
 def find_next_meeting(tx: Transaction, body: Body) -> Meeting | None:
     """Return the body's first meeting of today or later that has not been closed or cancelled."""
     zone = ZoneInfo(tx.terms(body.terms).time_zone)
-    meetings = (meeting for meeting, _ in _list_not_closed(tx, body))
+    meetings = (meeting for meeting, _ in tx.unfinished_meetings(body.id))
     ahead = (meeting for meeting in meetings if day_of(meeting.held_at, zone) >= day_of(tx.now(), zone))
     return min(ahead, key=lambda meeting: meeting.held_at, default=None)
 
 
 def find_running_meeting(tx: Transaction, body: Body) -> Meeting | None:
     """Return the body's latest meeting that has been started and not closed."""
-    running = (meeting for meeting, state in _list_not_closed(tx, body) if state is SittingState.SITTING)
+    running = (meeting for meeting, state in tx.unfinished_meetings(body.id) if state is SittingState.SITTING)
     return max(running, key=lambda meeting: meeting.held_at, default=None)
-
-
-def _list_not_closed(tx: Transaction, body: Body) -> Iterator[tuple[Meeting, SittingState]]:
-    states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(body.id)}
-    for meeting in tx.meetings_at_hand(body.id):
-        if (state := states.get(meeting.id, SittingState.CALLED)) in (SittingState.CALLED, SittingState.SITTING):
-            yield meeting, state
 
 
 def list_open_votes(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[DutyLine]) -> tuple[Decision, ...]:

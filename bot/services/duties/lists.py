@@ -140,15 +140,17 @@ def select_for_home(tx: Transaction, lines: Iterable[DutyLine], person: str, now
 
 def merge_owners(lines: Iterable[DutyLine]) -> tuple[DutyLine, ...]:
     """Merge the lines of people who have the same task, such as twelve members' votes. Overdue tasks come first."""
-    merged: dict[tuple[object, ...], DutyLine] = {}
+    groups: dict[tuple[object, ...], list[DutyLine]] = {}
     for line in sorted(lines, key=lambda line: (not line.late, line.owed.due)):
-        first = merged.setdefault(line.owed.group, line)
-        if first is not line:
-            owners = tuple(dict.fromkeys((*first.owed.owners, *line.owed.owners)))
-            merged[line.owed.group] = replace(
-                first, owed=replace(first.owed, owners=owners, title=first.owed.shared_title)
-            )
-    return tuple(merged.values())
+        groups.setdefault(line.owed.group, []).append(line)
+    return tuple(_merge_group(*group) for group in groups.values())
+
+
+def _merge_group(first: DutyLine, *others: DutyLine) -> DutyLine:
+    if not others:
+        return first
+    owners = tuple(dict.fromkeys(owner for line in (first, *others) for owner in line.owed.owners))
+    return replace(first, owed=replace(first.owed, owners=owners, title=first.owed.shared_title))
 
 
 def load_names(tx: Transaction, people: Iterable[str]) -> dict[str, str]:

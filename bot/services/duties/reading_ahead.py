@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.terms.interests import Confirms
-from bot.services.common.batch_reads import read_bodies, read_decisions
+from bot.services.common.batch_reads import read_bodies, read_decisions, read_votes
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.matter_questions import list_possible_reviewers
 from bot.services.record.similar_matters import find_occasion
@@ -48,9 +48,7 @@ def read_ahead(tx: Transaction, bodies: Collection[Body], reader: str = "") -> N
     _read_attendance(tx, [meeting for meeting, _ in meetings], has_finished=len(active) < len(meetings))
     _read_matters(tx, bodies, unsettled, reader)
     read_decisions(tx, unsettled, active)
-
-    readers = (tx.conflicts, tx.proxies, tx.statements, tx.steps, tx.ballots)
-    tx.at_once((decision.id for decision in unsettled), tx.electorate, *readers, tx.ratification, tx.signature)
+    read_votes(tx, unsettled)
     tx.at_once(active, tx.presences, tx.chairings, tx.item_conflicts, tx.items)
     declared = (conflict.declared_by for decision in unsettled for conflict in tx.conflicts(decision.id))
     seated = (holder for body in bodies for holder in tx.holders(body.id).values() if holder is not None)

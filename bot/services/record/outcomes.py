@@ -39,6 +39,10 @@ def ended(tx: Transaction, decision: Decision) -> Outcome | None:
 
 def outcome_now(tx: Transaction, facts: DecisionFacts) -> Outcome | None:
     """Recompute a decision's outcome, including later signatures and ratification. None if open or withdrawn."""
+    return tx.derive_once(_decide_now, facts.decision.id, facts)
+
+
+def _decide_now(tx: Transaction, facts: DecisionFacts) -> Outcome | None:
     if facts.decision.current_state is not DecisionState.CLOSED:
         return None
     record = build_record(heard_in_time(tx, facts))

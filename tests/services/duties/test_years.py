@@ -151,6 +151,49 @@ async def test_the_same_is_owed_without_reading_meetings_that_were_settled_long_
     assert await owed(either, DEADLINE + timedelta(days=90)) == found
 
 
+@pytest.mark.parametrize("is_at_hand", [False, True], ids=["alone", "after-the-rest"])
+async def test_unfinished_and_future_meetings_are_found_without_the_rest(either, is_at_hand):
+    cases = [(-500, "closed"), (-499, None), (-498, "called"), (-9, "closed"), (-8, "stood-down"), (-7, None)]
+    cases += [(-6, "called"), (-5, "sitting"), (5, "closed"), (6, "stood-down"), (7, None), (8, "called")]
+    meetings, sittings = t.table_of(t.Meetings), t.table_of(t.Sittings)
+    pattern = await called(either)
+    with either.store._engine.database.begin() as connection:
+        meeting = connection.execute(select(meetings).where(meetings.c.team == TEAM, meetings.c.id == pattern)).one()
+        own = select(sittings).where(sittings.c.team == TEAM, sittings.c.meeting == pattern)
+        sitting = connection.execute(own).one()
+        for days, state in cases:
+            at, ident = either.now + timedelta(days=days), f"day {days}"
+            connection.execute(meetings.insert().values({**meeting._mapping, "id": ident, "held_at": at}))
+            changes = {"meeting": ident, "state": state, "closed_at": at if state == "closed" else None}
+            if state:
+                connection.execute(sittings.insert().values({**sitting._mapping, **changes}))
+
+    def read(tx):
+        tx.together("bodies", [either.body, "another"])
+        if is_at_hand:
+            tx.meetings_at_hand(either.body)
+        unfinished = {meeting.id: state for meeting, state in tx.unfinished_meetings(either.body)}
+        ahead = [meeting.id for meeting in tx.meetings(either.body, after=tx.now())]
+        return unfinished, ahead, [(found := tx.sitting(f"day {days}")) and found.state for days, _ in cases]
+
+    unfinished, ahead, states = await either.look(read)
+    expected = {f"day {days}": "called" for days in (-498, -7, -6, 7, 8)} | {"day -5": "sitting"}
+    assert {ident: state for ident, state in unfinished.items() if ident.startswith("day ")} == expected
+    assert [ident for ident in ahead if ident.startswith("day ")] == ["day 5", "day 7", "day 8"]
+    assert states == [state for _, state in cases]
+
+
+async def test_the_years_of_a_search_begin_with_the_earliest_meeting_of_any_committee(either):
+    await called(either)
+    double_bodies(either, 1)
+    meetings = t.table_of(t.Meetings)
+    with either.store._engine.database.begin() as connection:
+        copies = meetings.update().where(meetings.c.team == TEAM, meetings.c.body != either.body)
+        connection.execute(copies.values(held_at=START.replace(year=2024)))
+    assert (await either.ask(search_log, LogQuery, SECRETARY)).years == (2026, 2025, 2024)
+    assert (await either.ask(search_log, LogQuery, SECRETARY, search=Search(body=either.body))).years == (2026,)
+
+
 async def test_nobody_loses_a_duty_where_only_their_own_are_worked_out(either):
     """The Lead's own conflict may be for the secretariat to rule on, and a stranger is asked to act for a member."""
     await busy(either)
