@@ -219,3 +219,17 @@ async def test_questions_that_go_together_have_the_same_answers(either, monkeypa
     together = await either.ask(home_of, HomeQuery, PEOPLE["lead"])
     monkeypatch.setattr(PipelinedConnection, "at_once", DbConnection.at_once)
     assert await either.ask(home_of, HomeQuery, PEOPLE["lead"]) == together
+
+
+async def test_a_prefetched_query_is_not_sent_again_when_the_batch_changes(either, statements):
+    decision = await carried(either)
+
+    def read(tx):
+        tx.together("decisions", [decision, "another"])
+        tx.at_once([decision], tx.ballots)
+        tx.together("decisions", [decision])
+        return tx.ballots(decision)
+
+    statements.clear()
+    assert len(await either.look(read)) == 10
+    assert sum("FROM ballots" in sql for sql in statements) == 1
