@@ -98,7 +98,7 @@ def _list_ratifiers(tx: Transaction, facts: DecisionFacts, meeting: Meeting, ans
                 by=answer.recorded_by,
                 how=Counts.RATIFIED,
                 held_at=meeting.held_at.isoformat(),
-                answer=_name_answer(tx, answer, seat),
+                answer=_name_answer(tx, facts.decision, answer, seat),
             )
     if vote is not None:
         yield from _list_departed(tx, meeting, answer.at)
@@ -125,16 +125,16 @@ def _list_departed(tx: Transaction, meeting: Meeting, at: datetime | None) -> It
         )
 
 
-def _has_no_vote(tx: Transaction, vote: MeetingVote, seat: str) -> bool:
+def _has_no_vote(tx: Transaction, decision: Decision, vote: MeetingVote, seat: str) -> bool:
     """Return whether the seat had a deputy who only attends or, in a count, a chair who only breaks ties."""
     if any(alternate.attends for alternate in vote.alternates if alternate.seat == seat):
         return True
-    return vote.voted and bool(vote.terms) and seat == find_casting_only(tx.terms(vote.terms), vote.presiding)
+    return vote.voted and seat == find_casting_only(tx.terms(vote.terms or decision.terms), vote.presiding)
 
 
-def _name_answer(tx: Transaction, answer: Ratification, seat: str) -> str:
+def _name_answer(tx: Transaction, decision: Decision, answer: Ratification, seat: str) -> str:
     vote = answer.vote
-    if vote is not None and _has_no_vote(tx, vote, seat):
+    if vote is not None and _has_no_vote(tx, decision, vote, seat):
         return "present" if answer.ratified else "refused"
     if vote is None or not (answer.ratified or vote.voted):
         return "agreed" if answer.ratified else "refused"

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.rules.conduct.acting import find_casting_only
 from bot.rules.days.dates import after_working_days
 from bot.rules.days.local_times import day_of, ends
 from bot.rules.facts.findings import Waiting
@@ -43,11 +44,16 @@ def is_waiting_tie(outcome: Outcome | None) -> bool:
 def find_casting_voter(tx: Transaction, facts: DecisionFacts) -> Presider | None:
     """Return who has the casting vote on a waiting tie now, or None if no one has.
 
-    It is given once. If it was given and does not count, no one else has it.
+    It is given once. If it was given and does not count, no one else has it. If it is its holder's only vote, it
+    never passes to another member, who had an ordinary vote.
     """
     if facts.casting is not None:
         return None
     candidates = _list_between_meetings(tx, facts) if facts.room is None else _list_in_room(tx, facts, facts.room)
+    terms = tx.terms_on(facts.decision)
+    if terms.tie.only_vote:
+        only = find_casting_only(terms, facts.room.presiding if facts.room else None)
+        candidates = [candidate for candidate in candidates if candidate.seat == only]
     voter = next((candidate for candidate in candidates if not _is_ruled_out(tx, facts, candidate)), None)
     if voter is None or not _would_count(tx, facts, voter):
         return None

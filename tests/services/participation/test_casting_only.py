@@ -4,12 +4,19 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.meetings.ratification import AskedToRatify, Ratify, find_ratifying_meeting
+from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.decisions.presence_counted import counted_as
+from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
 from bot.services.meetings.ratification_hands import add_hands, list_hands
+from bot.services.record.rules_input import load_facts
 from bot.services.votes.show_of_hands import HandsEntered
 from bot.text import words
 from bot.views.votes.receipts import render_own_vote
 from bot.views.votes.requests import render_request
+from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.deciding import adopt, casting_terms
+from tests.services.decisions.test_casting import gives
 from tests.services.meetings.test_ratification_roll import carry, convene
 from tests.services.world import PEOPLE, SEATS, terms_data
 from tests.views.reading import read
@@ -42,3 +49,36 @@ async def test_a_show_of_hands_on_a_ratification_leaves_out_the_chair(south):
     assert [hand.key for hand in list_hands(decision, asked).hands] == [seat for seat in SEATS[:10] if seat != "lead"]
     command = add_hands(Ratify(act=None, decision=decision, ratified=True), asked, HandsEntered(most="for"))
     assert command.not_voting == ()
+
+
+@pytest.mark.parametrize(("is_barred", "result", "casters"), [(False, "tied", [LEAD]), (True, "lost", [])])
+async def test_the_casting_vote_does_not_pass_to_a_vice_chair_who_had_an_ordinary_vote(
+    world, is_barred, result, casters
+):
+    terms, fill = casting_terms()
+    terms["tie"]["only_vote"] = True
+    south = await adopt(world, terms, seats=PEOPLE, fill=fill)
+    decision = await south.opened(decision_class="ordinary", amount="")
+    if is_barred:
+        await rule(south, await declare(south, decision, "lead"), Ruling.WITHDRAW, who="gp")
+    await south.votes(decision, ("gp", "pharmacy", "dental", "optometry"))
+    await south.votes(decision, ("nursing", "ahp", "medicines", "third-sector"), Choice.AGAINST)
+    closed = await south.close(decision)
+    assert (closed.result, closed.votes_for, closed.votes_against) == (result, 4, 4)
+    assert [message["to"] for message in await south.parcels("casting-request")] == casters
+    assert isinstance(await gives(south, decision, "gp"), Refusal)
+
+
+async def test_the_chair_is_not_recorded_as_agreeing_to_a_counted_ratification(south):
+    decision, meeting = await carry(south)
+    await convene(south, meeting, 10)
+    asked = await south.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
+    stored = await south.do(ratify, Ratify, LEAD, decision=decision, ratified=True, voted=True, declared="Asked.")
+    assert isinstance(stored, Ratified), stored
+
+    def read_answers(tx):
+        facts = load_facts(tx, tx.decision(decision))
+        return [counted_as(tx, facts, person).answer for person in (LEAD, PEOPLE["gp"])]
+
+    assert asked.vote.terms == ""
+    assert await south.look(read_answers) == ["present", "agreed"]
