@@ -6,11 +6,11 @@ from datetime import date
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.papers import Para, Run, Table
+from bot.papers import Para, Table
 from bot.text import own
 from bot.views.papers.head import as_of
 from bot.views.papers.minute_names import name_person
-from bot.views.papers.runs import runs, typed
+from bot.views.papers.runs import labelled, runs, typed
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -67,7 +67,7 @@ def _describe(action: ActionPoint, brief: MeetingBrief, words: Words) -> Runs:
         task=task[:1].lower() + task[1:] if is_instruction else task,
         due=words.plain_day(date.fromisoformat(action.due)) if action.due else "none",
     )
-    return (Run(words=f"{label} ", bold=True), *runs(sentence, words))
+    return labelled(label, sentence, words)
 
 
 def _make_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> tuple[Runs, ...]:

@@ -23,7 +23,7 @@ from bot.views.decisions.tallies import agreed_there, explains_result, heads
 from bot.views.decisions.ties import TIES, explain_tie
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
-from bot.views.papers.runs import NAME, runs, typed
+from bot.views.papers.runs import NAME, labelled, runs, typed
 from storage.facts import ItemKind, ItemState, SittingState
 
 if TYPE_CHECKING:
@@ -124,7 +124,7 @@ def _make_paragraph(sentences: Iterable[str], words: Words) -> list[Part]:
 
 
 def _make_line(label: str, text: str, words: Words) -> Para:
-    return Para(runs=(Run(words=f"{label} ", bold=True), *runs(text, words)), look="decision")
+    return Para(runs=labelled(label, text, words), look="decision")
 
 
 def _quote_decision(label: str, lead: str, decision: Decision, words: Words) -> Para:

@@ -25,7 +25,7 @@ def runs(sentence: str, words: Words, *, bold: bool = False, lang: str = "") -> 
 
 def labelled(label: str, sentence: str, words: Words) -> Runs:
     """Return the text runs for a bold label followed by a sentence."""
-    return (Run(words=f"{label} ", bold=True), *runs(sentence, words))
+    return (*runs(f"{label} ", words, bold=True), *runs(sentence, words))
 
 
 def typed(text: str, words: Words) -> Runs:

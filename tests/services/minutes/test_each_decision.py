@@ -13,7 +13,8 @@ from bot.views.decisions.wording import quorum_so_far
 from bot.views.minutes.drafted import minutes
 from storage.facts import PresenceState
 from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, look, put
-from tests.services.meetings.test_chairing import CHAIR, planning_group, tied
+from tests.services.meetings.test_chairing import CHAIR, planning_group, presides, tied
+from tests.services.planning import VICE
 from tests.views.meetings.consoles import read_screen
 
 SAY = words()
@@ -59,3 +60,12 @@ async def test_the_information_that_was_looked_at_stands_with_the_decision(world
     await put(world, meeting, looked_at="  Flu cases by practice, October  ")
     brief = await look(world, meeting, LEAD)
     assert "Evidence considered: Flu cases by practice, October" in shown(minutes(brief, SAY))
+
+
+async def test_the_minutes_name_a_vice_chair_who_gave_the_casting_vote(world):
+    meeting = await planning_group(world)
+    await presides(world, meeting, "county-director", CHAIR)
+    decision = await tied(world, meeting, by=VICE)
+    await world.do(give_casting_vote, GiveCastingVote, VICE, decision=decision, choice=Choice.FOR)
+    page = shown(minutes(await look(world, meeting, CHAIR), SAY))
+    assert f'on the casting vote of ", "style": {{"bold": true}}}}, {{"type": "user", "user_id": "{VICE}"}}' in page
