@@ -71,14 +71,18 @@ class Describer:
         return self.describe(part) if isinstance(part, Count) else f"({self.describe(part)})"
 
     def _drop_redundant(self, parts: list[Condition], keep: Callable[[int, int], int]) -> list[Condition]:
-        """Of several minimums for the same people, keep only the one that decides: the highest or the lowest."""
+        """Of several minimums for the same people, keep only the one that decides: the highest or the lowest.
+
+        A share of those who can vote falls when someone is barred, so another minimum may decide then. Where shares are
+        shown, both are kept.
+        """
         sets = count_full_turnout(self.terms)
         kept: dict[object, Condition] = {}
         limits: dict[object, int] = {}
         for index, part in enumerate(parts):
             key: object = index
             if isinstance(part, Count) and _is_plain_minimum(part) and (limit := part.weigh(sets).limit) is not None:
-                key = (part.counted_set, part.among)
+                key = (part.counted_set, part.among, self.gives_shares and part.base == "eligible")
                 if key in limits and keep(limit, limits[key]) == limits[key]:
                     continue
                 limits[key] = limit

@@ -8,11 +8,14 @@ import pytest
 
 from bot.rules.editing.edit import Written
 from bot.rules.terms.bands import find_band, get_class_title
+from bot.rules.terms.reading import read_terms
 from bot.terms.reading import load_terms
 from bot.text import words
+from bot.views.bodies.conditions import Describer
 from bot.views.bodies.rules import list_rules
 from bot.views.bodies.written_terms import _place, written_terms
 from tests.rules.editing import editing
+from tests.services.world import FILL, terms_data
 from tests.views.reading import read
 
 
@@ -133,3 +136,14 @@ def test_deputies_without_a_vote_are_said_to_count_towards_the_quorum():
     data = editing.load("cluster").data
     said = read_page(Written(data={**data, "alternates": {**data["alternates"], "votes": False}}))
     assert "Deputies can’t vote\nDeputies count towards the quorum" in said
+
+
+def test_a_share_of_all_members_is_shown_beside_a_share_of_those_who_can_vote():
+    """Both need 7 of 12, but only the second falls when members are barred."""
+    data = terms_data()
+    parts = [{"count": "for", "more_than": "1/2", "of": base} for base in ("eligible", "in_post")]
+    next(kind for kind in data["classes"] if kind["id"] == "financial")["vote"]["rule"] = {"all": parts}
+    terms = read_terms(data, FILL | {"three_quarters": 7})
+    described = Describer(terms, words(), gives_shares=True).describe(terms.classes["financial"].vote.condition)
+    assert "more than half of those who can vote" in described
+    assert "more than half of the members in post" in described
