@@ -67,6 +67,11 @@ def find_voteless_in(terms: Terms, vote: MeetingVote) -> frozenset[str]:
     return find_voteless(terms, _build_record("", vote))
 
 
+def count_present(terms: Terms, vote: MeetingVote) -> int:
+    """Count the seats that were attended for a ratification, less any whose deputy does not count as present."""
+    return len(build_roll(terms, _build_record("", vote)).present.intersection(vote.counted))
+
+
 def count_votes(terms: Terms, vote: MeetingVote) -> dict[Choice, int]:
     """Count a meeting's vote on a ratification as any vote is counted: with proxies, by organisation or by weight."""
     votes = build_roll(terms, _build_record("", vote)).votes

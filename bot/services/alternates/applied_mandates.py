@@ -6,7 +6,7 @@ import json
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.acting import are_deputies_voteless, get_deputy_limit
+from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Channel
 from bot.services.alternates.offers import end_nomination, nominations_for, proxies_of
@@ -21,6 +21,7 @@ from bot.services.people.meeting_dates import date_decision
 from bot.services.people.on_decision import get_seat_holders
 from bot.services.people.recusals import Recusals, list_asked_about, recusals_on
 from bot.services.people.seats import judged_as_of
+from bot.services.record.displaced_votes import apply_deputy_limit
 from storage.facts import Act, DecisionState, LodgedProxy, Mandate, MandateKind, Nomination, OfferState
 
 if TYPE_CHECKING:
@@ -239,6 +240,8 @@ def _apply_mandates(
     if carried:
         data = {"mandates": [mandate.id for mandate in carried]}
         tx.log(decision.body, "slack:mandates:carried", data, decision=decision.id)
+        if decision.channel is Channel.REMOTE:
+            apply_deputy_limit(tx, decision)
     return carried
 
 
@@ -263,7 +266,7 @@ def _apply_alternates(
     nominated = {n.person for n in tx.nominations(decision=decision.id) if n.state in LIVE_OFFER_STATES}
     taken: dict[str, str] = {}
     carried = []
-    for mandate in _sort_by_priority(tx.terms_on(decision), mandates):
+    for mandate in sorted(mandates, key=lambda mandate: mandate.rank):
         if not may_sit(tx.person(mandate.person)) or mandate.person in nominated:
             continue
         own_seats = (seat for seat, holder in holders.items() if holder == mandate.person)
@@ -292,14 +295,6 @@ def _apply_alternates(
             notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         carried.append(mandate)
     return carried
-
-
-def _sort_by_priority(terms: Terms, mandates: list[Mandate]) -> list[Mandate]:
-    """Sort deputies by rank. If the terms limit how many act, the seats that named one earliest come first."""
-    ranked = sorted(mandates, key=lambda mandate: mandate.rank)
-    if get_deputy_limit(terms) is None:
-        return ranked
-    return sorted(ranked, key=lambda mandate: min(other.given_at for other in mandates if other.seat == mandate.seat))
 
 
 def is_asked_to_vote(decision: Decision, nomination: Nomination) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.acting import are_deputies_voteless
+from bot.rules.conduct.acting import are_deputies_voteless, get_deputy_limit
 from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.common.cover import (
@@ -82,6 +82,12 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         data["authority"] = False
     elif mandate.authority is not None:
         data["authority"] = mandate.authority
+    if (
+        mandate.kind is MandateKind.ALTERNATE
+        and data.get("authority") is not False
+        and (limit := get_deputy_limit(terms))
+    ):
+        data["limit"] = limit
     if cut_short := list_cut_short(tx, mandate):
         data["cuts_short_until"] = max(other.ends_at for other in cut_short if other.ends_at).isoformat()
     moments = {

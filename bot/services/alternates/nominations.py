@@ -22,6 +22,7 @@ from bot.services.people.in_body import may_sit
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import list_asked_about, recusals_on
 from bot.services.people.seats import signs_for
+from bot.services.record.displaced_votes import apply_deputy_limit
 from storage.facts import Act, DecisionState, Mandate, Nomination, OfferState
 from storage.queries.inbox import service_result
 
@@ -239,7 +240,8 @@ def _record_answer(tx: Transaction, decision: Decision, nomination: Nomination, 
     }
     # A member who was told that they were covered needs a new message, not an edit of that one.
     about = f"{nomination.id}:declined" if nomination.state is OfferState.ACCEPTED else nomination.id
-    notify(tx, "alternate-answered", decision, nomination.nominated_by, about, data=data)
+    if not accept or nomination.seat not in apply_deputy_limit(tx, decision):
+        notify(tx, "alternate-answered", decision, nomination.nominated_by, about, data=data)
     refresh_nomination_messages(tx, nomination)
     tx.redraw(decision=decision.id, to=nomination.nominated_by)
     if accept:

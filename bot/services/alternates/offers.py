@@ -31,6 +31,7 @@ def refresh_cover_messages(tx: Transaction, decision: Decision, seat: str = "") 
             refresh_nomination_messages(tx, nomination)
         elif nomination.state is not OfferState.ENDED:
             _refresh_messages(tx, nomination.id, nomination.person, "alternate-answered")
+            _refresh_messages(tx, f"{nomination.id}:over-limit", nomination.nominated_by, "alternate-answered")
             if nomination.mandate is None:  # Only cover for one vote has these messages.
                 _refresh_messages(tx, nomination.id, nomination.person, "alternate-offer")
                 _refresh_messages(tx, nomination.id, nomination.nominated_by, "alternate-answered")

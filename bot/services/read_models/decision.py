@@ -98,6 +98,11 @@ class SeatBrief:
     """The vote is open, and its deputy can't vote, because of the limit on deputies."""
 
     @property
+    def voter(self) -> str:
+        """The person who is to cast this vote: the deputy if there is one within the limit, or else the member."""
+        return (None if self.over_limit else self.alternate) or self.person or ""
+
+    @property
     def has_voted(self) -> bool:
         """Whether the turnout counts this seat: it has voted or responded in person, by deputy or by proxy."""
         return self.answered or self.proxied or self.in_count

@@ -1,4 +1,4 @@
-"""Set aside a deputy's vote when one who was named earlier takes the last place that the terms allow."""
+"""Give a vote back to the member when deputies who were named earlier take all the places that the terms allow."""
 
 from __future__ import annotations
 
@@ -6,14 +6,41 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import get_deputy_limit
 from bot.services.common.messages import notify, refresh_card, refresh_deputy_vote, refresh_receipt
+from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from bot.services.record.voteless import find_seats_over_limit
+from storage.facts import OfferState
 
 if TYPE_CHECKING:
     from storage.facts import Decision
     from storage.transaction import Transaction
 
 OVER_LIMIT = "over-limit"
+
+
+def apply_deputy_limit(tx: Transaction, decision: Decision) -> frozenset[str]:
+    """Act on the limit on deputies after a change in who acts. Return the seats whose member has just been asked."""
+    if get_deputy_limit(tx.terms_on(decision)) is None:
+        return frozenset()
+    asked = _ask_members(tx, decision)
+    void_displaced_votes(tx, decision)
+    return asked
+
+
+def _ask_members(tx: Transaction, decision: Decision) -> frozenset[str]:
+    """Between meetings, ask each member whose deputy has no place to vote themselves. They are asked once."""
+    terms, facts = tx.terms_on(decision), load_facts(tx, decision)
+    over = find_seats_over_limit(terms, facts) if facts.room is None else frozenset()
+    members = {seat: person for seat, person in owing(terms, facts) if seat in over}
+    asked = set()
+    for offer in facts.nominations:
+        member, about = members.get(offer.seat), f"{offer.id}:{OVER_LIMIT}"
+        is_covering = offer.state is OfferState.ACCEPTED and facts.alternates.get(offer.seat) == offer.person
+        if member and is_covering and tx.parcel(f"alternate-answered:{about}:{member}") is None:
+            notify(tx, "alternate-answered", decision, member, about, data={"nomination": offer.id, "accepted": True})
+            tx.redraw(decision=decision.id, to=offer.person)
+            asked.add(offer.seat)
+    return frozenset(asked)
 
 
 def void_displaced_votes(tx: Transaction, decision: Decision) -> None:

@@ -26,6 +26,7 @@ from storage.facts.stating import CONSENSUS_ANSWERS, RuleAnswer
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
+    from datetime import datetime
 
     from storage.facts import (
         CastBallotFact,
@@ -114,6 +115,8 @@ class DecisionFacts:
     """True while an open proposal is going to ratification as agreed in the plan, and no vote has been called."""
     unconfirmed: frozenset[str] = frozenset()
     """The deputies who cannot vote until their email address is confirmed. At a motion they are not in `room`."""
+    named_at: Mapping[tuple[str, str], datetime] = field(default_factory=dict)
+    """When each (seat, deputy) was named, if the terms limit how many act. Otherwise `nominations` gives the order."""
     unnamed: UnnamedCount | None = None
     """The votes on a motion, if they were recorded as numbers without names."""
     count_voters: Mapping[str, str] = field(default_factory=dict)

@@ -22,6 +22,7 @@ from bot.services.people.on_decision import doubled_seats
 from bot.services.people.recusals import as_conflict
 from bot.services.people.room import Room
 from bot.services.people.seats import judged_as_of
+from bot.services.record.deputy_order import date_namings
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.rules_input import build_record
 from storage.facts import Decision, Elector, LodgedProxy, MandateKind, Nomination, OfferState
@@ -152,6 +153,7 @@ def assemble_roll(
         put_there=meeting.put_there,
         conflicts=tuple(as_conflict(meeting, interest) for interest in interests),
         nominations=_list_nominations(meeting, acting, mandates),
+        named_at={} if get_deputy_limit(meeting.terms) is None else date_namings(mandates),
         proxies=_list_proxies(meeting, mandates),
         unconfirmed=unconfirmed,
         ballots=(),
@@ -192,11 +194,7 @@ def _draft_motion(meeting: MeetingFacts) -> Decision:
 def _list_nominations(
     meeting: MeetingFacts, acting: Mapping[str, str], mandates: Iterable[Mandate]
 ) -> tuple[Nomination, ...]:
-    """If the terms limit how many deputies act, those who cover come first, in the order in which they were named."""
-    named = [mandate for mandate in mandates if mandate.kind is MandateKind.ALTERNATE]
-    if get_deputy_limit(meeting.terms) is not None:
-        covered = (mandate.seat for mandate in named if not mandate.only_when_away and mandate.seat in acting)
-        acting = {seat: acting[seat] for seat in (*covered, *acting)}
+    named = (mandate for mandate in mandates if mandate.kind is MandateKind.ALTERNATE)
     authority = {(mandate.seat, mandate.person): mandate.authority for mandate in named}
     return tuple(
         Nomination(

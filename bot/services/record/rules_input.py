@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.decision.entitled import list_entitled, set_aside_lost_votes
 from bot.rules.decision.missed import exclude_lapsed
 from bot.rules.decision.stages import find_objectors
@@ -30,6 +31,7 @@ from bot.services.people.room import room_of
 from bot.services.people.unconfirmed_alternates import latest
 from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_vote_called
 from bot.services.record.consensus_sought import seeks_consensus
+from bot.services.record.deputy_order import load_namings
 from bot.services.record.facts import (
     DecisionFacts,
     find_barred_seats,
@@ -101,8 +103,23 @@ def _load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         wants_reasons="against" in (terms.ballots.reasons or ()),
     )
     facts = _load_rule_answers(tx, facts, terms) if terms.unchecked else facts
-    facts = _infer_weighing(_mark_second_hand_presence(_load_count(tx, facts, terms), terms), terms)
+    facts = _load_deputy_order(tx, facts, terms)
     return replace(facts, denials=tx.denials(decision.id)) if facts.presence_unsure else facts
+
+
+def _load_deputy_order(tx: Transaction, facts: DecisionFacts, terms: Terms) -> DecisionFacts:
+    """Add when each deputy was named, and then everything that depends on who acts.
+
+    Earlier releases took deputies in the order of their rows. A result that was announced on that order keeps it.
+    """
+
+    def complete(facts: DecisionFacts) -> DecisionFacts:
+        return _infer_weighing(_mark_second_hand_presence(_load_count(tx, facts, terms), terms), terms)
+
+    if get_deputy_limit(terms) is None or not facts.nominations:
+        return complete(facts)
+    candidates = complete(replace(facts, named_at=load_namings(tx, facts))), complete(facts)
+    return next((candidate for candidate in candidates if _matches_announced_outcome(candidate, terms)), candidates[0])
 
 
 def _load_rule_answers(tx: Transaction, facts: DecisionFacts, terms: Terms) -> DecisionFacts:
@@ -333,7 +350,7 @@ def build_alternates(facts: DecisionFacts, seats: frozenset[str], *, until: date
     voters = {(ballot.seat, ballot.cast_by) for ballot in facts.ballots}
     named = dict.fromkeys(
         offer.seat
-        for offer in facts.nominations
+        for offer in _sort_by_naming(facts)
         if offer.state is OfferState.ACCEPTED or (offer.had_voted and (offer.seat, offer.person) in voters)
     )
     cleared, barred, possibly_barred = facts.cleared, facts.ruled.people, facts.unruled.people
@@ -360,6 +377,13 @@ def build_alternates(facts: DecisionFacts, seats: frozenset[str], *, until: date
             )
             alternates.append(alternate)
     return tuple(alternates)
+
+
+def _sort_by_naming(facts: DecisionFacts) -> list[Nomination]:
+    """Return the nominations with the deputy who was named first at the front. Any without a date come last."""
+    dated = [offer for offer in facts.nominations if (offer.seat, offer.person) in facts.named_at]
+    dated.sort(key=lambda offer: facts.named_at[offer.seat, offer.person])
+    return dated + [offer for offer in facts.nominations if (offer.seat, offer.person) not in facts.named_at]
 
 
 def _is_unauthorised(facts: DecisionFacts, seat: str, person_by_seat: Mapping[str, str]) -> bool:

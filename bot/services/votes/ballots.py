@@ -26,7 +26,7 @@ from bot.services.people.on_decision import Right, check_alternate_authority, ri
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import check_voter_present
 from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.displaced_votes import void_displaced_votes
+from bot.services.record.displaced_votes import apply_deputy_limit
 from bot.services.record.periods import still_discussed
 from bot.services.record.voteless import check_deputy_limit
 from bot.services.votes.calling import call_vote_if_opposed
@@ -109,7 +109,7 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
         if previous is None and not is_crowd(terms.voters):
             refresh_cover_messages(tx, decision, right.seat)
         if right.capacity is Capacity.ALTERNATE:
-            void_displaced_votes(tx, decision)
+            apply_deputy_limit(tx, decision)
         return _log_and_notify(tx, decision, ballot, previous)
 
 

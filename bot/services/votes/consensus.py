@@ -22,7 +22,7 @@ from bot.services.people.on_decision import Right, check_alternate_authority, ri
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.displaced_votes import void_displaced_votes
+from bot.services.record.displaced_votes import apply_deputy_limit
 from bot.services.record.owing_votes import list_asked
 from bot.services.record.periods import still_discussed
 from bot.services.record.rules_input import load_facts
@@ -144,7 +144,7 @@ def _store_answer(tx: Transaction, decision: Decision, terms: Terms, statement: 
         tx.end_statement(previous.id, "superseded")
         refresh_deputy_vote(tx, previous)
     tx.add_statement(statement)
-    void_displaced_votes(tx, decision)
+    apply_deputy_limit(tx, decision)
     tell_member_covered(tx, decision, statement)
     facts = {"statement": statement.id, "seat": statement.seat, "capacity": statement.capacity.value}
     data = {**facts, "answer": statement.kind.value}

@@ -116,6 +116,7 @@ span-standing = Pob pleidlais a chyfarfod, heb ddyddiad gorffen
 somebody-new = aelod arall
 mandate-alternate-accepted = Bydd { $who } yn dirprwyo ar eich rhan.
     .note = Cewch wybod am bob pleidlais ar eich rhan.
+mandate-deputy-limit = Dim ond { $count } all ddirprwyo ar yr un pryd. Os enwyd eraill yn gyntaf, ni all eich dirprwy bleidleisio, a gofynnir i chi bleidleisio rhwng cyfarfodydd.
 mandate-proxy-accepted = Bydd { $who } yn dal eich procsi.
     .note = Os byddwch yn pleidleisio eich hun, eich pleidlais chi sy’n cyfrif.
 mandate-no-vote = Gall { Y($alternate) } fynychu a siarad, ond nid pleidleisio.

@@ -441,6 +441,7 @@ rule-cover-allowed = { $allowed ->
    *[neither] Dim hawl
  }
 rule-proxy-limit = { $rule }. Nifer y procsïau y gall aelod eu dal: { $count }
+rule-deputy-limit = { $deputies }: dim ond { $count } all weithredu ar yr un pryd, yn y drefn y cawsant eu henwi
 rule-deputies-no-vote = { $deputies }: dim pleidlais
 rule-deputies-counted = { $deputies }: yn cyfrif tuag at y cworwm
 rule-deputies-not-counted = { $deputies }: ddim yn cyfrif tuag at y cworwm

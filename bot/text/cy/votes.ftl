@@ -272,6 +272,7 @@ ruling-ends-it-unless = Ni allai fod cworwm wedyn, oni bai bod { $alternate } yn
 ruling-ended-it = Ni all fod cworwm bellach.
 ruling-ended-it-unless = Ni all fod cworwm bellach, oni bai bod { $alternate } yn cael pleidleisio yn lle’r aelod.
 details-deputy = { $who }, { $alternate } ar ran { $seat }
+details-deputy-over-limit = Ni all { $who }, { $alternate } ar ran { $seat }, bleidleisio am fod eraill wedi’u henwi’n gyntaf
 details-proxy = { $who }, procsi ar ran { $seat }
 proxy-not-in-quorum = Nid yw procsi’n cyfrif tuag at y cworwm.
 proxy-in-quorum = Mae procsi’n cyfrif tuag at y cworwm.

@@ -116,6 +116,7 @@ span-standing = All votes and meetings, with no end date
 somebody-new = another member
 mandate-alternate-accepted = { $who } will deputise for you.
     .note = You’ll be told of each vote cast on your behalf.
+mandate-deputy-limit = Only { $count } can deputise at once. If others were named first, yours can’t vote, and you’ll be asked to vote between meetings.
 mandate-proxy-accepted = { $who } will hold your proxy.
     .note = If you vote yourself, your own vote counts instead.
 mandate-no-vote = The { $alternate } can attend and speak, but not vote.

@@ -462,6 +462,7 @@ rule-proxy-limit = { $rule }. A member can hold { $count ->
     [one] 1 proxy
    *[other] { $count } proxies
  }
+rule-deputy-limit = { $deputies }: only { $count } can act at once, in the order they were named
 rule-deputies-no-vote = { $deputies } can’t vote
 rule-deputies-counted = { $deputies } count towards the quorum
 rule-deputies-not-counted = { $deputies } don’t count towards the quorum

@@ -306,6 +306,7 @@ ruling-ends-it-unless = The vote could then not be quorate, unless { A($alternat
 ruling-ended-it = The vote can no longer be quorate.
 ruling-ended-it-unless = The vote can no longer be quorate, unless { A($alternate) } is allowed to vote instead.
 details-deputy = { $who }, { $alternate } for { $seat }
+details-deputy-over-limit = { $who }, { $alternate } for { $seat }, can’t vote because others were named first
 details-proxy = { $who }, proxy for { $seat }
 proxy-not-in-quorum = A proxy does not count towards the quorum.
 proxy-in-quorum = A proxy counts towards the quorum.

@@ -358,6 +358,8 @@ class _Writer:
         if proxies is not None:
             rule = self._say("rule-proxy-limit", rule=rule, count=proxies.per_holder)
         yield self._cite(rule, *(part.clause for part in (alternates, proxies) if part is not None))
+        if alternates is not None and alternates.at_most is not None:
+            yield self._say("rule-deputy-limit", deputies=deputies, count=alternates.at_most)
         if are_deputies_voteless(self.terms):
             yield self._say("rule-deputies-no-vote", deputies=deputies)
         if alternates is not None and not alternates.counts_as_present:

@@ -115,7 +115,8 @@ def can_vote(brief: DecisionBrief) -> bool:
     acting_for = () if reader.not_yet is not None else reader.acting_for
     seats = {*reader.seats, *acting_for} & brief.terms.voters
     if brief.room is not None:
-        seats &= set(() if brief.is_being_recorded else brief.room.there)
+        there = {} if brief.is_being_recorded else brief.room.there
+        seats &= {seat for seat, person in there.items() if person == reader.person.id}
     return any(seat.seat in seats and not (seat.answered or seat.in_count) for seat in brief.seats)
 
 
@@ -147,7 +148,7 @@ def _explain_not_asked(brief: DecisionBrief, reader: ReaderBrief, words: Words) 
     """Say who has voted, or will, instead of a reader who is not asked to."""
     for seat in brief.seats:
         if seat.seat in reader.seats and seat.alternate:
-            key = "you-voted-by" if seat.answered else "you-vote-by"
+            key = "deputy-over-limit" if seat.over_limit else "you-voted-by" if seat.answered else "you-vote-by"
             return words.say(key, who=by_names(brief, [seat.alternate], words))
         if seat.seat in reader.acting_for and seat.answered and seat.person:
             return words.say("you-voted-for", who=by_names(brief, [seat.person], words))

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
-from bot.rules.forecast.ratified import count_proxy_votes
+from bot.rules.forecast.ratified import count_present, count_proxy_votes
 from bot.text import holder_of, own
 from bot.views.decisions.status import find_status
 from bot.views.decisions.ties import TIES
@@ -153,7 +153,7 @@ def heads(vote: MeetingVote, terms: Terms) -> dict[str, int]:
     members = terms.seat_ids.difference(vote.vacant, vote.recused)
     by_proxy = list(count_proxy_votes(terms, vote).values())
     return {
-        "there": len(vote.counted),
+        "there": count_present(terms, vote),
         "members": len(members),
         "against": len(vote.against) + by_proxy.count(Choice.AGAINST),
         "abstained": len(vote.abstained) + by_proxy.count(Choice.ABSTAIN),

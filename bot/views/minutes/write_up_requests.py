@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Choice
-from bot.rules.forecast.ratified import count_votes
+from bot.rules.forecast.ratified import count_present, count_votes
 from bot.text import own, person, strong
 from bot.views.components.blocks import Message, actions, button, primary, section
 from bot.views.components.message_data import text_of
@@ -54,7 +54,7 @@ def _describe(other: OtherEntry, brief: MeetingBrief, words: Words) -> tuple[str
     return words.called(own(decision.title, MAX_TITLE)), join_facts(
         words.money(decision.amount_pence) if decision.amount_pence else "",
         recorded,
-        figures if entry.vote.voted else words.say("write-up-present", count=len(entry.vote.counted)),
+        figures if entry.vote.voted else words.say("write-up-present", count=count_present(brief.terms, entry.vote)),
         decision.ref,
     )
 

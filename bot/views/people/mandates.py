@@ -141,6 +141,7 @@ def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     if state != "declined":
         key = "named-given" if data.get("only_when_away") else f"mandate-{kind}-accepted"
         notes = _describe_authority(data, words) or [words.say(f"{key}.note")]
+        notes += [words.say("mandate-deputy-limit", count=data["limit"])] if data.get("limit") else []
         rows = [_render_end_row(data, "given", words)] if state == "accepted" else []
         return render_outcome(words.say(key, **facts), subject, notes, *rows)
     return render_outcome(words.say("mandate-declined", **facts), subject, [], *_render_ask_another(data, words))

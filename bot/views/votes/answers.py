@@ -23,7 +23,7 @@ from bot.views.decisions.details import closing_time
 from bot.views.decisions.layout import Quote, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.periods import is_veto
-from bot.views.decisions.readers import find_own_response, proxy_quorum, signing
+from bot.views.decisions.readers import can_vote, find_own_response, proxy_quorum, signing
 from bot.views.decisions.result import result
 from bot.views.decisions.titles import by_names, sitting
 from bot.views.decisions.vote_blocks import render_notice
@@ -77,6 +77,8 @@ def alternate_answered(brief: DecisionBrief, data: Data, words: Words) -> Messag
     if accepted and offer and brief.reader and brief.reader.person.id == offer.person:
         return _ask_deputy_to_vote(brief, offer, words)
     who = by_names(brief, [offer.person if offer else text_of(data, "person")], words)
+    if accepted and offer and offer.state == "accepted" and _is_over_limit(brief, offer) and can_vote(brief):
+        return render_request(brief, words, words.say("deputy-over-limit", who=who))
     if accepted:
         return render_notice(
             brief, words, [_describe_deputy(brief, offer, who, words)], *_offer_to_end(brief, offer, words)
@@ -110,9 +112,13 @@ def _describe_deputy(brief: DecisionBrief, offer: Nomination | None, who: str, w
         return words.say("request-voted")
     if offer is not None and _has_answered(brief, offer.seat) and not find_own_response(brief):
         return words.say("you-voted-by", who=who)
-    if offer is not None and any(seat.over_limit for seat in brief.seats if seat.seat == offer.seat):
+    if offer is not None and _is_over_limit(brief, offer):
         return words.say("deputy-over-limit", who=who)
     return words.say("you-vote-by" if running(brief) else "cover-closed", who=who)
+
+
+def _is_over_limit(brief: DecisionBrief, offer: Nomination) -> bool:
+    return any(seat.over_limit for seat in brief.seats if seat.seat == offer.seat)
 
 
 def _has_answered(brief: DecisionBrief, seat: str) -> bool:

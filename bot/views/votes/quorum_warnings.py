@@ -57,7 +57,7 @@ def render_expired(brief: DecisionBrief, data: Data, words: Words) -> Message:
 
 
 def _name_waiting(brief: DecisionBrief, words: Words) -> str:
-    names = [by_names(brief, [seat.alternate or seat.person or ""], words) for seat in silent(brief)]
+    names = [by_names(brief, [seat.voter], words) for seat in silent(brief)]
     if not names:
         return ""
     first = names[: MAX_NAMES - 1]

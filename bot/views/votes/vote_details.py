@@ -127,7 +127,7 @@ def _list_waiting(brief: DecisionBrief, words: Words) -> list[str]:
     there, waiting = brief.room.there if brief.room else {}, silent(brief)
     covered = by_proxy(brief) if brief.room is None and not brief.consenting else frozenset()
     uncast = [holder_of(brief.terms, s.seat, words) for s in waiting if s.seat in covered]
-    people = (there.get(s.seat) or s.alternate or s.person or "" for s in waiting if s.seat not in covered)
+    people = (there.get(s.seat) or s.voter for s in waiting if s.seat not in covered)
     names = listed([by_names(brief, [person], words) for person in people], words)
     proxies = [words.say("card-proxies-outstanding", seats=words.listing(uncast))] if uncast else []
     return [", ".join(names), *proxies, *list_outstanding(brief, words)]
@@ -141,7 +141,11 @@ def _list_cover(brief: DecisionBrief, words: Words) -> list[str]:
     """List the deputies, and the proxies for members who have not voted themselves."""
     unused = by_proxy(brief) - {seat.seat for seat in brief.seats if seat.answered}
     proxies = [proxy for proxy in brief.proxies if proxy.state == "accepted" and proxy.grantor in unused]
-    cover = [("details-deputy", seat.alternate, seat.seat) for seat in brief.seats if seat.alternate]
+    deputised = (seat for seat in brief.seats if seat.alternate)
+    cover = [
+        ("details-deputy-over-limit" if s.over_limit else "details-deputy", s.alternate or "", s.seat)
+        for s in deputised
+    ]
     cover += [("details-proxy", proxy.holder_person, proxy.grantor) for proxy in proxies]
     own_words = body_words(brief.terms)
     lines = [

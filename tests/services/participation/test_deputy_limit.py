@@ -7,13 +7,17 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.alternates.applied_mandates import BeginMandates, begin_mandates
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.read_models.register import BriefQuery, brief
+from bot.services.record.rules_input import build_record, load_facts
 from bot.text import words
 from bot.views.decisions.presence import so_far
 from bot.views.decisions.readers import can_vote
+from bot.views.decisions.tallies import heads
+from bot.views.people.mandates import answered
 from bot.views.votes.answers import alternate_answered
 from bot.views.votes.ended import ballot_void
 from tests.services.alternates.naming import answer, name
@@ -104,6 +108,8 @@ async def test_at_a_meeting_the_deputy_named_first_takes_the_place_on_arriving(l
     await here(limited, meeting, COLLEAGUE)
     assert OTHER in {parcel["to"] for parcel in await limited.parcels("ballot-void")}
     refused(await limited.vote(motion, OTHER), "too-many-deputies")
+    told = next(parcel["data"] for parcel in await limited.parcels("ballot-void") if parcel["to"] == PEOPLE[SECOND])
+    assert "vote.for" not in repr(ballot_void(await read(limited, motion, PEOPLE[SECOND]), told, words("en")))
     assert (await limited.vote(motion, COLLEAGUE)).stands
     assert so_far(await read(limited, motion, COLLEAGUE), words("en")) == "1 of 6 has voted"
 
@@ -115,3 +121,75 @@ async def test_a_ratification_lists_only_the_deputy_who_was_named_first(limited)
     asked = await limited.ask(find_ratifying_meeting, AskedToRatify, PEOPLE["lead"], decision=decision)
     listed = {voter.person for hand in list_hands(decision, asked).hands for voter in hand.voters}
     assert listed & {COLLEAGUE, OTHER} == {COLLEAGUE}
+    assert heads(asked.vote, asked.terms)["there"] == len((*MEMBERS, "lead", FIRST))
+
+
+async def name_first_for_later(world):
+    """Open a vote on which the deputy named second covers now, and the one named first from tomorrow."""
+    decision, tomorrow = await world.opened(), (world.now + timedelta(days=1)).date().isoformat()
+    await answer(world, await name(world, COLLEAGUE, FIRST, scope="period", first=tomorrow, last="2026-12-31"))
+    world.now += timedelta(minutes=1)
+    await answer(world, await name(world, OTHER, SECOND, scope="open"), OTHER)
+    return decision
+
+
+async def begin_first_cover(world):
+    world.now += timedelta(days=1)
+    await world.store.run(begin_mandates, BeginMandates(act=world.act("", ""), body=world.body))
+
+
+async def list_asked_instead(world):
+    return [parcel for parcel in await world.parcels("alternate-answered") if parcel["to"] == PEOPLE[SECOND]]
+
+
+async def test_the_deputy_named_first_has_the_place_although_their_cover_starts_later(limited):
+    decision = await name_first_for_later(limited)
+    assert (await limited.vote(decision, OTHER)).stands
+    await begin_first_cover(limited)
+    assert (await limited.vote(decision, COLLEAGUE)).stands
+    assert await list_voted(limited, decision) == [FIRST]
+
+
+async def test_a_member_is_asked_once_when_their_deputy_loses_the_place_before_voting(limited):
+    decision = await name_first_for_later(limited)
+    assert not await list_asked_instead(limited)
+    await begin_first_cover(limited)
+    await limited.vote(decision, COLLEAGUE)
+    assert len(await list_asked_instead(limited)) == 1
+
+
+async def test_a_member_whose_deputy_has_no_place_is_warned_asked_and_awaited(limited):
+    await name_both(limited)
+    accepted = (await limited.parcels("mandate-answered"))[-1]
+    assert "Only 1 can deputise at once" in repr(answered(None, accepted["data"], words("en")))
+    seen = await read(limited, await limited.opened(), PEOPLE[SECOND])
+    (request,) = await list_asked_instead(limited)
+    shown = repr(alternate_answered(seen, request["data"], words("en")))
+    assert "can’t vote for you" in shown
+    assert "vote.for" in shown
+    assert {seat.voter for seat in seen.seats} & {COLLEAGUE, OTHER, PEOPLE[SECOND]} == {COLLEAGUE, PEOPLE[SECOND]}
+
+
+async def test_a_deputy_named_in_advance_displaces_a_vote_on_being_asked(limited):
+    await answer(limited, await name(limited, COLLEAGUE, FIRST, scope="named"))
+    limited.now += timedelta(minutes=1)
+    await answer(limited, await name(limited, OTHER, SECOND, scope="open"), OTHER)
+    decision = await limited.opened()
+    assert (await limited.vote(decision, OTHER)).stands
+    await limited.do(nominate_alternate, NominateAlternate, PEOPLE[FIRST], decision=decision, person=COLLEAGUE)
+    assert {parcel["to"] for parcel in await limited.parcels("ballot-void")} == {OTHER, PEOPLE[SECOND]}
+
+
+async def test_a_result_announced_on_the_earlier_order_still_replays(limited, monkeypatch):
+    decision = await name_first_for_later(limited)
+    await begin_first_cover(limited)
+    with monkeypatch.context() as earlier:
+        earlier.setattr("bot.services.record.rules_input.load_namings", lambda *_: {})
+        earlier.setattr("bot.services.votes.ballots.check_deputy_limit", lambda *_: None)
+        earlier.setattr("bot.services.votes.ballots.apply_deputy_limit", lambda *_: None)
+        await limited.vote(decision, OTHER)
+        await limited.vote(decision, COLLEAGUE, Choice.AGAINST)
+        await limited.close(decision)
+    facts = await limited.look(lambda tx: load_facts(tx, tx.decision(decision)))
+    assert facts.decision.outcome.refused == {FIRST: "alternate-over-limit"}
+    assert [deputy.seat for deputy in build_record(facts).alternates] == [SECOND, FIRST]

@@ -14,6 +14,7 @@ from bot.terms.reading import load_terms
 from bot.terms.strict_yaml import read_yaml
 from bot.terms.ten_answers import recover_answers
 from bot.text import words
+from bot.views.bodies.rule_topics import compare_topics
 from bot.views.bodies.rules import list_rules
 from tests.services.world import FILL, terms_data
 
@@ -163,3 +164,12 @@ def test_a_quorum_names_numbered_roles_once_if_they_all_count(growers, needed, p
     roles = [seat.id for seat in read_terms(data).seats[1 : 2 + growers]]
     data["quorum"]["to_meet"]["rule"] = {"count": "present", "at_least": needed, "who": {"seats": roles}}
     assert f"{phrase} (clause 4)" in rules_of(read_terms(data)).values()
+
+
+def test_a_limit_on_deputies_is_listed_and_shown_as_a_change():
+    data = copy.deepcopy(dict(terms_data()))
+    before = read_terms(data, FILL)
+    data["alternates"]["at_most"] = 2
+    after, line = read_terms(data, FILL), "only 2 can act at once, in the order they were named"
+    assert line in rules_of(after)["Deputies and proxies"]
+    assert line in repr(compare_topics(before, after, words()))
