@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from typing import Any
 
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction, Payload
 from bot.handlers.core.meeting_answers import refresh_run_modal, refuse_if_forbidden, respond_to_meeting_form
 from bot.handlers.core.typed_people import describe_typed_address, run_for_person
-from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
+from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, note_acting, note_others
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
 from bot.services.people.meeting_facts import MeetingQuery
@@ -17,7 +18,7 @@ from bot.services.read_models.meetings import NamedMeeting, named_meeting
 from bot.text import Words
 from bot.views.components import pages
 from bot.views.meetings import attendance as views
-from bot.views.meetings.attendance import APOLOGIES, DEPUTY, HERE, NEVER_THERE
+from bot.views.meetings.attendance import APOLOGIES, ARRIVING, DEPUTY, HERE, NEVER_THERE
 
 
 def _make_people_form_opener(render: Callable[[NamedMeeting, Words], Mapping[str, Any]], to: str) -> Handler:
@@ -48,10 +49,17 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
         return {"response_action": "errors", "errors": {APOLOGIES: error}}
     seats = {seat.removeprefix(DEPUTY): "left" for seat in was_present - present}
     seats |= dict.fromkeys(was_away - away, "expected") | dict.fromkeys(away - was_away, "apologies")
-    seats |= dict.fromkeys(present - was_present, "present")
+    arriving = {value for value in present if value.startswith(ARRIVING)}
+    seats |= dict.fromkeys(present - was_present - arriving, "present")
     _, never_there = _read_ticked(tap, NEVER_THERE)
     seats |= {seat.removeprefix(DEPUTY): "expected" for seat in never_there - away}
     result = await desk.run(note_others, NoteOthers(act=tap.act, meeting=tap.value, seats=seats))
+    for value in sorted(arriving):
+        if not isinstance(result, Noted):
+            break
+        seat, _, person = value.removeprefix(ARRIVING).partition(":")
+        act = replace(tap.act, request=f"{tap.act.request}:{seat}")
+        result = await desk.run(note_acting, NoteActing(act=act, meeting=tap.value, seat=seat, person=person))
     return await respond_to_meeting_form(desk, tap, result, "attendance-done")
 
 

@@ -6,9 +6,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.services.common.cover import list_meeting_cover
 from bot.services.common.looking import list_visible_bodies
 from bot.services.common.visibility import Readers, Shown
-from bot.services.people.at_meeting import load_meeting
+from bot.services.people.at_meeting import list_notified_seats, load_meeting
 from bot.services.people.covered_business import list_covered_meetings
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.meeting_facts import MeetingQuery
@@ -20,7 +21,7 @@ from bot.services.read_models.meeting import (
 )
 from bot.services.read_models.outside import told_outside
 from bot.services.registers.asked import Asked
-from storage.facts import Act, SittingState
+from storage.facts import Act, MandateKind, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -40,6 +41,8 @@ class NamedMeeting:
     brief: MeetingBrief
     names: Mapping[str, str]
     outside: MeetingBrief | None = None
+    awaited_deputies: tuple[tuple[str, str], ...] = ()
+    """(seat, deputy) for each deputy who covers a meeting in progress, in a seat that is still empty."""
 
 
 LISTED = 6
@@ -143,11 +146,24 @@ def named_meeting(tx: Transaction, query: MeetingQuery) -> NamedMeeting | None:
     brief = meeting_brief(tx, query)
     if brief is None:
         return None
-    known = tx.people(_list_people(brief))
+    awaited = _list_awaited_deputies(tx, brief)
+    known = tx.people([*_list_people(brief), *(person for _, person in awaited)])
     names = {person: profile.name for person, profile in known.items()}
     asked = Asked(body=brief.body, terms=brief.terms, now=brief.now, readers=Readers.OUTSIDE)
     outside = with_stored_minutes(tx, told_outside(tx, asked, brief), "", Readers.OUTSIDE)
-    return NamedMeeting(brief=brief, names=names, outside=outside)
+    return NamedMeeting(brief=brief, names=names, outside=outside, awaited_deputies=awaited)
+
+
+def _list_awaited_deputies(tx: Transaction, brief: MeetingBrief) -> tuple[tuple[str, str], ...]:
+    meeting = load_meeting(tx, brief.meeting.id, lock=False) if brief.sitting.state is SittingState.SITTING else None
+    if meeting is None:
+        return ()
+    cover = ((m.seat, m.person) for m in list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE))
+    return tuple(
+        (seat, person)
+        for seat, person in dict.fromkeys(cover)
+        if seat not in meeting.there and seat in list_notified_seats(tx, meeting, person)
+    )
 
 
 def _list_people(brief: MeetingBrief) -> Iterator[str]:

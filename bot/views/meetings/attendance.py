@@ -24,6 +24,8 @@ HERE, APOLOGIES, NEVER_THERE = "present", "apologies", "never_there"
 THERE = ("present", "acting", "attending")
 DEPUTY = "acting."
 """The prefix of a checkbox value that means the seat's deputy and not its member."""
+ARRIVING = "arriving."
+"""The prefix of the value "seat:person" for a deputy who is not yet there."""
 
 
 def invite(brief: MeetingBrief, words: Words) -> list[Block]:
@@ -123,19 +125,21 @@ def _list_guests(call: NamedMeeting) -> list[tuple[str, str]]:
 
 
 def _list_deputies(call: NamedMeeting, words: Words) -> list[tuple[str, str]]:
+    """Return a form option for each deputy who is present, and then for each who is still expected."""
     terms = call.brief.terms
+    there = [(f"{DEPUTY}{p.seat}", p.seat, p.person) for p in call.brief.presences if p.state == "acting"]
+    awaited = [(f"{ARRIVING}{seat}:{who}", seat, who) for seat, who in call.awaited_deputies]
     return [
         (
-            f"{DEPUTY}{presence.seat}",
+            key,
             words.say(
                 "attendance-deputy",
-                name=own(call.names.get(presence.person, ""), NAME),
-                seat=title_of(terms, presence.seat),
+                name=own(call.names.get(who, ""), NAME),
+                seat=title_of(terms, seat),
                 **body_words(terms),
             ),
         )
-        for presence in call.brief.presences
-        if presence.state == "acting"
+        for key, seat, who in (*there, *awaited)
     ]
 
 

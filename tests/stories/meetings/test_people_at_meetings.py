@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
+from bot.services.alternates.mandates import NameAlternate, name_alternate
+from storage.facts import Act
+from tests.stories.forms import read_store
 from tests.stories.meetings.running import (
     GP,
     GUEST,
@@ -110,3 +114,20 @@ async def test_the_chair_agrees_to_a_late_item_and_sends_the_minutes_from_the_pa
     said = await fill_in(workspace, "minutes.notes", {})
     assert "Notes saved." in said
     assert "minutes.send" in said
+
+
+async def test_a_deputy_who_arrives_late_can_be_ticked_in_the_attendance_list(workspace):
+    await begun(workspace)
+    await workspace.slack.press_view(LEAD, "meeting.attendance")
+    ident = workspace.slack.view(LEAD)["private_metadata"]
+    meeting = await read_store(workspace, lambda tx: tx.meeting(ident))
+    await console(workspace).open()
+    store, team = workspace.demo.bot.store, meeting.team
+    naming = NameAlternate(
+        act=Act(team=team, person="U0MEDICINES"), body=meeting.body, person=GUEST, scope="meeting", meeting=meeting.id
+    )
+    given = await store.run(name_alternate, naming)
+    await store.run(answer_mandate, AnswerMandate(act=Act(team=team, person=GUEST), mandate=given.mandate, accept=True))
+    said = await fill_in(workspace, "meeting.attendance", {"present": ["lead", *THERE, f"arriving.medicines:{GUEST}"]})
+    assert "8 present" in said
+    assert (await read_store(workspace, lambda tx: tx.present_seats(meeting.id)))["medicines"] == GUEST
