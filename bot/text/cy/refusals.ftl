@@ -1192,7 +1192,7 @@ finding-casting-vote = { $met ->
 finding-casting-not-given = { $why ->
     [declined] Gwrthodwyd rhoi’r bleidlais fwrw
     [lapsed] Ni roddwyd y bleidlais fwrw mewn pryd, a daeth i ben
-   *[other] Ni allai neb roi’r bleidlais fwrw, sydd angen cadeirydd sy’n bresennol a heb ei eithrio
+   *[other] Ni allai neb roi’r bleidlais fwrw, sydd angen cadeirydd sy’n bresennol, heb ei eithrio ac â phleidlais ar ôl
  }
 finding-casting-not-counted = Rhoddwyd pleidlais fwrw ond nid yw’n cyfrif: { $why ->
     [nobody-presides] nid oedd neb yn y gadair

@@ -5,6 +5,7 @@
 outcome-is-final = Derbyniwyd yn derfynol
 outcome-is-not-final = Derbyniwyd, ond nid yn derfynol eto
 outcome-is-casting-vote = Derbyniwyd ar bleidlais fwrw { Y($chair) }
+    .other = Derbyniwyd ar bleidlais fwrw
 outcome-is-chairs-action = Penderfynwyd drwy gam gweithredu’r cadeirydd
 outcome-is-chairs-action-not-final = Cam gweithredu’r cadeirydd, nid yn derfynol eto
 outcome-is-not-carried = Ni dderbyniwyd
@@ -28,6 +29,7 @@ outcome-is-replaced = Disodlwyd gan bleidlais ddiweddarach
 result-downtime = Nid oedd modd pleidleisio am o leiaf { $period }, gan nad oedd Quorate ar gael.
 result-not-yet = Nid oes canlyniad.
 result-on-casting-vote = Penderfynwyd ar bleidlais fwrw { Y($chair) }.
+    .other = Penderfynwyd ar bleidlais fwrw.
 
 ## Figures on a screen
 
@@ -99,6 +101,7 @@ next-tie-falls = { $why ->
     [over] Nid oes modd defnyddio’r bleidlais fwrw mwyach.
    *[other] Nid oedd neb yn gallu defnyddio’r bleidlais fwrw.
  }
+    .other = Ni ddefnyddiwyd y bleidlais fwrw.
 next-signature-declined = Gwrthododd { $who } lofnodi { MEDDAL($date) }, ond gall lofnodi o hyd.
 next-earlier-stands = Nid yw hyn yn newid y penderfyniad cynharach, { $ref }.
 next-not-confirmed = Cofnodwyd y canlyniad hwn ar gam. Rhowch y cynnig gerbron eto, neu defnyddiwch Cywiro’r cofnodion ar ôl cau’r cyfarfod.

@@ -1352,7 +1352,7 @@ finding-casting-vote = { $met ->
 finding-casting-not-given = { $why ->
     [declined] The casting vote was declined
     [lapsed] The casting vote was not given in time, and lapsed
-   *[other] No one could give the casting vote, which needs someone in the chair who is present and not ruled out
+   *[other] No one could give the casting vote, which needs someone in the chair who is present, is not ruled out and has a vote left
  }
 finding-casting-not-counted = A casting vote was given but does not count, because { $why ->
     [nobody-presides] no one was in the chair

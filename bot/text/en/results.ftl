@@ -5,6 +5,7 @@
 outcome-is-final = Carried and final
 outcome-is-not-final = Carried, not yet final
 outcome-is-casting-vote = Carried on the { CAP($chair) }’s casting vote
+    .other = Carried on a casting vote
 outcome-is-chairs-action = Decided by chair’s action
 outcome-is-chairs-action-not-final = Chair’s action, not yet final
 outcome-is-not-carried = Not carried
@@ -28,6 +29,7 @@ outcome-is-replaced = Replaced by a later vote
 result-downtime = No one could vote for at least { $period }, because Quorate was unavailable.
 result-not-yet = There is no result.
 result-on-casting-vote = Decided on the { CAP($chair) }’s casting vote.
+    .other = Decided on a casting vote.
 
 ## Figures on a screen
 
@@ -103,6 +105,7 @@ next-tie-falls = { $why ->
     [over] The casting vote can no longer be used.
    *[other] No one was able to use the casting vote.
  }
+    .other = The casting vote was not used.
 next-signature-declined = { $who } declined to sign on { $date }, but can still sign.
 next-earlier-stands = This does not change the earlier decision, { $ref }.
 next-not-confirmed = This result was recorded in error. Put the motion again, or use Correct minutes once the meeting is closed.

@@ -12,7 +12,7 @@ from bot.text import body_words, holder_of, strong
 from bot.views.decisions.hindrances import is_stopped, nobody_signs, objections
 from bot.views.decisions.layout import get_committee_word
 from bot.views.decisions.periods import left_to_above
-from bot.views.decisions.status import find_status, involves_spending, is_declined, is_unconfirmed
+from bot.views.decisions.status import choose_casting_key, find_status, involves_spending, is_declined, is_unconfirmed
 from bot.views.decisions.titles import by_names, presiding
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
 
@@ -148,7 +148,9 @@ class NextSteps:
             deadline = describe_casting_deadline(brief, words, in_document=self.in_document)
             return f"{words.say('next-casting-vote', who=who)} {deadline}".strip()
         if status == "tie-falls":
-            return words.say("next-tie-falls", why=self._find_tie_end(), **body_words(brief.terms))
+            why = self._find_tie_end()
+            key = choose_casting_key("next-tie-falls", brief, self.outcome) if why == "unused" else "next-tie-falls"
+            return words.say(key, why=why, **body_words(brief.terms))
         if status == "declined" and brief.signature is not None:
             day = (words.date if self.in_document else words.past)(brief.signature.at, brief.zone)
             return words.say("next-signature-declined", who=by_names(brief, [brief.signature.person], words), date=day)

@@ -17,7 +17,7 @@ from bot.views.decisions.details import kept
 from bot.views.decisions.entries import list_entry_buttons
 from bot.views.decisions.layout import Quote, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
-from bot.views.decisions.status import find_status, get_headline, has_casting_vote, is_declined
+from bot.views.decisions.status import choose_casting_key, find_status, get_headline, has_casting_vote, is_declined
 from bot.views.decisions.tallies import describe_figures
 from bot.views.decisions.ties import explain_tie, is_unmet_reason, word_tie_reason
 from bot.views.decisions.timeline import list_completed_steps
@@ -82,7 +82,7 @@ def list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str
     if has_casting_vote(outcome) and Waiting.CONFIRMATION in outcome.waiting_for:
         return [words.say("result-casting-recorded")]
     if has_casting_vote(outcome) and find_status(brief, outcome) != "casting-vote":
-        return [words.say("result-on-casting-vote", **body_words(brief.terms))]
+        return [words.say(choose_casting_key("result-on-casting-vote", brief, outcome), **body_words(brief.terms))]
     is_short = outcome.present is not None and outcome.quorum is not None and outcome.present < outcome.quorum
     has_enough = outcome.needed is not None and outcome.votes_for >= outcome.needed
     if (outcome.result is Result.INQUORATE and not is_short) or (outcome.result is Result.LOST and has_enough):

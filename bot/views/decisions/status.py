@@ -38,9 +38,9 @@ _BY_RESULT = {
 
 def get_headline(brief: DecisionBrief, outcome: Outcome, words: Words) -> Heading:
     status = find_status(brief, outcome)
-    return Heading(
-        words.say(choose_urgent_key(f"outcome-is-{status}", brief.terms), **body_words(brief.terms)), _ICONS[status]
-    )
+    key = choose_urgent_key(f"outcome-is-{status}", brief.terms)
+    key = choose_casting_key(key, brief, outcome) if status == "casting-vote" else key
+    return Heading(words.say(key, **body_words(brief.terms)), _ICONS[status])
 
 
 def find_status(brief: DecisionBrief, outcome: Outcome) -> str:
@@ -94,6 +94,18 @@ def _fell_on_tie(brief: DecisionBrief, outcome: Outcome) -> bool:
 
 def has_casting_vote(outcome: Outcome) -> bool:
     return any(finding.code == "casting-vote" and finding.met is not None for finding in outcome.findings)
+
+
+def choose_casting_key(key: str, brief: DecisionBrief, outcome: Outcome) -> str:
+    """Return the key of a sentence about the Chair's casting vote, or of its variant if someone else had that vote."""
+    chair = brief.terms.chair
+    given = [finding.facts["presiding"] for finding in outcome.findings if finding.code == "casting-vote"]
+    if given:
+        is_chairs = given[0] == chair
+    else:
+        can_preside = any(seat.seat == chair and seat.person and not seat.recused for seat in brief.seats)
+        is_chairs = can_preside and (brief.room is None or brief.room.presiding == chair)
+    return key if is_chairs else f"{key}.other"
 
 
 def is_declined(brief: DecisionBrief, outcome: Outcome) -> bool:

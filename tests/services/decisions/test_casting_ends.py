@@ -34,7 +34,7 @@ from tests.services.meeting_world import HELD, LEAD, close, here, look, matters,
 from tests.services.meetings.test_chairing import PLANNER, presides, tied
 from tests.services.minutes.test_each_decision import minutes, shown
 from tests.services.planning import CHAIR, PCPG, VICE, planning_group
-from tests.services.world import COLLEAGUE, SECRETARY, TEAM, refused
+from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, TEAM, refused
 
 ENGLISH = words()
 TICK = timedelta(microseconds=1)
@@ -376,3 +376,17 @@ async def test_the_motion_can_be_put_again_without_the_member_who_was_ruled_out(
 async def test_a_ruling_that_bars_no_counted_vote_leaves_the_casting_vote(world, seat, ruling):
     _, decision = await declare_after_tie(world, seat, ruling)
     assert (await gives(world, decision, CHAIR)).result == "carried"
+
+
+@pytest.mark.parametrize(
+    ("by", "carried", "unused"),
+    [
+        ("lead", "on the Lead’s casting vote", "The Lead did not use the casting vote."),
+        ("gp", "on a casting vote", "The casting vote was not used."),
+    ],
+)
+@pytest.mark.parametrize("is_given", [True, False])
+async def test_only_the_chairs_own_casting_vote_is_credited_to_the_chair(world, by, carried, unused, is_given):
+    decision = await tied_between_meetings(world, recuse_the_lead=by != "lead")
+    await (gives(world, decision, by) if is_given else declines(world, decision, PEOPLE[by]))
+    assert (carried if is_given else unused) in result(await world.brief(decision), ENGLISH).text
