@@ -29,15 +29,10 @@ from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.read_models.documents import OF_A_MEETING, Document, DocumentQuery, document
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.read_models.letterheads import LetterheadQuery, letterhead_file
-from bot.services.record.unnamed_counts import store_count
 from bot.services.registers.published import SiteQuery, site
 from storage.database import sqlite_file
 from storage.database.batch_reads import BatchReadConnection
 from storage.facts import Act
-from storage.facts.meeting_entries import EntryKind, MeetingEntry
-from storage.facts.money import BudgetMove
-from storage.facts.record_corrections import CorrectionState, OrderChange, RecordCorrection
-from storage.facts.stating import RuleAnswer, Verdict
 from storage.proof import comparing
 from storage.queries.coverage import FINGERPRINTED
 from storage.tables import METADATA
@@ -105,23 +100,6 @@ async def add_cluster_paper(world):
     await add_paper(world, await world.look(lambda tx: tx.meetings(world.body, after=tx.now())[0].id))
 
 
-def add_write_up_rows(tx, query):
-    """Add a row to each table that only a write-up or a correction fills. None of them changes a result."""
-    tabled = next(row for meeting in tx.meetings(query.body) for row in tx.tabled_at(meeting.id))
-    own = {"team": tx.team, "meeting": tabled.meeting, "at": tx.now()}
-    who = PEOPLE["lead"]
-    store_count(tx, tx.decision(tabled.decision), None)
-    tx.add_meeting_entry(MeetingEntry(**own, id=tx.new_id(), kind=EntryKind.APPOINTMENT, about=who, recorded_by=who))
-    move = {"body": query.body, "decision": tabled.decision, "subject": tabled.decision, "was": None, "budget": None}
-    tx.add_budget_move(BudgetMove(team=tx.team, id=tx.new_id(), **move, reason="Wrong year", moved_by=who, at=tx.now()))
-    answer = {"rule": "landlord", "verdict": Verdict.MET, "amount_pence": 100, "reason": "Agreed", "person": who}
-    tx.add_rule_answer(RuleAnswer(team=tx.team, id=tx.new_id(), decision=tabled.decision, **answer, at=tx.now()))
-    change, state = OrderChange(item=tabled.item, after=""), CorrectionState.APPLIED
-    tx.add_record_correction(
-        RecordCorrection(**own, id=tx.new_id(), body=query.body, author=who, change=change, state=state)
-    )
-
-
 @pytest_asyncio.fixture(scope="module")
 async def history(tmp_path_factory):
     url = sqlite_url(tmp_path_factory.mktemp("history"))
@@ -130,7 +108,6 @@ async def history(tmp_path_factory):
         await play(world)
         await add_cluster_paper(world)
         await world.do(report_absence, ReportAbsence, PEOPLE["lead"], body=world.body, target="period")
-        await world.do(add_write_up_rows, BundleQuery, PEOPLE["lead"], body=world.body)
         await world.store.stop()
     with closing(sqlite3.connect(url.removeprefix("sqlite:///"), isolation_level=None)) as connection:
         for (name,) in connection.execute("SELECT name FROM sqlite_master WHERE type = 'trigger'").fetchall():

@@ -1,4 +1,4 @@
-"""Ten days of seven bodies. The story fills every table and ends with unfinished business."""
+"""Ten days of eight bodies. The story fills every table and ends with unfinished business."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.services.agenda.test_guests import Slack
 from tests.services.meeting_world import HELD
 from tests.services.reminded import goes_to
 from tests.services.world import CHANNEL, DEADLINE, PEOPLE, SIGNATORY, World
-from tests.storage.released import founding, hall, meeting, papers, valley, voting, workspaces
+from tests.storage.released import founding, hall, harbour, meeting, papers, valley, voting, workspaces
 
 TOMORROW = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
 
@@ -73,6 +73,8 @@ async def play(world):
         await valley.administer(world)
         valley_votes = await valley.start_votes(world)
         first, second = await valley.prepare_meetings(world)
+    with world.within(harbour_body := await harbour.adopt(world)):
+        ramp, next_year = await harbour.start_vote(world)
 
     await world.goes_to(TOMORROW)
     await founding.confirm(world)
@@ -84,20 +86,20 @@ async def play(world):
 
     await world.goes_to(DEADLINE)
     await world.do(sign, Sign, SIGNATORY, decision=clinic, signed=True)
+    with world.within(harbour_body):
+        await harbour.follow_up_vote(world, ramp, next_year)
     with world.within(valley_body):
         put_again = await valley.follow_up_votes(world, *valley_votes)
         await world.goes_to(valley.FIRST_MEETING)
         await valley.hold_first_meeting(world, first)
 
-    await world.goes_to(HELD)
-    await meeting.sit(world, held)
-    await world.goes_to(world.now)
-    await meeting.decide(world, held, room)
-    await meeting.minute(world, held)
-    await papers.issue_documents(world, held, clinic)
+    await hold_cluster_meeting(world, held, room, clinic)
     with world.within(await hall.adopt(world)):
         await hall.add_paper(world, await hall.call_meeting(world))
     await hall.use_web_pages(world)
+    with world.within(harbour_body):
+        await harbour.write_up_meeting(world, ramp)
+        await harbour.prepare_meeting(world)
 
     with world.within(valley_body):
         await world.goes_to(valley.SECOND_MEETING)
@@ -108,6 +110,15 @@ async def play(world):
         await valley.remind_voters(world, put_again)
     await meeting.group_sits(world, group)
     await stop(world)
+
+
+async def hold_cluster_meeting(world, held, room, clinic):
+    await world.goes_to(HELD)
+    await meeting.sit(world, held)
+    await world.goes_to(world.now)
+    await meeting.decide(world, held, room)
+    await meeting.minute(world, held)
+    await papers.issue_documents(world, held, clinic)
 
 
 async def stop(world):
