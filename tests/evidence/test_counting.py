@@ -13,7 +13,17 @@ import pytest
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
 from bot.rules.engine.decide import decide
-from bot.rules.facts.record import EDITION, FIRST_EDITION, SECOND_EDITION, Ballot, Channel, Choice, Record
+from bot.rules.facts.record import (
+    EDITION,
+    FIRST_EDITION,
+    SECOND_EDITION,
+    Ballot,
+    CastingEnd,
+    Channel,
+    Choice,
+    Entry,
+    Record,
+)
 from bot.rules.terms.reading import canonical, read_terms
 from bot.terms.strict_yaml import read_yaml
 from tests.docs.pages import ROOT
@@ -121,6 +131,20 @@ def test_one_ballot_on_what_the_plan_agreed_is_counted_by_its_edition(edition, c
         decision_class="planned", channel=Channel.REMOTE, ballots=ballots, edition=edition, vote_called=called
     )
     assert decided(Terms(json.loads(canonical(terms))), written(facts)).result == decide(terms, facts).result == result
+
+
+@pytest.mark.parametrize(
+    ("against", "doubt", "result"),
+    [(2, {"entry": Entry.UNCONFIRMED}, "undetermined"), (3, {"unruled": frozenset({"s6"})}, "lost")],
+    ids=["a revealed tie is not confirmed", "a tie that needs a ruling is not yet revealed"],
+)
+def test_a_correction_reveals_a_tie_only_in_the_record_as_it_stands(against, doubt, result):
+    terms = read_terms(body(6) | {"tie": {"casting_vote": True}, "quorum": {"none": {"clause": "1"}}})
+    choices = zip(reversed(terms.seats), [Choice.AGAINST] * against + [Choice.FOR] * 2, strict=False)
+    ballots = tuple(Ballot(seat=seat.id, choice=choice) for seat, choice in choices)
+    facts = Record(decision_class="ordinary", ballots=ballots, casting_ended=CastingEnd.CORRECTED, **doubt)
+    product, auditor = decide(terms, facts), decided(Terms(json.loads(canonical(terms))), written(facts))
+    assert (auditor.result, auditor.waiting) == (product.result, product.waiting_for) == (result, frozenset())
 
 
 @pytest.mark.parametrize("veto", [{}, {"veto": True}, {"veto": True, "within_days": 10}])

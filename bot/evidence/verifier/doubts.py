@@ -32,6 +32,8 @@ def decided(terms: Terms, record: Any) -> Ended:
     ended = whoever_voted(terms, record) if record.get("unnamed") else with_names(terms, record)
     if ended is None or record.get("entry") == "refused":
         return Ended("undetermined")
+    if ended.result == "undetermined" and not ended.waiting and record.get("casting_ended") == "corrected":
+        return ended  # A correction revealed a tie, so there is no result to confirm.
     if record.get("entry") == "without-notice":
         return ended._replace(result="undetermined", waiting=frozenset())
     if record.get("entry") and not ended.waiting & {"ruling", "member", "casting-vote"}:
@@ -65,9 +67,16 @@ def with_names(terms: Terms, record: Any) -> Ended:
     """Return the outcome of a record whose votes all have names. A tie that a correction revealed decides nothing."""
     ended = whatever(terms, record, QUESTIONS)
     is_suspect = record.get("casting_ended") == "corrected" and ended.result == "lost"
-    if is_suspect and whatever(terms, {**record, "casting_ended": None}, QUESTIONS).result != "lost":
+    if is_suspect and certain(terms, {**as_it_stands(terms, record), "casting_ended": None}).result != "lost":
         return ended._replace(result="undetermined", waiting=frozenset())
     return ended
+
+
+def as_it_stands(terms: Terms, record: Any) -> Any:
+    """Return the record with every open question answered yes, so that no one is absent, unsent or barred."""
+    for question in QUESTIONS:
+        record = next(answered(terms, record, question, unanswered(record, question)))
+    return record
 
 
 def whoever_voted(terms: Terms, record: Any) -> Ended | None:
