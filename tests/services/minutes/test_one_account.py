@@ -206,8 +206,10 @@ async def check_notices(documents, motion, minutes):
 async def check_money(documents, minutes):
     spending = [motion for motion in documents.played.motions if motion.pounds]
     log = {row["Reference"]: row["Amount"] for row in await documents.rows(Document.LOG)}
-    committed = [motion for motion in spending if motion.result != "lost"]
-    assert log == {await documents.ref(motion): motion.pounds * 100 for motion in committed}
+    # Nothing here is signed, so spending that is not ratified never started. It stays in the log, and counts nothing.
+    committed = [motion for motion in spending if motion.result not in ("lost", "refused")]
+    refused = {await documents.ref(motion): 0 for motion in spending if motion.result == "refused"}
+    assert log == {await documents.ref(motion): motion.pounds * 100 for motion in committed} | refused
     part_two = minutes.index("# Part II (confidential)")
     for motion in spending:
         part = minutes[part_two:] if motion.is_secret else minutes[:part_two]
