@@ -79,7 +79,7 @@ def before_it(day: str) -> tuple[Step, ...]:
                 (OPEN, "", "agenda.confidential", {"item": "Winter", "reason": ""}, "will be able to read this item"),
             )
         ),
-        Step(who=LEAD, at=OPEN, sends=True, sees=("is not confidential",)),
+        Step(who=LEAD, at=OPEN, sends=True, told=("is not confidential",)),
         Step(
             who=LEAD, types="/quorate invite", fills={"item": "Flu", "person": "Jo Fenwick"}, sees=("Invitation sent",)
         ),
@@ -212,7 +212,7 @@ AFTER_IT = (
         taps="correct.open",
         keeps=True,
     ),
-    Step(who=SECRETARY, at=OPEN, taps="minutes.notes", sends=True, sees=("Notes saved.",)),
+    Step(who=SECRETARY, at=OPEN, taps="minutes.notes", sends=True, shows=("Notes saved.",)),
     Step(
         who=SECRETARY,
         at=MESSAGES,
@@ -235,9 +235,12 @@ AFTER_IT = (
         at=MESSAGES,
         on=("I came at half past two.",),
         taps="correction.answer",
-        fills={"became": "Yes, correct them", "words": "Thank you."},
-        sees=("Reply sent",),
+        keeps=True,
     ),
+)
+
+ONCE_THE_NOTE_IS_EDITED = (
+    Step(who=SECRETARY, at=OPEN, fills={"became": "Yes, correct them", "words": "Thank you."}, sees=("Reply sent",)),
     Step(who=GP, at=MESSAGES, sees=("Your correction was accepted", "Thank you.")),
     Step(who=GP, types="/quorate actions", sees=("Book the hall",)),
     Step(who=GP, on=("Book the hall",), taps="action.done"),
@@ -278,6 +281,8 @@ async def test_every_act_around_a_meeting_is_done_on_the_page(demo, visit):
     await demo.move(to=f"{day}T14:00:00+00:00")
     await play(window, at_it(after))
     await play(window, AFTER_IT)
+    await window.dialog.get_by_label("Welcome and apologies").fill("Dr Pugh came at half past two.")
+    await play(window, ONCE_THE_NOTE_IS_EDITED)
     ahead = (await demo.move(seconds=1))["moments"]
     await demo.move(moment=next(one["id"] for one in ahead if one["label"] == "To the next meeting (cluster)"))
     await play(window, AT_THE_NEXT)

@@ -29,6 +29,8 @@ async def enter(secretary: Secretary) -> None:
     await secretary.move("New director", f"That {JON} be elected a director.", "hands", CAT, DAN)
     await secretary.name_voters("For")
     await secretary.fill_in("members.appoint", person=identify(JON), since="2027-03-04")
+    if secretary.submit_label == "Appoint":  # At the live meeting that day is still ahead, so it is checked first.
+        await secretary.submit()
     await secretary.next_item()
     await secretary.note("Any other business")
     await secretary.close(started="21:12", ended="21:57")
