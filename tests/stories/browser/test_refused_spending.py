@@ -25,6 +25,8 @@ async def test_the_lead_records_what_was_committed_before_a_refusal(demo, visit)
     meeting = next(moment for moment in state["moments"] if moment["label"] == "To the next meeting (cluster)")
     await demo.move(moment=meeting["id"])
     await demo.told("U0LEAD", "is due to start")
+    request = await demo.told("U0SIGNATORY", "Sign")  # Unsigned spending never starts, so none could be committed.
+    await demo.slack.press("U0SIGNATORY", demo.slack.dm_channel("U0SIGNATORY"), request["ts"], "signature.sign")
     await demo.move(seconds=4 * 24 * 3600)
     window = await visit()
     await play(
