@@ -12,6 +12,8 @@ from bot.evidence.verifier.terms import Terms
 from bot.evidence.verifier.unnamed import hands_recorded, named_records
 
 QUESTIONS = ("there", "sent", "ruled")
+REVEALED = "revealed"
+"""The result of a tie that a correction revealed. `decided` reports it as undetermined."""
 MAX_DOUBTS = 6
 MAX_WAYS = 500
 """The most ways of casting a count without names that are tried."""
@@ -32,8 +34,8 @@ def decided(terms: Terms, record: Any) -> Ended:
     ended = whoever_voted(terms, record) if record.get("unnamed") else with_names(terms, record)
     if ended is None or record.get("entry") == "refused":
         return Ended("undetermined")
-    if ended.result == "undetermined" and not ended.waiting and record.get("casting_ended") == "corrected":
-        return ended  # A correction revealed a tie, so there is no result to confirm.
+    if ended.result == REVEALED:
+        return ended._replace(result="undetermined")  # There is no result to confirm.
     if record.get("entry") == "without-notice":
         return ended._replace(result="undetermined", waiting=frozenset())
     if record.get("entry") and not ended.waiting & {"ruling", "member", "casting-vote"}:
@@ -68,7 +70,7 @@ def with_names(terms: Terms, record: Any) -> Ended:
     ended = whatever(terms, record, QUESTIONS)
     is_suspect = record.get("casting_ended") == "corrected" and ended.result == "lost"
     if is_suspect and certain(terms, {**as_it_stands(terms, record), "casting_ended": None}).result != "lost":
-        return ended._replace(result="undetermined", waiting=frozenset())
+        return ended._replace(result=REVEALED, waiting=frozenset())
     return ended
 
 
