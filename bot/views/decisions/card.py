@@ -10,7 +10,7 @@ from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import many_recused
 from bot.views.decisions.consensus import IN_THE_WAY, knows_block, steps_taken, to_answer
 from bot.views.decisions.details import by_when, closing_time, in_place_of, kept
-from bot.views.decisions.funding import warn_of_overspending
+from bot.views.decisions.funding import paid_from
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.periods import is_veto
 from bot.views.decisions.presence import has_everyone_voted, list_outstanding, so_far
@@ -123,7 +123,9 @@ def _list_warnings(brief: DecisionBrief, words: Words) -> list[str]:
     lines = [*_list_interests(brief, words), many_recused(brief, words), in_place_of(brief, words)]
     if brief.periods.extended:
         lines.append(words.say("card-extended"))
-    lines += warn_of_overspending(brief.funding, brief.amount_pence, words)
+    left = brief.funding.left if brief.funding is not None else None
+    if left is not None and (brief.amount_pence or 0) > left:
+        lines += paid_from(brief.funding, brief.amount_pence, words)[:1]
     return [*lines, *list_public_votes(brief, words)]
 
 

@@ -29,12 +29,6 @@ BALANCE = "balance."
 """Starts the block ID of a form's line about the only budget on offer."""
 
 
-def warn_of_overspending(funding: FundingBrief | None, pence: int | None, words: Words) -> list[str]:
-    """Return a line if the spending is more than its budget had left."""
-    is_over = funding is not None and funding.left is not None and (pence or 0) > funding.left
-    return paid_from(funding, pence, words)[:1] if is_over else []
-
-
 def paid_from(funding: FundingBrief | None, pence: int | None, words: Words) -> list[str]:
     """Describe a decision's budget, its balance before this spending, and any project details.
 

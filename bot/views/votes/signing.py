@@ -12,7 +12,6 @@ from bot.text.urgent import choose_urgent_key
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.funding import warn_of_overspending
 from bot.views.decisions.hindrances import ending, has_waiting_refusal, in_dispute, is_stopped, nobody_signs, objections
 from bot.views.decisions.layout import MAX_NAME, Heading, Part, Quote, compose_about, get_cost
 from bot.views.decisions.money import how_much, said_by
@@ -86,7 +85,6 @@ def _describe_origin(brief: DecisionBrief, words: Words) -> str:
 def _list_warnings(brief: DecisionBrief, words: Words) -> list[str]:
     """List anything unusual that a signatory should know before signing."""
     warnings = [objections(brief, words), on_word(brief, words), *describe_denied_links(brief, words)]
-    warnings += warn_of_overspending(brief.funding, brief.amount_pence, words)
     if brief.terms.channels[brief.channel].alone and brief.reason:
         warnings.insert(0, words.say("signature-urgent-why", reason=own(brief.reason, MAX_REASON)))
     if brief.in_place_of is not None and brief.in_place_of.halted:

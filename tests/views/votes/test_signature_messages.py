@@ -7,7 +7,6 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Channel
-from bot.services.record.budgets import FundingBrief
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
 from tests.views import briefs as b
@@ -31,16 +30,6 @@ def test_the_signatory_sees_what_is_signed_and_for_how_much():
     assert actions == ["signature.sign", "signature.decline", "decision.explain"]
     sign = buttons(RENDER["signature-request"](b.closed(), {}, SAY).blocks)[0]
     assert sign["confirm"]["title"]["text"] == "Sign for £12,500?"
-
-
-@pytest.mark.parametrize(
-    ("left", "warnings"),
-    [(1_000_000, ["Budget: Core, which had £10,000 left. This is £2,500 over budget."]), (1_250_000, [])],
-)
-def test_the_signatory_is_told_if_the_spending_is_over_budget(left, warnings):
-    funding = FundingBrief(budget="B1", name="Core", left=left, project="")
-    lines, _, _ = as_read("signature-request", replace(b.closed(), funding=funding))
-    assert [line for line in lines if "Budget" in line] == warnings
 
 
 def test_an_urgent_signature_says_that_it_cannot_wait_and_why():
