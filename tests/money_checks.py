@@ -12,7 +12,7 @@ import json
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from itertools import accumulate
 
@@ -36,7 +36,7 @@ from storage.facts import Body, Decision, DecisionState
 from storage.transaction import Transaction
 
 CAN_START = "Spending can start"
-CARRIED = ("Carried and final", "Carried on the", "Decided by chair’s action", "not yet final")
+CARRIED = ("Carried and final", "Carried on ", "Decided by chair’s action", "not yet final")
 """Under these headlines, a result with a cost allows spending unless it says otherwise."""
 ENGLISH = words("en")
 NO_BUDGET = "No budget"
@@ -76,7 +76,7 @@ def find_bar_to_spending(tx: Transaction, decision: Decision) -> str:
     bars = {
         "not carried, or to be confirmed": _get_result(tx, decision) is not Result.CARRIED or decision.hold,
         "not decided as spending": not rule.financial and any(other.financial for other in classes.values()),
-        "not signed": rule.needs_signature and not (signature and signature.signed),
+        "not signed": rule.needs_signature and not (signature.signed if signature else _has_veto_lapsed(tx, decision)),
         "disputed": is_disputed(tx, decision),
         "not ratified": ratification and not ratification.ratified and not ratification.waits,
         "withdrawn": decision.withdrawn_at,
@@ -84,6 +84,14 @@ def find_bar_to_spending(tx: Transaction, decision: Decision) -> str:
         "replaced or rescinded": any(_took_effect(tx, other) for other in later),
     }
     return next((reason for reason, applies in bars.items() if applies), "")
+
+
+def _has_veto_lapsed(tx: Transaction, decision: Decision) -> bool:
+    """Where a signatory has only a veto with a time limit, silence for that long allows the spending."""
+    rule = tx.terms_on(decision).signature
+    if rule is None or not (rule.veto and rule.within_days and decision.unopposed_at and decision.closed_at):
+        return False
+    return decision.unopposed_at - decision.closed_at >= timedelta(days=rule.within_days)
 
 
 def _get_result(tx: Transaction, decision: Decision) -> Result | None:
