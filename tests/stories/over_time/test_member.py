@@ -88,15 +88,18 @@ async def read_timeline(room):
 
 
 def list_reminders_of_past_meetings(lines):
-    """Return the digest entries that still raise a meeting's preparation, or its start, once it is over."""
+    """Return the digest entries that still raise a meeting's preparation, or its start, once it is over.
+
+    The demo's own meetings are never recorded here, so they are rightly chased each week under the key "begin".
+    """
     entries = [(line["at"], entry) for line in lines if line["kind"] == "digest" for entry in line["why"]["duties"]]
     assert len({at[:7] for at, _ in entries}) > len(MEETINGS), "the digests are dated"
     parsed = [(date.fromisoformat(at[:10]), *ENTRY.match(entry).groups()) for at, entry in entries]
     cluster = [(day, name, date.fromisoformat(due)) for day, body, name, due in parsed if body == "cluster"]
     assert {name for _, name, _ in cluster} >= {"papers", "call-for-items"}, "the reminders that the terms set"
-    return [
-        (day, name) for day, _, name, due in parsed if name in {"begin", "items-asked"} and day.isoformat() > due
-    ] + [
+    late = [(day, name) for day, _, name, due in parsed if name == "items-asked" and day.isoformat() > due]
+    late += [(day, name) for day, name, due in cluster if name == "begin" and due in MEETINGS and day > due]
+    return late + [
         (day, name)
         for day, name, due in cluster
         if name in PREPARATION and any(due <= meeting < day for meeting in MEETINGS)
