@@ -20,6 +20,7 @@ from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.console.reading import read_console
 from bot.services.meetings.closing_checks import check_consensus
+from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
 from bot.services.people.at_meeting import load_meeting
@@ -244,6 +245,7 @@ async def test_consensus_is_offered_only_if_it_would_ratify(world, present, is_o
     await adopt_with(world, remove_consensus)
     decision, meeting = await carry(world)
     await convene(world, meeting, present)
+    await world.do(nobody_declares, NobodyDeclares, LEAD, meeting=meeting)
     await world.do(take_item, TakeItem, LEAD, item=(await item_of(world, meeting)).id)
     console = await world.ask(read_console, MeetingQuery, LEAD, meeting=meeting)
     shown = json.dumps(render_console(console, EN))
