@@ -205,7 +205,7 @@ INTEREST_READERS = {
     # They show or prefetch the record.
     *("interests/register", "interests/publication_notices", "duties/reading_ahead", "people/missed"),
     *("read_models/items", "read_models/minutes_editions", "read_models/outside"),
-    "registers/doubtful_results",
+    *("common/batch_reads", "registers/doubtful_results"),
     *("registers/decisions", "registers/interests", "registers/overlooked_rulings", "registers/taking_part"),
 }
 
