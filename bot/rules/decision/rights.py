@@ -110,7 +110,7 @@ def split_alternates(terms: Terms, record: Record) -> tuple[list[Alternate], lis
 
 
 def find_voteless(terms: Terms, record: Record) -> frozenset[str]:
-    """Return the seats in which whoever takes part has no ordinary vote.
+    """Return the seats in which the person who takes part has no ordinary vote.
 
     These are a chair who only breaks ties, and alternates who have no vote, only attend or are over the terms' limit.
     """

@@ -93,7 +93,7 @@ class SeatBrief:
     in_count: bool = False
     """A count without names can include its vote, so it is treated as having voted."""
     voteless: bool = False
-    """Whoever is at the meeting in this seat has no ordinary vote, so the turnout leaves it out."""
+    """The person at the meeting in this seat has no ordinary vote, so the turnout leaves it out."""
     over_limit: bool = False
     """The vote is open, and its deputy can't vote, because of the limit on deputies."""
 
