@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from tests.stories.over_time.not_held import mark_meetings_not_held
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.views.reading import read
 
@@ -68,22 +69,6 @@ async def test_what_was_missed_all_year_is_said_not_to_be_needed_at_once(workspa
 def own_page(workspace, user):
     """One's own page as it lies open, without opening it again."""
     return str(workspace.slack.stage.modals.homes[user].given)
-
-
-async def mark_meetings_not_held(workspace, user):
-    """Answer the questions about a year of unrecorded meetings, which come first on Home."""
-    slack, answered = workspace.slack, set()
-    while rows := [block for block in (await slack.home(user))["blocks"] if "go ahead?" in str(block)]:
-        question = rows[0]["text"]["text"]
-        assert question not in answered
-        answered.add(question)
-        await slack.press_view(user, "task.open", block_id=rows[0]["block_id"], home=True)
-        await slack.press_view(user, "meeting.stand-down")
-        assert "The record will show that this meeting did not go ahead." in read(slack.view(user)["blocks"])
-        assert (await workspace.fill_in(user, reason="It was not held.")).errors == {}
-        while slack.view(user):
-            await slack.close(user)
-        await slack.settled()
 
 
 async def test_the_page_on_which_it_was_said_to_be_done_shows_that_at_once(workspace):

@@ -14,6 +14,7 @@ from bot.delivery import outbox as delivery
 from bot.delivery import rate_limit
 from tests.clauses.cluster.held import NINE, seats
 from tests.clauses.room import Room
+from tests.stories.over_time.not_held import mark_meetings_not_held
 from tests.stories.workspace import open_prepared_workspace, shown
 
 MEMBER = "AHP"
@@ -21,6 +22,9 @@ MAX_MESSAGES = {MEMBER: 40, "LEAD": 100, "SECRETARY": 100}
 """Messages of their own in a year; what the Lead and the secretary leave undone here, they are reminded of."""
 MEETINGS = tuple(date(2027, month, 11) for month in (1, 3, 5, 7, 9, 11))
 VOTES = tuple(date(2027, month, 8) for month in (2, 4, 6, 8))
+DEMO_MEETINGS = 4
+NOT_HELD_BY = VOTES[0] + timedelta(days=8)
+"""The day on which the secretary marks the last of the demo's own meetings as not held."""
 PREPARATION = {"papers", "agenda", "call-for-items", "declarations", "apologies-cover", "chair-cover", "stand-down"}
 ENTRY = re.compile(r"(\S+): (\S+) for the \w+, due (\d{4}-\d\d-\d\d)")
 
@@ -90,7 +94,7 @@ async def read_timeline(room):
 def list_reminders_of_past_meetings(lines):
     """Return the digest entries that still raise a meeting's preparation, or its start, once it is over.
 
-    The demo's own meetings are never recorded here, so they are rightly chased each week under the key "begin".
+    The demo's own meetings are not held, so they are rightly chased under the key "begin" until the secretary says so.
     """
     entries = [(line["at"], entry) for line in lines if line["kind"] == "digest" for entry in line["why"]["duties"]]
     assert len({at[:7] for at, _ in entries}) > len(MEETINGS), "the digests are dated"
@@ -99,6 +103,11 @@ def list_reminders_of_past_meetings(lines):
     assert {name for _, name, _ in cluster} >= {"papers", "call-for-items"}, "the reminders that the terms set"
     late = [(day, name) for day, _, name, due in parsed if name == "items-asked" and day.isoformat() > due]
     late += [(day, name) for day, name, due in cluster if name == "begin" and due in MEETINGS and day > due]
+    late += [
+        (day, name)
+        for day, _, name, due in parsed
+        if name == "begin" and due not in map(str, MEETINGS) and day > NOT_HELD_BY
+    ]
     return late + [
         (day, name)
         for day, name, due in cluster
@@ -106,11 +115,27 @@ def list_reminders_of_past_meetings(lines):
     ]
 
 
+def count_about_not_held(lines, who):
+    """Count the two messages that each of the demo's meetings adds: the next day's chase, and that it was not held."""
+
+    def is_first_chase(line):
+        yesterday = str(date.fromisoformat(line["at"][:10]) - timedelta(days=1))
+        entries = (ENTRY.match(entry).groups() for entry in line["why"]["duties"])
+        return any((name, due) == ("begin", yesterday) for _, name, due in entries)
+
+    own = [line for line in lines if line["to"]["id"] == f"U0{who}"]
+    notices = sum(line["kind"] == "meeting-stood-down" for line in own)
+    chases = sum(is_first_chase(line) for line in own if line["kind"] == "digest")
+    assert chases <= notices <= DEMO_MEETINGS
+    return notices + chases
+
+
 @pytest.mark.long
 async def test_nobody_gets_more_messages_a_year_than_they_can_read(room):
     """A member, the Lead and the secretary, who does this for two other bodies as well."""
     for day in sorted((*MEETINGS, *VOTES)):
         await (meets if day in MEETINGS else votes)(room, day)
+        await mark_meetings_not_held(room.workspace, "U0SECRETARY")
     await room.days_go_by(date(2027, 11, 23))
     heard = {who: firsts(room, who) for who in MAX_MESSAGES}
     lines = await read_timeline(room)
@@ -118,7 +143,6 @@ async def test_nobody_gets_more_messages_a_year_than_they_can_read(room):
     assert all(kinds[kind] >= len(MEETINGS) for kind in ("meeting-notice", "meeting-tomorrow", "minutes-draft"))
     assert kinds["reminder"] >= len(VOTES)
     assert list_reminders_of_past_meetings(lines) == []
-    many = {
-        who: f"{told.total()} {told.most_common(12)}" for who, told in heard.items() if told.total() > MAX_MESSAGES[who]
-    }
+    totals = {who: told.total() - count_about_not_held(lines, who) for who, told in heard.items()}
+    many = {who: f"{total} {heard[who].most_common(12)}" for who, total in totals.items() if total > MAX_MESSAGES[who]}
     assert not many, "\n".join(f"{who}: {told}" for who, told in many.items())
