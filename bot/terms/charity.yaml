@@ -24,7 +24,7 @@ readings:
     words: A written resolution does not need the agreement of a trustee who is barred by an interest. It still needs a quorum.
     setting: classes.ordinary.vote_by_channel
   - name: majority-of-all
-    words: A written resolution needs more than half of the trustees in post, including any who are barred. It is set at 51%, so that a casting vote cannot carry it.
+    words: A written resolution needs more than half of the trustees in post, including any who are barred. A casting vote cannot carry it.
     setting: classes.ordinary.vote_by_channel
   - name: secretary-calls
     words: The secretary can call a meeting or circulate a resolution on a trustee’s behalf.
@@ -94,10 +94,10 @@ blanks:
         instead:
           classes.ordinary.vote_by_channel.remote.words: A written resolution needs a majority of the whole board.
           classes.ordinary.vote_by_channel.remote.reading: majority-of-all
-          classes.ordinary.vote_by_channel.remote.rule: {count: for, at_least: 51/100, of: in_post}
+          classes.ordinary.vote_by_channel.remote.rule: {count: for, at_least: 5000/9999, of: in_post}
           classes.financial.vote_by_channel.remote.words: A written resolution needs a majority of the whole board.
           classes.financial.vote_by_channel.remote.reading: majority-of-all
-          classes.financial.vote_by_channel.remote.rule: {count: for, at_least: 51/100, of: in_post}
+          classes.financial.vote_by_channel.remote.rule: {count: for, at_least: 5000/9999, of: in_post}
 
 seats:
   - {id: chair, title: Chair}

@@ -9,10 +9,10 @@ from fractions import Fraction
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.comparing import JUST_OVER_HALF
 from bot.rules.terms.titles import titled
 from bot.text.marks import own, person
 from bot.text.problems import problem_in_words, problem_whole
-from bot.text.shares import is_more_than_half
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Fact
@@ -142,7 +142,7 @@ def sum_in_words(facts: Mapping[str, Fact], words: Tongue) -> str:
     """Give the arithmetic behind a threshold, such as "75% of 11 is 8.25", to be followed by the number needed."""
     exact, share, size = str(facts["exact"]), Fraction(str(facts["share"])), int(str(facts.get("base", 0)))
     base, added = str(size), Fraction(exact) - share * size
-    if is_more_than_half(share, size) and not added and facts.get("needed") == size // 2 + 1:
+    if share == JUST_OVER_HALF and not added and facts.get("needed") == size // 2 + 1:
         return words.say("sum-more-than", share=words.share("1/2"), base=base)
     if added and added.denominator == 1:
         base = words.say("sum-plus" if added > 0 else "sum-minus", base=base, count=abs(int(added)))

@@ -71,12 +71,12 @@ def test_no_explanation_is_absurd_or_leaves_a_group_unnamed(path, language):
 
 @pytest.mark.parametrize("path", FILES, ids=lambda path: f"{path.parent.name}/{path.stem}")
 def test_at_least_is_never_told_as_more_than(path):
-    """The exception is 51%, which is how terms store "a majority of the whole board". It must need the same votes."""
+    """The exception is the share that terms store for "a majority of the whole board". It must need the same votes."""
     terms, records = read_records(path)
     for record in (*records, *map(with_all_abstaining, records)):
         for finding in outcome_of(terms, record).findings:
             if finding.code == "share" and "more than" in words().finding(finding, terms):
-                assert finding.facts["share"] == "51/100"
+                assert finding.facts["share"] == "5000/9999"
                 assert finding.facts["needed"] == finding.facts["base"] // 2 + 1
 
 

@@ -1,25 +1,31 @@
-"""A rule of 51% is worded as "more than half" only where the two need the same number of votes."""
+"""A majority of all members is worded as "more than half", and a rule of 51% as what it is."""
 
 from __future__ import annotations
 
 from fractions import Fraction
+from math import ceil
 
 import pytest
 
-from bot.rules.facts.comparing import Count, Op
+from bot.rules.facts.comparing import JUST_OVER_HALF, Count, Op
 from bot.text import words
 from bot.text.naming import sum_in_words
 from bot.text.shares import simplify_share
 
+MAX_MEMBERS = 5000
+
+
+def test_a_majority_of_all_members_needs_more_than_half_of_a_committee_of_any_size():
+    assert [size for size in range(1, MAX_MEMBERS + 1) if ceil(JUST_OVER_HALF * size) != size // 2 + 1] == []
+
 
 @pytest.mark.parametrize(
-    ("base", "exact", "needed", "said", "op"),
+    ("share", "exact", "needed", "said", "op"),
     [
-        (9, "4.59", 5, "the rule is more than half of 9", Op.MORE_THAN),
-        (50, "25.5", 26, "the rule is more than half of 50", Op.MORE_THAN),
-        (51, "26.01", 27, "51% of 51 is 26.01", Op.AT_LEAST),
+        ("5000/9999", "85000/3333", 26, "the rule is more than half of 51", Op.MORE_THAN),
+        ("51/100", "26.01", 27, "51% of 51 is 26.01", Op.AT_LEAST),
     ],
 )
-def test_51_per_cent_is_more_than_half_of_up_to_fifty(base, exact, needed, said, op):
-    assert sum_in_words({"share": "51/100", "base": base, "exact": exact, "needed": needed}, words("en")) == said
-    assert simplify_share(Count(what="for", op=Op.AT_LEAST, share=Fraction(51, 100), base="in_post"), base).op is op
+def test_a_share_of_51_members_is_worded_as_what_it_needs(share, exact, needed, said, op):
+    assert sum_in_words({"share": share, "base": 51, "exact": exact, "needed": needed}, words("en")) == said
+    assert simplify_share(Count(what="for", op=Op.AT_LEAST, share=Fraction(share), base="in_post")).op is op

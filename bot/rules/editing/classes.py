@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.editing.questions import make_id, put, strip_citation
+from bot.rules.facts.comparing import JUST_OVER_HALF
 from bot.rules.schema.basics import ABOVE_LIMIT, ABOVE_OWN_LIMIT, OWN_RULE
 
 if TYPE_CHECKING:
@@ -22,7 +23,7 @@ if TYPE_CHECKING:
 SAME, HALF, EVERYONE = "same", "half", "everyone"
 REMOTE_RULES: dict[str, Data] = {
     # With "more than half", a casting vote could carry an even split, which is not a majority of the members.
-    HALF: {"count": "for", "at_least": "51/100", "of": "in_post"},
+    HALF: {"count": "for", "at_least": str(JUST_OVER_HALF), "of": "in_post"},
     EVERYONE: {"count": "for", "at_least": "all", "of": "eligible"},
 }
 OWN_LIMIT = "own-limit"

@@ -13,6 +13,8 @@ from typing import NamedTuple
 
 from bot.rules.facts.sets import IN_PERSON, STANDING_IN, SUM, Sets, set_of
 
+JUST_OVER_HALF = Fraction(5000, 9999)
+"""A majority of all members. Of any committee it needs what `more_than: 1/2` does, but no casting vote can meet it."""
 _MAX_DIGITS = 4
 
 

@@ -147,7 +147,7 @@ class Describer:
         return number if unit == "none" else self.words.say(f"rule-unit-{unit}", number=number, total=total)
 
     def _describe_share(self, count: Count) -> str:
-        count = simplify_share(count, len(self.terms.seats))
+        count = simplify_share(count)
         base = self._name_set(count.base or "")
         if count.base_among is not None and count.base_among != self.terms.voters:
             base = f"{base} ({self._name_group(count.base_among)})"

@@ -126,7 +126,7 @@ def describe_majority(brief: DecisionBrief, words: Words) -> str:
         or not outlook.base
     ):
         return words.say("details-majority-share", **facts)
-    count = simplify_share(count, len(brief.terms.seats))
+    count = simplify_share(count)
     if count.share is not None and count.op is not Op.MORE_THAN and (count.share * 100).denominator == 1:
         facts["share"] = f"{count.share * 100}%"
     facts |= {"spending": "yes" if kind.financial else "no", "weighted": "yes" if _is_weighted(brief.terms) else "no"}
@@ -190,7 +190,7 @@ def share_of(condition: Condition, terms: Terms, words: Words, *, fewer: bool = 
 
 
 def _describe_share(count: Count, terms: Terms, words: Words, *, fewer: bool) -> str:
-    count = simplify_share(count, len(terms.seats))
+    count = simplify_share(count)
     unit = "organisation" if terms.ballots.unit == "organisation" else "seat"
     if count.share is None or count.base is None:
         return words.say("share-number", number=count.number or 0)

@@ -6,9 +6,9 @@ from fractions import Fraction
 from math import ceil
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.comparing import JUST_OVER_HALF
 from bot.rules.terms.superseded import is_superseded
 from bot.text import Words, body_words, holder_of, own, own_lines, strong, width
-from bot.text.shares import is_more_than_half
 from bot.views.components.blocks import (
     PIECE,
     Block,
@@ -192,7 +192,7 @@ def _is_plain_share(finding: Finding) -> bool:
     if facts.keys() != _PLAIN_SHARE_FACTS or facts["unit"] != "seat" or facts["of"] == "against" or not facts["base"]:
         return False
     share, base = Fraction(str(facts["share"])), int(str(facts["base"]))
-    if is_more_than_half(share, base):
+    if share == JUST_OVER_HALF:
         return False
     exact = share * base
     return "/" not in str(facts["exact"]) and Fraction(str(facts["exact"])) == exact and facts["needed"] == ceil(exact)

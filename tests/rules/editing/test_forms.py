@@ -121,6 +121,12 @@ def test_a_written_resolution_needs_more_than_half_of_all_members(in_favour, aga
     assert vote(written, in_favour, against, channel=REMOTE, presiding="chair", casting=Choice.FOR).result == result
 
 
+@pytest.mark.parametrize(("in_favour", "result"), [(25, "lost"), (26, "carried"), (27, "carried")])
+def test_a_written_resolution_of_51_members_needs_26(in_favour, result):
+    written = change(start_own(voters="Chair\n50 x Member"), "remote", carries="half", starters="chair")
+    assert vote(written, in_favour, 51 - in_favour, channel=REMOTE).result == result
+
+
 def test_half_of_all_members_is_not_enough_for_spending_that_needs_more():
     written = change(start_own(), "remote", carries="half", starters="chair", ratified="yes")
     written = change(written, "spending", larger="at_least", amount="1000", share="three-quarters", base="members")
