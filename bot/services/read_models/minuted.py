@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from bot.services.meetings.quorum import quorum_at
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
+from bot.services.read_models.chairs import find_chairs
 from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.roll import list_mandates, take_roll
 from storage.facts import ItemState, PlaceKind, PresenceState
@@ -60,6 +61,10 @@ class Minuted:
     """The people who are listed as attending but say that they were absent, and when they said so."""
     is_quorum_disputed: bool = False
     """The meeting is counted as quorate, but would not be without them."""
+    chair: str = ""
+    """Who chaired most of the meeting. It is empty if the chair never changed hands."""
+    item_chairs: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """Who chaired each item that was taken, by its ID, if the chair changed hands."""
 
     @property
     def people(self) -> set[str]:
@@ -86,8 +91,11 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     attended = record_attendance(tx, house)
     stays = attended.attendance.stays if attended.attendance else ()
     moved = {*came, *(stay.seat for stay in stays if stay.until is not None)}
+    chair, item_chairs = find_chairs(tx, house, stays)
     return replace(
         attended,
+        chair=chair,
+        item_chairs=item_chairs,
         was_always_quorate=_is_quorate_without(tx, house, moved),
         action_numbers=_number_in_two_series(known, second_series, house.terms.time_zone),
         confidential_actions=confidential,

@@ -140,6 +140,7 @@ minute-other-business = { $count ->
    *[other] Codwyd eitemau { $numbers } o dan unrhyw fater arall.
 }
 minute-took-the-chair = Roedd { $who } yn y gadair ar gyfer yr eitem hon.
+minute-shared-the-chair = Roedd { $who } yn y gadair yn eu tro ar gyfer yr eitem hon.
 minute-attended-for-item = Yn bresennol ar gyfer yr eitem hon: { $names }.
 minute-views = Anfonodd { $who } y sylwadau hyn ar yr eitem hon:
 minute-views-on-all = Anfonodd { $who } y sylwadau hyn ar yr agenda gyfan:

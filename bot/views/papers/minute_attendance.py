@@ -10,7 +10,14 @@ from bot.papers import Para
 from bot.services.people.meeting_times import was_during
 from bot.text import body_words, person, title_of
 from bot.views.meetings.who_is_there import add_unmet_conditions, counts_partners, doubts, quorum_line
-from bot.views.papers.minute_names import find_occupant, is_named, is_own_chair, name_member, name_person
+from bot.views.papers.minute_names import (
+    find_meeting_chair,
+    find_occupant,
+    is_named,
+    is_own_chair,
+    name_member,
+    name_person,
+)
 from bot.views.papers.minute_order import list_moments
 from bot.views.papers.runs import labelled, runs
 
@@ -80,14 +87,22 @@ def _group_present(brief: MeetingBrief) -> list[list[Stay]]:
     stays = [stay for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids]
     deputies = {stay.person for stay in stays if stay.is_deputy}
     counted = (stay for stay in stays if stay.is_deputy or stay.person not in deputies)
-    order = [brief.sitting.presiding, *(seat.id for seat in brief.terms.seats)]
+    order = [_find_chair_seat(brief), *(seat.id for seat in brief.terms.seats)]
     return _group_stays(counted, order)
+
+
+def _find_chair_seat(brief: MeetingBrief) -> str:
+    """Return the seat of the person in the chair. If they have two, it is the one that the meeting ended with."""
+    chair, last = find_meeting_chair(brief), brief.sitting.presiding
+    stays = (stay for stay in brief.attendance.stays if stay.person == chair and stay.seat in brief.terms.seat_ids)
+    seats = [stay.seat for stay in stays]
+    return last if last in seats or not seats else seats[0]
 
 
 def _describe_member(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> str:
     seat, who, own_words = stays[0].seat, stays[0].person, body_words(brief.terms)
     details = [] if stays[0].is_deputy else _describe_role(seat, who, brief, words)
-    if seat == brief.sitting.presiding and who == find_occupant(seat, brief):
+    if seat == _find_chair_seat(brief) and who == find_meeting_chair(brief):
         office = words.say("minute-as-chair" if is_own_chair(who, brief) else "minute-in-chair", **own_words)
         details += [] if any(role.endswith(office) for role in details) else [office]
     if stays[0].is_deputy and is_named(who, brief):

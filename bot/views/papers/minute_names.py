@@ -50,6 +50,11 @@ def find_occupant(seat: str, brief: MeetingBrief, moment: datetime | None = None
     return stays[-1].person if stays else ""
 
 
+def find_meeting_chair(brief: MeetingBrief) -> str:
+    """Return the person whom the attendance list gives as in the chair."""
+    return brief.minuted.chair or find_occupant(brief.sitting.presiding, brief)
+
+
 def is_own_chair(who: str, brief: MeetingBrief) -> bool:
     """Return whether a person is the committee's Chair, and not someone who took the chair in their place."""
     return bool(who) and brief.holders.get(brief.terms.chair or "") == who

@@ -22,7 +22,7 @@ from bot.views.papers.minute_actions import build_action_table, list_action_line
 from bot.views.papers.minute_attendance import list_attendance
 from bot.views.papers.minute_interests import describe_interests, list_declarations, recall_interests
 from bot.views.papers.minute_money import build_spending_table
-from bot.views.papers.minute_names import find_occupant, name_person
+from bot.views.papers.minute_names import find_meeting_chair, find_occupant, name_person
 from bot.views.papers.minute_order import sort_as_taken
 from bot.views.papers.minute_results import list_results
 from bot.views.papers.minute_write_ups import describe_outside_approval, describe_write_up
@@ -205,9 +205,10 @@ def _refer_to_other_business(brief: MeetingBrief, words: Words) -> list[str]:
 def _describe_people(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
     """Say who took the chair for this item, who presented it, and who attended for it."""
     sentences = []
-    chair = find_occupant(item.chair, brief, item.item.settled_at)
-    if chair and item.chair != brief.sitting.presiding:
-        sentences.append(words.say("minute-took-the-chair", who=name_person(chair, brief, words)))
+    chairs = brief.minuted.item_chairs.get(item.item.id) or (find_occupant(item.chair, brief, item.item.settled_at),)
+    if set(chairs) - {"", find_meeting_chair(brief)}:
+        key = "minute-took-the-chair" if len(chairs) == 1 else "minute-shared-the-chair"
+        sentences.append(words.say(key, who=words.listing([name_person(who, brief, words) for who in chairs])))
     came = {stay.person for stay in brief.attendance.stays}
     if item.item.presenter in came and (item.item.state is ItemState.DONE or item.put):
         sentences.append(words.say("minute-presented", who=name_person(item.item.presenter, brief, words)))
