@@ -27,7 +27,7 @@ from bot.services.record.ratification_roll import asked_at
 from bot.services.record.ratification_votes import too_few
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
-from bot.services.record.ties import find_casting_voter, is_waiting_tie
+from bot.services.record.ties import find_casting_voter, is_waiting_tie, list_unruled_interests
 from storage.facts import DecisionState, ItemKind, ItemState, SittingState, StandingItem
 
 if TYPE_CHECKING:
@@ -149,6 +149,9 @@ def _find_result_step(tx: Transaction, motion: Decision) -> MeetingStep:
         return ruling
     if is_waiting_tie(outcome):
         if not opened_again(tx, motion) and (voter := find_casting_voter(tx, facts)) is not None:
+            for conflict in list_unruled_interests(facts, voter.person):
+                if ruler := presiding_over(tx, motion, terms, conflict).person:
+                    return MeetingStep(stage=Stage.RULING, decision=motion.id, conflict=conflict, actor=ruler)
             return MeetingStep(stage=Stage.TIE, decision=motion.id, actor=voter.person)
     elif awaits_chair(tx, motion, terms, motion.outcome):
         chair = presider(tx, motion, terms)

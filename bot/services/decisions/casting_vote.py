@@ -27,7 +27,7 @@ from bot.services.record.ties import (
     compute_casting_deadline,
     find_casting_end,
     find_casting_voter,
-    has_new_interest,
+    is_awaiting_ruling,
     is_tie_in_doubt,
     is_waiting_tie,
 )
@@ -324,7 +324,8 @@ def _check_casting_voter(tx: Transaction, facts: DecisionFacts, now: datetime) -
     finding = _check_presiding(tx, "casting", facts, voter, now)
     if finding is not None or voter is None:
         return finding or not_met(terms, "not-the-casting-voter", "tie", presiding="")
-    return not_met(terms, "casting-awaits-ruling", "conflicts") if has_new_interest(tx, facts, voter.person) else voter
+    must_wait = is_awaiting_ruling(tx, facts, voter.person)
+    return not_met(terms, "casting-awaits-ruling", "conflicts") if must_wait else voter
 
 
 def _check_tie(tx: Transaction, facts: DecisionFacts, now: datetime) -> Finding | None:

@@ -18,7 +18,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.ties import (
     find_casting_end,
     find_casting_voter,
-    has_new_interest,
+    is_awaiting_ruling,
     is_tie_in_doubt,
     is_waiting_tie,
 )
@@ -85,6 +85,6 @@ def find_voter_to_record(
     if voter is None or room is None or was_recorded or is_item_hidden(tx, room.item, person):
         return not_met(meeting.terms, "casting-not-recordable", "tie")
     is_recordable = voter.person != person and voter.seat not in room.sent
-    if not is_recordable or has_new_interest(tx, facts, voter.person):
+    if not is_recordable or is_awaiting_ruling(tx, facts, voter.person):
         return not_met(meeting.terms, "casting-not-recordable", "tie")
     return voter

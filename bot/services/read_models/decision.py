@@ -259,6 +259,10 @@ class DecisionBrief:
     """Who can give the casting vote on a waiting tie: "" if no one can, and by default the person who presides."""
     casting_until: datetime | None = None
     """When that casting vote lapses, if it does."""
+    is_casting_on_hold: bool = False
+    """That casting vote waits for a ruling on an interest that its holder declared before the vote closed."""
+    has_casting_passed: bool = False
+    """The casting vote that was given or left unused was not the Chair's own."""
     rejected_as: str = ""
     """For a chair's action: the reference of the decision in which members rejected the same matter."""
     signature_asked_at: datetime | None = None

@@ -50,7 +50,13 @@ from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
 from bot.services.record.spending import find_spending_status, list_commitments
 from bot.services.record.spending_reports import with_cost
-from bot.services.record.ties import find_casting_end, find_casting_voter, is_waiting_tie
+from bot.services.record.ties import (
+    find_casting_end,
+    find_casting_voter,
+    has_casting_passed,
+    is_waiting_tie,
+    list_unruled_interests,
+)
 from bot.services.record.totals import EVERYONE
 from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
 from bot.services.record.withdrawn_actions import describe_withdrawal
@@ -202,11 +208,15 @@ def _describe_replaced(tx: Transaction, decision: Decision) -> Replaced | None:
 
 
 def _describe_casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now: datetime) -> dict[str, Any]:
-    """Return who has the casting vote on a waiting tie, and until when."""
+    """Return who has the casting vote on a waiting tie, and until when, or else whose it was."""
     if not is_waiting_tie(outcome):
-        return {}
+        return {"has_casting_passed": has_casting_passed(tx, facts)}
     voter = find_casting_voter(tx, facts) if find_casting_end(tx, facts, now) is None else None
-    return {"casting_by": voter.person if voter else "", "casting_until": facts.decision.casting_until}
+    return {
+        "casting_by": voter.person if voter else "",
+        "casting_until": facts.decision.casting_until,
+        "is_casting_on_hold": voter is not None and bool(list_unruled_interests(facts, voter.person)),
+    }
 
 
 def _describe_unchecked(tx: Transaction, facts: DecisionFacts, reader: str | None) -> dict[str, Any]:

@@ -19,6 +19,7 @@ from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.ratification_roll import apply_later_rulings, asked_at
 from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import find_unruled_seats, load_facts
+from bot.services.record.ties import find_casting_voter, is_waiting_tie, list_unruled_interests
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -87,12 +88,14 @@ def unanswered(tx: Transaction, facts: DecisionFacts, now: datetime) -> Meeting 
 
 
 def awaited(tx: Transaction, facts: DecisionFacts) -> tuple[Conflict, ...]:
-    """Return the declared interests whose rulings a closed decision, or its ratification, waits for."""
+    """Return the declared interests whose rulings a closed decision, its casting vote or its ratification waits for."""
     outcome = outcome_now(tx, facts) if any(conflict.ruling is None for conflict in facts.conflicts) else None
     if outcome is None or opened_again(tx, facts.decision):
         return ()
     if Waiting.RULING in outcome.waiting_for:
         return missing_rulings(facts)
+    if is_waiting_tie(outcome) and (voter := find_casting_voter(tx, facts)) is not None:
+        return list_unruled_interests(facts, voter.person)
     answer = answered(tx, facts) if Waiting.RATIFICATION in outcome.waiting_for else None
     if answer is None or not answer.waits:
         return ()

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding, Outcome
     from bot.services.people.room import Room
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import Decision
+    from storage.facts import Conflict, Decision
     from storage.transaction import Transaction
 
 WORKING_DAYS = 5
@@ -58,6 +58,20 @@ def find_casting_voter(tx: Transaction, facts: DecisionFacts) -> Presider | None
     if voter is None or not _would_count(tx, facts, voter):
         return None
     return voter if facts.room is None or _is_still_present(tx, facts, facts.room, voter) else None
+
+
+def has_casting_passed(tx: Transaction, facts: DecisionFacts) -> bool:
+    """Return whether a casting vote that was given, declined or left to lapse belonged to anyone but the Chair."""
+    declined = (step for step in facts.steps if step.kind is StepKind.CASTING_DECLINED)
+    if (step := facts.casting or facts.recorded_casting or next(declined, None)) is not None:
+        seat = step.seat
+    elif facts.casting_ended is CastingEnd.LAPSED:
+        # A lapse is stored without a name, so it must not be put down to a Chair who was appointed since.
+        voter = find_casting_voter(tx, facts)
+        seat = voter.seat if voter is not None and voter.person == facts.holders.get(voter.seat) else ""
+    else:
+        return False
+    return seat != tx.terms_on(facts.decision).chair or (facts.room is not None and seat in facts.room.sent)
 
 
 def _list_between_meetings(tx: Transaction, facts: DecisionFacts) -> list[Presider]:
@@ -130,6 +144,16 @@ def has_new_interest(tx: Transaction, facts: DecisionFacts, person: str) -> bool
         for interest in list_interests(tx, facts.decision.matter)
         if interest.declared_at >= facts.decision.opened_at
     )
+
+
+def list_unruled_interests(facts: DecisionFacts, person: str) -> tuple[Conflict, ...]:
+    """Return the interests that the person had declared when the vote closed, and that still have no ruling."""
+    return tuple(entry for entry in facts.conflicts if entry.declared_by == person and entry.ruling is None)
+
+
+def is_awaiting_ruling(tx: Transaction, facts: DecisionFacts, person: str) -> bool:
+    """Return whether the person's casting vote must wait for a ruling on an interest of their own."""
+    return bool(list_unruled_interests(facts, person)) or has_new_interest(tx, facts, person)
 
 
 def is_tie_in_doubt(tx: Transaction, facts: DecisionFacts) -> bool:

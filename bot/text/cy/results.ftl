@@ -482,6 +482,7 @@ signatory-missing = Angen llofnodwr
 
 casting-asked = Angen pleidlais fwrw
 casting-asked-how = Chi sydd â’r bleidlais fwrw. Os na fyddwch yn ei defnyddio, bydd y cynnig yn methu.
+casting-on-hold = Mae’r bleidlais yn gyfartal. Mae eich pleidlais fwrw yn aros am y dyfarniad ar eich buddiant.
 button-casting-for = Pleidlais fwrw o blaid
 button-casting-against = Pleidlais fwrw yn erbyn
 button-casting-decline = Dim pleidlais fwrw

@@ -510,6 +510,7 @@ signatory-missing = Signatory needed
 
 casting-asked = Casting vote needed
 casting-asked-how = You have the casting vote. If you don’t use it, the proposal falls.
+casting-on-hold = The vote is tied. Your casting vote waits for the ruling on your interest.
 button-casting-for = Casting vote for
 button-casting-against = Casting vote against
 button-casting-decline = No casting vote

@@ -117,7 +117,7 @@ class NextSteps:
         if brief.dispute is not None and not brief.dispute.stands:
             return []
         steps = self._list_member_steps() if Waiting.MEMBER in waits else []
-        if Waiting.RULING in waits:
+        if Waiting.RULING in waits or brief.is_casting_on_hold:
             steps += self._list_ruling_steps()
         if self.outcome.unchecked_rules:
             steps += self._list_rule_steps()
@@ -149,7 +149,7 @@ class NextSteps:
             return f"{words.say('next-casting-vote', who=who)} {deadline}".strip()
         if status == "tie-falls":
             why = self._find_tie_end()
-            key = choose_casting_key("next-tie-falls", brief, self.outcome) if why == "unused" else "next-tie-falls"
+            key = choose_casting_key("next-tie-falls", brief) if why == "unused" else "next-tie-falls"
             return words.say(key, why=why, **body_words(brief.terms))
         if status == "declined" and brief.signature is not None:
             day = (words.date if self.in_document else words.past)(brief.signature.at, brief.zone)

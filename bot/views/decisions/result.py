@@ -82,7 +82,7 @@ def list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str
     if has_casting_vote(outcome) and Waiting.CONFIRMATION in outcome.waiting_for:
         return [words.say("result-casting-recorded")]
     if has_casting_vote(outcome) and find_status(brief, outcome) != "casting-vote":
-        return [words.say(choose_casting_key("result-on-casting-vote", brief, outcome), **body_words(brief.terms))]
+        return [words.say(choose_casting_key("result-on-casting-vote", brief), **body_words(brief.terms))]
     is_short = outcome.present is not None and outcome.quorum is not None and outcome.present < outcome.quorum
     has_enough = outcome.needed is not None and outcome.votes_for >= outcome.needed
     if (outcome.result is Result.INQUORATE and not is_short) or (outcome.result is Result.LOST and has_enough):

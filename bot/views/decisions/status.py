@@ -39,7 +39,7 @@ _BY_RESULT = {
 def get_headline(brief: DecisionBrief, outcome: Outcome, words: Words) -> Heading:
     status = find_status(brief, outcome)
     key = choose_urgent_key(f"outcome-is-{status}", brief.terms)
-    key = choose_casting_key(key, brief, outcome) if status == "casting-vote" else key
+    key = choose_casting_key(key, brief) if status == "casting-vote" else key
     return Heading(words.say(key, **body_words(brief.terms)), _ICONS[status])
 
 
@@ -96,16 +96,9 @@ def has_casting_vote(outcome: Outcome) -> bool:
     return any(finding.code == "casting-vote" and finding.met is not None for finding in outcome.findings)
 
 
-def choose_casting_key(key: str, brief: DecisionBrief, outcome: Outcome) -> str:
+def choose_casting_key(key: str, brief: DecisionBrief) -> str:
     """Return the key of a sentence about the Chair's casting vote, or of its variant if someone else had that vote."""
-    chair = brief.terms.chair
-    given = [finding.facts["presiding"] for finding in outcome.findings if finding.code == "casting-vote"]
-    if given:
-        is_chairs = given[0] == chair
-    else:
-        can_preside = any(seat.seat == chair and seat.person and not seat.recused for seat in brief.seats)
-        is_chairs = can_preside and (brief.room is None or brief.room.presiding == chair)
-    return key if is_chairs else f"{key}.other"
+    return f"{key}.other" if brief.has_casting_passed else key
 
 
 def is_declined(brief: DecisionBrief, outcome: Outcome) -> bool:

@@ -70,7 +70,7 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
     if reader is None:
         return []
     controls = list_correction_buttons(brief, words)
-    if brief.casting_voter == reader.person.id:
+    if brief.casting_voter == reader.person.id and not brief.is_casting_on_hold:
         controls += [casting(brief, choice, words) for choice in CASTING_ANSWERS]
     is_confirmed = any(step.kind == "confirmed" for step in brief.steps)
     if brief.presiding == reader.person.id and awaits_confirmation(brief) and not is_confirmed:

@@ -127,7 +127,9 @@ def conflict_ruling(brief: DecisionBrief, data: Data, words: Words) -> Message |
     deadline = until(brief, words) if running(brief) and brief.closes_at else ""
     waiting_for = brief.outcome.waiting_for if brief.outcome else frozenset()
     can_change = ruling is not None and ruling.recuses and Waiting.RATIFICATION in waiting_for
-    has_no_ruler = ruling is None and conflict.rulers == () and Waiting.RULING in waiting_for
+    has_no_ruler = (
+        ruling is None and conflict.rulers == () and (Waiting.RULING in waiting_for or brief.is_casting_on_hold)
+    )
     request = Request(
         conflict=conflict.id,
         title=get_title(brief, words),

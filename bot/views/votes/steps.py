@@ -211,6 +211,9 @@ def casting_request(brief: DecisionBrief, _data: Data, words: Words) -> Message 
     is_open = Waiting.CASTING_VOTE in outcome.waiting_for and brief.casting_by != "" and not in_dispute(brief)
     if not is_open or reader not in (None, brief.casting_voter):
         return result(brief, words)
+    if brief.is_casting_on_hold:
+        deadline = describe_casting_deadline(brief, words)
+        return compose_about(brief, words, words.say("casting-on-hold"), deadline, facts=facts)
     return compose_about(
         brief,
         words,

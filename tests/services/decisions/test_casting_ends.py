@@ -390,3 +390,21 @@ async def test_only_the_chairs_own_casting_vote_is_credited_to_the_chair(world, 
     decision = await tied_between_meetings(world, recuse_the_lead=by != "lead")
     await (gives(world, decision, by) if is_given else declines(world, decision, PEOPLE[by]))
     assert (carried if is_given else unused) in result(await world.brief(decision), ENGLISH).text
+
+
+@pytest.mark.parametrize("is_declined", [True, False])
+async def test_an_unused_casting_vote_is_not_put_down_to_a_chair_who_was_passed_over(world, is_declined):
+    """The Chair's interest has no ruling, so between meetings the Vice Chair has the casting vote."""
+    await with_casting_vote(world)
+    decision = await world.opened(decision_class="ordinary", amount="")
+    await declare(world, decision, "lead")
+    await world.votes(decision, ("gp", "pharmacy", "dental", "optometry"))
+    await world.votes(decision, ("nursing", "ahp", "medicines", "third-sector"), Choice.AGAINST)
+    await world.close(decision)
+    assert await asked(world) == [PEOPLE["gp"]]
+    if is_declined:
+        await declines(world, decision, PEOPLE["gp"])
+    else:
+        world.now += timedelta(days=14)
+        refused(await gives(world, decision, "gp"), "casting-ended", "6")
+    assert "The casting vote was not used." in result(await world.brief(decision), ENGLISH).text
