@@ -581,6 +581,8 @@ class Model:
         """Give the casting vote for or against, or decline it."""
         if self.get_result(decision) != "tied" or person != self.get_item_chair(decision.meeting, decision.matter):
             return False
+        if self.get_rulings(decision.matter).get(person, MAY_VOTE) is None:
+            return False  # The ruling on their own interest comes first.
         counted = (ballot for ballot in decision.ballots if not ballot.is_void)
         if choice == FOR and any(
             self._is_barred(decision.rulings_since_tie, vote.person, vote.seat) for vote in counted
