@@ -34,10 +34,15 @@ UNREADABLE = (KeyError, TypeError, ValueError, IndexError, AttributeError, StopI
 ID_LENGTH = 200
 """Far longer than any decision's ID."""
 SECRET, DOUBTS = "the votes are not in this file", "too much was never said or ruled on"
+NO_ATTENDANCE, OTHER_TERMS = "the log does not say who was at the meeting", "the meeting had other terms"
+NO_RECORD = "the decision was not counted again as one that awaited ratification"
 
 
 class Decisions:
-    """Tracks and recounts the decisions in a log. `uncounted` has the number not recounted, by reason."""
+    """Tracks and recounts the decisions in a log.
+
+    By reason, `uncounted` has the number not recounted, and `skipped` those whose ratification was not.
+    """
 
     def __init__(self, texts: Mapping[str, str], terms: Mapping[str, Any], electorates: Any, records: Any) -> None:
         """Start with no decisions. `records` has the attendance and recusals that older releases did not log."""
@@ -52,6 +57,7 @@ class Decisions:
         self.write_ups, self.rescissions = WriteUps(), Rescissions()
         self.problems: list[str] = []
         self.uncounted: Counter[str] = Counter()
+        self.skipped: dict[str, list[str]] = {}
         self.counted = self.ratified = self.from_outside = self.void = self.lapsed = 0
 
     def add(self, said: Any) -> None:
@@ -285,18 +291,21 @@ class Decisions:
     def ratify(self, known: Any, data: Any) -> None:
         """Check that the meeting that ratified a decision was quorate and carried it, under the terms then in force."""
         vote, known["ratified"] = data.get("vote"), data.get("ratified")
-        if not data.get("ratified") or vote is None or "record" not in known:
+        if not data.get("ratified"):
+            return
+        if vote is None or "record" not in known:
+            self.skipped.setdefault(NO_ATTENDANCE if vote is None else NO_RECORD, []).append(str(known["ref"]))
             return
         try:
             terms, record = under_cost(self.terms(vote.get("terms") or known["terms"]), known["record"])
             names = {record["decision_class"], record["opened_as"]} - {""}
             ways = [certain(terms, at_meeting(terms, record, name, vote)) for name in names]
         except UNREADABLE:
-            self.uncounted["a meeting's ratification under other terms"] += 1
+            self.skipped.setdefault(OTHER_TERMS, []).append(str(known["ref"]))
             return
         details = (*vote.get("alternates", ()), *vote.get("proxies", ()))
         if vote.get("unruled") or any(entry["unruled"] for entry in details):
-            self.uncounted[DOUBTS] += 1
+            self.skipped.setdefault(DOUBTS, []).append(str(known["ref"]))
         elif any(way.result != "carried" or not way.quorate for way in ways):
             self.problems.append(f"{known['ref']}: the meeting that is said to have ratified it could not, or did not.")
         else:
@@ -310,7 +319,7 @@ def remember(terms: Terms, record: Any, ended: Ended) -> dict[str, Any]:
         known["result"] = known["confirmed"] = decided(terms, {**record, "entry": None}).result
     if ended.result == "tied":
         known["tie"] = record
-    if "ratification" in ended.waiting or ended.result == "undetermined":
+    if "ratification" in ended.waiting or ended.result in ("tied", "undetermined"):
         known["record"] = record
     return known
 

@@ -85,6 +85,17 @@ def told(checked: Checked, words: Sequence[str], against: str | None) -> Iterato
         yield f"It begins with everything that stands in {Path(against).name}."
 
 
+def list_not_recounted(checked: Checked) -> Iterator[str]:
+    """Yield a line for each reason that decisions or ratifications were not recounted."""
+    decisions = checked.decisions
+    for why, number in sorted(decisions.uncounted.items()):
+        yield f"Not counted again: {counted(number, 'decision')}, for {why}."
+    for why, refs in sorted(decisions.skipped.items()):
+        more = f" and {len(refs) - MAX_PROBLEMS} more" if len(refs) > MAX_PROBLEMS else ""
+        named = ", ".join(ref[:MAX_WIDTH] for ref in refs[:MAX_PROBLEMS])
+        yield f"Not counted again: the ratification of {named}{more}, because {why}."
+
+
 def unchecked(checked: Checked) -> Iterator[str]:
     """Yield the report's lines about what could not be checked, and whom to ask."""
     size, decisions = checked.log.size, checked.decisions
@@ -98,8 +109,7 @@ def unchecked(checked: Checked) -> Iterator[str]:
         names = {row["id"]: str(row.get("name"))[:MAX_WIDTH] for row in listed if str(row.get("id")) in people}
         who = " or ".join(sorted(str(names.get(person, person)) for person in people))
         yield f"Ask {who} for the four words noted after entry {newest}, and run this again with --words."
-    for why, number in sorted(decisions.uncounted.items()):
-        yield f"Not counted again: {counted(number, 'decision')}, for {why}."
+    yield from list_not_recounted(checked)
     if decisions.from_outside:
         older = counted(decisions.from_outside, "older decision")
         yield f"Not in the log: who was there and who was barred in {older}. That was taken from the database."
