@@ -6,10 +6,10 @@ import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.editing.voters import list_voting_units
+from bot.rules.editing.voters import count_full_turnout
 from bot.rules.facts.comparing import Count
 from bot.rules.facts.conditions import AllOf, AnyOf, Condition, NotOf
-from bot.rules.facts.sets import HEADS, IN_PERSON, SUM, VOTES, is_of_heads
+from bot.rules.facts.sets import SUM, is_of_heads
 from bot.rules.terms.titles import each
 from bot.text import body_words, own
 from bot.text.naming import title_of
@@ -18,7 +18,6 @@ from bot.text.shares import simplify_share
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
-    from bot.rules.facts.sets import Sets
     from bot.rules.terms.parts import Terms
     from bot.text import Words
 
@@ -27,14 +26,6 @@ _MEMBERSHIP_BASES = frozenset({"seats", "in_post", "entitled"})
 _FIXED_BASES = _MEMBERSHIP_BASES | {None, "eligible"}
 """Bases whose size is known before the vote, so that a share of them can be shown as a fixed number."""
 _ROLE_NUMBER = re.compile(r" \d+$")
-
-
-def count_full_turnout(terms: Terms) -> Sets:
-    """Return the sets that the rules count when every role is filled and everyone takes part."""
-    sets: dict[str, frozenset[str]] = dict.fromkeys((*HEADS, *VOTES), frozenset())
-    sets |= dict.fromkeys(("seats", "in_post", "present", IN_PERSON), terms.seat_ids)
-    sets |= dict.fromkeys(("eligible", "votes_cast", "responded"), frozenset(list_voting_units(terms)))
-    return sets | {"entitled": terms.unit_ids}
 
 
 @dataclass(frozen=True, slots=True)

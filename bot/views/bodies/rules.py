@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from bot.interview.summary import list_left_to_people
 from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.editing.edit import Written, separate_limits
-from bot.rules.editing.voters import list_voting_units
+from bot.rules.editing.voters import count_full_turnout, list_voting_units
 from bot.rules.facts.conditions import AllOf, weigh
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
@@ -19,7 +19,7 @@ from bot.terms.ten_answers import find_presets
 from bot.text import body_words, own
 from bot.text.naming import kind_of_meeting
 from bot.text.urgent import choose_urgent_key
-from bot.views.bodies.conditions import Describer, count_full_turnout
+from bot.views.bodies.conditions import Describer
 from bot.views.decisions.rule import describe_band
 from bot.views.meetings.frequency import describe_frequency
 

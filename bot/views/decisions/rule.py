@@ -6,8 +6,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.unchecked import list_unchecked
+from bot.rules.editing.voters import count_full_turnout
 from bot.rules.facts.comparing import Count, Op
-from bot.rules.facts.conditions import Condition, counts
+from bot.rules.facts.conditions import AllOf, Condition, counts
 from bot.rules.facts.record import Channel, Record
 from bot.rules.facts.sets import SUM
 from bot.rules.schema.slots import CostForm
@@ -63,24 +64,36 @@ def must(brief: DecisionBrief, words: Words) -> str:
     return words.say("must-band.other", needs=needs, why=why)
 
 
-def _find_threshold(terms: Terms, kind: DecisionClass) -> CostForm | None:
-    """Return the cost from which a type's majority applies. A band that only sets a limit keeps the one below it."""
+def _find_threshold(terms: Terms, kind: DecisionClass, channel: Channel) -> CostForm | None:
+    """Return the cost from which a type's majority applies, passing over bands that need the same as the one below."""
     below = [other for other in terms.classes.values() if is_below_bands(other)][:1]
     kinds = [*below, *terms.bands]
     at = next((at for at, band in enumerate(kinds) if band.cost and band.vote is kind.vote), None)
-    while at and _list_requirements(kinds[at - 1]) == _list_requirements(kinds[at]):
+    while at and _get_majority(terms, kinds[at - 1], channel) == _get_majority(terms, kinds[at], channel):
         at -= 1
     return None if at is None else kinds[at].cost
 
 
-def _list_requirements(kind: DecisionClass) -> tuple[object, ...]:
-    return (*(kind.vote_in(channel).condition for channel in Channel), kind.needs_signature)
+def _get_majority(terms: Terms, kind: DecisionClass, channel: Channel) -> int | Condition:
+    """Return the votes needed in a full committee if that number is the whole rule, or else the rule itself."""
+    condition = kind.vote_in(channel).condition
+    parts = condition.parts if isinstance(condition, AllOf) else (condition,)
+    fixed = [part for part in parts if isinstance(part, Count) and _is_fixed_number(part)]
+    if not fixed or len(fixed) < len(parts):
+        return condition
+    sets = count_full_turnout(terms)
+    return max(count.weigh(sets).needed for count in fixed)
+
+
+def _is_fixed_number(count: Count) -> bool:
+    is_plain = count.what == "for" and count.is_floor and not count.narrowed and count.groups is None
+    return is_plain and count.base in {None, "seats", "in_post", "entitled", "eligible"}
 
 
 def _explain_band(brief: DecisionBrief, words: Words) -> str:
     """Say which cost chose the majority, or return "" if no band applies."""
     kind = class_of(brief.terms, brief.decision_class)
-    cost = None if kind is None else _find_threshold(brief.terms, kind)
+    cost = None if kind is None else _find_threshold(brief.terms, kind, brief.channel)
     if cost is None or brief.withheld:
         return ""
     report = brief.money.word if brief.money is not None and brief.money.word.commits else None

@@ -169,3 +169,15 @@ async def test_a_band_can_keep_large_spending_from_chairs_action(world):
     await with_bands(world, terms)
     refusal = await world.open(**SMALL, amount="20,000", channel=Channel.URGENT, reason="The roof leaks.")
     assert "Chair’s action can’t spend £20,000 or more" in words().field_error(refusal.errors["amount"], None)
+
+
+async def test_the_card_gives_the_cost_as_the_reason_only_if_it_changes_the_number(world):
+    terms = banded_terms(planned=False)
+    _, _, small, large = terms["classes"]
+    small["vote"] = {"clause": "3.2.4", "rule": {"count": "for", "at_least": "51/100", "of": "in_post"}}
+    same = {"all": [{"count": "for", "more_than": "1/2", "of": "eligible"}, small["vote"]["rule"]]}
+    large["vote_by_channel"] = {"remote": {"clause": "3.2.4", "rule": same}}
+    await with_bands(world, terms)
+    assert await read_card(world, await world.opened(**SMALL, amount="6,000")) == "Needs 7 in favour to carry"
+    motion = (await put(world, await gathered(world), amount="6,000", **SMALL)).decision
+    assert await read_card(world, motion) == "9 of 12 must vote For, because it is over £5,000"
