@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.interview.documents.search import TOPICS as SEARCHED
+from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.editing.confirmed import MAX_WORDS
 from bot.rules.editing.edit import MAX_CLAUSE
 from bot.rules.editing.questions import CLAUSE, KEEP
@@ -36,7 +37,8 @@ def render_form(draft: str, topic: str, questions: Sequence[Question], terms: Te
     """Render a topic's form. A rule that it can't express is shown in words, and can be kept or replaced."""
     name, facts = topic.partition(":")[0], body_words(terms)
     blocks = [section(words.say(key, **facts))] if words.has(key := f"rules-{name}-intro") else []
-    if any(question.value == KEEP for question in questions):
+    has_limit = name == "deputies" and get_deputy_limit(terms) is not None  # No question asks about it.
+    if has_limit or any(question.value == KEEP for question in questions):
         current = "\n".join(describe_topics(terms, words)[name])
         blocks.append(context(own(words.say("rules-current", rule=current), 1500)))
     find = button("rules.find", words.say("button-rules-find"), f"{draft}:{name}") if name in SEARCHED else None

@@ -9,11 +9,13 @@ import pytest
 
 from bot.compat.asked.first_terms import first_terms
 from bot.compat.asked.questions import CHOICES, understood
+from bot.rules.editing.edit import Written, list_questions
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import load_terms
 from bot.terms.strict_yaml import read_yaml
 from bot.terms.ten_answers import recover_answers
 from bot.text import words
+from bot.views.bodies.rule_forms import render_form
 from bot.views.bodies.rule_topics import compare_topics
 from bot.views.bodies.rules import list_rules
 from tests.services.world import FILL, terms_data
@@ -173,3 +175,6 @@ def test_a_limit_on_deputies_is_listed_and_shown_as_a_change():
     after, line = read_terms(data, FILL), "only 2 can act at once, in the order they were named"
     assert line in rules_of(after)["Deputies and proxies"]
     assert line in repr(compare_topics(before, after, words()))
+    questions = list_questions(Written(data=data, fill=FILL), "deputies")
+    assert line in repr(render_form("D1", "deputies", questions, after, words()))
+    assert "Current rule" not in repr(render_form("D1", "deputies", questions, before, words()))
