@@ -300,9 +300,9 @@ def _apply_alternates(
 def is_asked_to_vote(decision: Decision, nomination: Nomination) -> bool:
     """Return whether a deputy gets the vote with its buttons when their nomination is applied to a decision.
 
-    A standing deputy is asked at a meeting only once they are marked as present.
+    At a meeting, a deputy is asked only once they are marked as present.
     """
-    return nomination.authority is not False and not (nomination.standing and decision.channel is Channel.MEETING)
+    return nomination.authority is not False and decision.channel is not Channel.MEETING
 
 
 def _apply_proxies(

@@ -22,7 +22,7 @@ from bot.services.people.in_body import may_sit
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import list_asked_about, recusals_on
 from bot.services.people.seats import signs_for
-from bot.services.record.displaced_votes import apply_deputy_limit
+from bot.services.record.displaced_votes import apply_deputy_limit, ask_freed_deputies
 from storage.facts import Act, DecisionState, Mandate, Nomination, OfferState
 from storage.queries.inbox import service_result
 
@@ -248,6 +248,8 @@ def _record_answer(tx: Transaction, decision: Decision, nomination: Nomination, 
         end_proxies(tx, decision, nomination.seat, "alternate-acts")
         notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         suggest_to_alternate(tx, decision, nomination.person, tx.now())
+    else:
+        ask_freed_deputies(tx, decision)
     refresh_card(tx, decision)
 
 

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.services.common.cover import MEMBER_LEFT
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
+from bot.services.record.displaced_votes import ask_freed_deputies
 from storage.facts import OfferState
 
 if TYPE_CHECKING:
@@ -82,6 +83,7 @@ def end_nomination(tx: Transaction, decision: Decision, nomination: Nomination, 
     refresh_nomination_messages(tx, nomination)
     for person in sorted({nomination.person, nomination.nominated_by}):  # The vote passes back to the member.
         tx.redraw(decision=decision.id, to=person)
+    ask_freed_deputies(tx, decision)
 
 
 def end_proxies(tx: Transaction, decision: Decision, seat: str, why: str) -> None:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 from zlib import crc32
 
+from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
 from bot.services.alternates.offers import refresh_cover_messages
@@ -41,7 +43,9 @@ from bot.services.people.meeting_notices import redraw_invited
 from bot.services.people.proxy_notices import update_proxy_notices
 from bot.services.people.ruling_requests import forward_meeting_requests
 from bot.services.people.stays import NOT_THERE, find_attenders
-from bot.services.record.displaced_votes import void_displaced_votes
+from bot.services.record.displaced_votes import ask_freed_deputies, void_displaced_votes
+from bot.services.record.rules_input import load_facts
+from bot.services.record.voteless import find_seats_over_limit
 from storage.facts import Act, MandateKind, Presence, PresenceState, SittingState
 from storage.queries.inbox import service_result
 
@@ -117,7 +121,8 @@ def note_self(tx: Transaction, command: NoteSelf) -> Noted | Refusal:
     now, is_back = tx.now(), command.state is PresenceState.EXPECTED and sent_apologies(tx, meeting, person)
     if not meeting.stored:
         meeting = change(tx, meeting, called_at=now)
-    note(tx, meeting, seat, person, state, now)
+    with _offer_freed_places(tx, meeting):
+        note(tx, meeting, seat, person, state, now)
     if seat and state is PresenceState.APOLOGIES:
         ask_absent(tx, meeting, seat, person)
     if seat and is_back:
@@ -142,6 +147,16 @@ def _seat_deputy(tx: Transaction, meeting: MeetingFacts, seat: str, person: str,
     take_seat(tx, meeting, seat, person, now)
     for decision in open_at(tx, meeting.meeting.id):
         void_displaced_votes(tx, decision)
+
+
+@contextmanager
+def _offer_freed_places(tx: Transaction, meeting: MeetingFacts) -> Iterator[None]:
+    """Ask for the vote of any deputy over the limit to whom a change of attendance gives a place on an open motion."""
+    motions = () if get_deputy_limit(meeting.terms) is None else open_at(tx, meeting.meeting.id)
+    before = [(motion, find_seats_over_limit(tx.terms_on(motion), load_facts(tx, motion))) for motion in motions]
+    yield
+    for motion, was_over in before:
+        ask_freed_deputies(tx, motion, was_over=was_over)
 
 
 def _find_seat_to_cover(tx: Transaction, meeting: MeetingFacts, person: str) -> str:
@@ -235,12 +250,13 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
             is_mistake = state is PresenceState.EXPECTED or (occupant == holder and state in NOT_THERE)
             if is_mistake and (seat, occupant) in attenders:
                 dispute_attendance(tx, meeting.meeting.id, seat, occupant)
-            if occupant != holder and state is PresenceState.EXPECTED:
-                set_aside_hands(tx, meeting.meeting.id, occupant)
-                put_out(tx, meeting, seat, occupant, NEVER_THERE)
-                was = tx.presence_of(meeting.meeting.id, seat, holder)
-                state = was.state if was is not None and was.state is PresenceState.APOLOGIES else state
-            note(tx, meeting, seat, occupant if state is PresenceState.LEFT else holder, state, now)
+            with _offer_freed_places(tx, meeting):
+                if occupant != holder and state is PresenceState.EXPECTED:
+                    set_aside_hands(tx, meeting.meeting.id, occupant)
+                    put_out(tx, meeting, seat, occupant, NEVER_THERE)
+                    was = tx.presence_of(meeting.meeting.id, seat, holder)
+                    state = was.state if was is not None and was.state is PresenceState.APOLOGIES else state
+                note(tx, meeting, seat, occupant if state is PresenceState.LEFT else holder, state, now)
     return noted(tx, meeting, is_attendance_taken=True)
 
 

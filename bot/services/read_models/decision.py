@@ -80,7 +80,7 @@ class SeatBrief:
     doubled: bool = False
     """Its member also holds another seat and is counted there, so `person` is None."""
     not_counted: str = ""
-    """After the close, why the seat's vote was not counted: a code from `Outcome.refused`, or `not-sent`."""
+    """After the close, why a vote in this seat was not counted: a code from `Outcome.refused`, or `not-sent`."""
     organisations: tuple[str, ...] = ()
     voted_elsewhere: bool = False
     """Its member gained a seat during the vote, and has cast their one vote in the other."""

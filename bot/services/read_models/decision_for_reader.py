@@ -26,6 +26,7 @@ from bot.services.record.awaited_rulings import answered, awaited
 from bot.services.record.budgets import funding_of
 from bot.services.record.checkpoints import words_at_close
 from bot.services.record.chosen_budget import find_report_options
+from bot.services.record.displaced_votes import find_displaced_seats
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import dispute_of, is_in_force, list_successors
 from bot.services.record.entries import (
@@ -94,7 +95,7 @@ def brief_of(
         outlook=_build_outlook(facts, terms, reader, now) if reckon and decision.state is DecisionState.OPEN else None,
         outcome=outcome,
         announced=decision.outcome,
-        seats=seat_briefs(facts, terms, outcome),
+        seats=seat_briefs(facts, terms, outcome, displaced=find_displaced_seats(tx, facts) if outcome else frozenset()),
         conflicts=_list_conflicts(tx, facts, terms),
         nominations=facts.nominations,
         proxies=_list_proxies(facts, terms, reader),

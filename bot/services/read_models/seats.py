@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.rights import ALTERNATE_OVER_LIMIT
 from bot.rules.facts.record import Capacity
 from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.read_models.decision import SeatBrief, Via
@@ -49,10 +50,16 @@ def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBr
     ]
 
 
-def seat_briefs(facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> tuple[SeatBrief, ...]:
-    """Describe every seat of the electorate, including its vote only if the terms show votes at this stage."""
+def seat_briefs(
+    facts: DecisionFacts, terms: Terms, outcome: Outcome | None, *, displaced: frozenset[str] = frozenset()
+) -> tuple[SeatBrief, ...]:
+    """Describe every seat of the electorate, including its vote only if the terms show votes at this stage.
+
+    `displaced` has the seats in which the limit on deputies set a vote aside before the close.
+    """
     plain, answered, shown = _list_seats_without_votes(facts, terms), facts.answered, terms.ballots.shown
     if outcome is not None:
+        plain = [replace(b, not_counted=ALTERNATE_OVER_LIMIT) if b.seat in displaced else b for b in plain]
         chosen_by = {vote.proxy: vote.cast_by for vote in facts.proxy_votes}
         proxies = {
             proxy.grantor: replace(proxy, lodged_by=chosen_by.get(proxy.id, proxy.lodged_by))

@@ -1,4 +1,4 @@
-"""Give a vote back to the member when deputies who were named earlier take all the places that the terms allow."""
+"""Give a vote back to the member while other deputies fill the places that the terms allow, and to the deputy after."""
 
 from __future__ import annotations
 
@@ -6,12 +6,15 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import get_deputy_limit
 from bot.services.common.messages import notify, refresh_card, refresh_deputy_vote, refresh_receipt
-from bot.services.record.owing_votes import owing
+from bot.services.record.owing_votes import list_asked, owing
 from bot.services.record.rules_input import load_facts
 from bot.services.record.voteless import find_seats_over_limit
-from storage.facts import OfferState
+from storage.facts import DecisionState, OfferState
 
 if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision
     from storage.transaction import Transaction
 
@@ -24,6 +27,7 @@ def apply_deputy_limit(tx: Transaction, decision: Decision) -> frozenset[str]:
         return frozenset()
     asked = _ask_members(tx, decision)
     void_displaced_votes(tx, decision)
+    ask_freed_deputies(tx, decision)
     return asked
 
 
@@ -66,3 +70,45 @@ def void_displaced_votes(tx: Transaction, decision: Decision) -> None:
             notify(tx, "ballot-void", decision, person, f"{decision.id}:{vote}", data=data)
             tx.redraw(decision=decision.id, to=person)
         refresh_card(tx, decision)
+
+
+def _list_displaced(tx: Transaction, facts: DecisionFacts) -> list[tuple[str, str]]:
+    """Return (seat, deputy) for each vote that the limit set aside, or each response while consensus is sought."""
+    decision = facts.decision.id
+    if facts.consenting:
+        return [(s.seat, s.person) for s in tx.statements(decision, standing_only=False) if s.ended == OVER_LIMIT]
+    return [(b.seat, b.cast_by) for b in tx.ballots(decision, live_only=False) if b.ended == OVER_LIMIT]
+
+
+def find_displaced_seats(tx: Transaction, facts: DecisionFacts) -> frozenset[str]:
+    """Return the seats in which the limit set aside a deputy's vote, unless that deputy then voted again."""
+    if get_deputy_limit(tx.terms_on(facts.decision)) is None:
+        return frozenset()
+    standing = {(ballot.seat, ballot.cast_by) for ballot in facts.ballots}
+    standing |= {(response.seat, response.person) for response in facts.consensus.values() if facts.consenting}
+    return frozenset(seat for seat, deputy in _list_displaced(tx, facts) if (seat, deputy) not in standing)
+
+
+def ask_freed_deputies(tx: Transaction, decision: Decision, *, was_over: Collection[str] = ()) -> None:
+    """Ask each deputy who had no place, and now has one, for their vote.
+
+    They had no place if their member was asked instead, their vote was set aside, or their seat is in `was_over`.
+    They are asked once, and once more for each vote of theirs that is set aside.
+    """
+    terms = tx.terms_on(decision)
+    if get_deputy_limit(terms) is None or decision.state is not DecisionState.OPEN:
+        return
+    facts = load_facts(tx, decision)
+    asked, displaced = list_asked(terms, facts), _list_displaced(tx, facts)
+    for offer in facts.nominations:
+        if offer.state is not OfferState.ACCEPTED or (offer.seat, offer.person) not in asked:
+            continue
+        member, lost = facts.holders.get(offer.seat) or "", displaced.count((offer.seat, offer.person))
+        had_no_place = (
+            lost or offer.seat in was_over or tx.parcel(f"alternate-answered:{offer.id}:{OVER_LIMIT}:{member}")
+        )
+        about = f"{offer.id}:place-free:{lost}"
+        if had_no_place and tx.parcel(f"reminder:{about}:{offer.person}") is None:
+            for person in filter(None, (offer.person, member)):
+                tx.redraw(decision=decision.id, to=person)
+            notify(tx, "reminder", decision, offer.person, about, data={"seat": offer.seat, "place_free": True})

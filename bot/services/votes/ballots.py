@@ -26,7 +26,7 @@ from bot.services.people.on_decision import Right, check_alternate_authority, ri
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import check_voter_present
 from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.displaced_votes import apply_deputy_limit
+from bot.services.record.displaced_votes import apply_deputy_limit, ask_freed_deputies
 from bot.services.record.periods import still_discussed
 from bot.services.record.voteless import check_deputy_limit
 from bot.services.votes.calling import call_vote_if_opposed
@@ -110,6 +110,8 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
             refresh_cover_messages(tx, decision, right.seat)
         if right.capacity is Capacity.ALTERNATE:
             apply_deputy_limit(tx, decision)
+        else:
+            ask_freed_deputies(tx, decision)
         return _log_and_notify(tx, decision, ballot, previous)
 
 

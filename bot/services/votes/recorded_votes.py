@@ -16,6 +16,7 @@ from bot.services.common.write_ups import Batch, queue_receipts
 from bot.services.people.on_decision import get_seat_holders, offices
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
+from bot.services.record.displaced_votes import ask_freed_deputies
 from bot.services.record.periods import still_discussed
 from bot.services.votes.ballots import validate_reason
 from bot.services.votes.calling import call_vote_if_opposed
@@ -168,6 +169,7 @@ def _store_and_announce(
     tx: Transaction, decision: Decision, vote: RecordedVote, choice: Choice, reason: str
 ) -> VoteRecorded:
     store_recorded_vote(tx, decision, vote, choice, reason=reason)
+    ask_freed_deputies(tx, decision)
     refresh_card(tx, decision)
     facts = {"ballot": vote.ballot, "of_seat": vote.seat, "received": vote.received.value}
     about = f"{decision.id}:{vote.ballot}"

@@ -208,6 +208,7 @@ uncounted-lapsed = roedd yr hawl i bleidleisio wedi dod i ben oherwydd absenolde
 uncounted-not-notified = ni roddwyd rhybudd ({ $alternate })
 uncounted-not-sent = nid anfonodd yr aelod y person hwn ({ $alternate })
 uncounted-alternate-acting = mae { $alternate } yn pleidleisio yn lle’r aelod
+uncounted-alternate-over-limit = rhoddwyd pleidlais eu { $alternate } o’r neilltu, am fod cyfyngiad ar faint all ddirprwyo ar yr un pryd ac enwyd eraill yn gyntaf
 uncounted-proxy-over-limit = roedd gan yr aelod ormod o brocsïau eisoes
 uncounted-organisation-split = mae pleidleisiau’r sefydliad yn wahanol
 uncounted-not-the-lead = aelod arall sy’n bwrw pleidlais y sefydliad

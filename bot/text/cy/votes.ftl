@@ -148,6 +148,7 @@ warning-expired = Nid yw’r rhybudd hwn am y cworwm yn berthnasol mwyach.
 request-response = Mae angen eich ymateb
 request-discussion = Ar agor i’w drafod
 request-plan = Gwariant wedi’i gynllunio
+request-place-free = Gallwch bleidleisio nawr, am fod llai o bobl yn dirprwyo.
 request-as-deputy = Rydych yn pleidleisio ar ran { $seat }.
 request-everyone = Dyma nodyn atgoffa i bawb sydd heb bleidleisio.
 request-called = Mae pleidlais wedi’i galw ar y gwariant hwn o’r cynllun.

@@ -221,6 +221,7 @@ uncounted-lapsed = the right to vote had lapsed through absence
 uncounted-not-notified = no notice was given of the { $alternate }
 uncounted-not-sent = the member did not send this { $alternate }
 uncounted-alternate-acting = the { $alternate } votes instead
+uncounted-alternate-over-limit = their { $alternate }’s vote was set aside, because only so many can deputise at once and others were named first
 uncounted-proxy-over-limit = the proxy already held the most proxies allowed
 uncounted-organisation-split = the organisation’s votes differ
 uncounted-not-the-lead = another member casts the organisation’s vote

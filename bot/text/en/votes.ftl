@@ -169,6 +169,7 @@ warning-expired = This warning about the quorum no longer applies.
 request-response = Your response is needed
 request-discussion = Open for discussion
 request-plan = Planned spending
+request-place-free = You can vote now, because fewer people are deputising.
 request-as-deputy = You’re voting on behalf of { $seat }.
 request-everyone = This reminder is for anyone yet to vote.
 request-called = A vote has been called on this planned spending.

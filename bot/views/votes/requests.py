@@ -55,12 +55,15 @@ def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
         if brief.periods.discussed_until:
             return render_request(brief, words, words.say("discussion-you"))
         return _render_settled(brief, words, "request-discussion-over")
+    if data.get("here") and running(brief) and reader is not None and reader.not_yet is not None:
+        return render_notice(brief, words, [words.finding(reader.not_yet, brief.terms)])
     if not _is_owed(brief):
         return None
     if data.get("everybody"):
         return render_request(brief, words, words.say("request-everyone"))
     is_deputy = reader is not None and seat in reader.acting_for and seat not in reader.seats
     notes = [words.say("request-as-deputy", seat=sitting(brief, seat, words))] if is_deputy else []
+    notes += [words.say("request-place-free")] if data.get("place_free") else []
     notes += _warn_if_not_covered(brief, seat, words) if slot != OPENED else []
     return render_request(brief, words, *notes, words.say("card-extended") if slot == "extended" else "")
 

@@ -8,11 +8,20 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.alternates.applied_mandates import BeginMandates, begin_mandates
-from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
+from bot.services.alternates.nominations import (
+    AnswerNomination,
+    CancelNomination,
+    NominateAlternate,
+    answer_nomination,
+    cancel_nomination,
+    nominate_alternate,
+)
+from bot.services.meetings.attendance import NoteOthers, NoteSelf, note_others, note_self
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.record.rules_input import build_record, load_facts
+from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.text import words
 from bot.views.decisions.presence import so_far
 from bot.views.decisions.readers import can_vote
@@ -20,11 +29,14 @@ from bot.views.decisions.tallies import heads
 from bot.views.people.mandates import answered
 from bot.views.votes.answers import alternate_answered
 from bot.views.votes.ended import ballot_void
+from bot.views.votes.explanation import explanation
+from bot.views.votes.requests import reminder
+from storage.facts import PresenceState, ReceivedBy
 from tests.services.alternates.naming import answer, name
 from tests.services.meeting_world import SEVEN, called, here, put
 from tests.services.meetings.test_ratification_roll import carry
 from tests.services.participation.test_deputies import start
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, refused, terms_data
+from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 FIRST, SECOND = "pharmacy", "gp"
 """The order in which these members name deputies. It is neither alphabetical nor that of the terms."""
@@ -32,9 +44,10 @@ MEMBERS = tuple(seat for seat in SEVEN if seat not in (FIRST, SECOND))
 
 
 @pytest.fixture
-async def limited(world):
+async def limited(world, request):
     terms = terms_data()
     terms["alternates"]["at_most"] = 1
+    terms["ballots"] |= getattr(request, "param", {})
     world.body = (await world.adopt(key="south", name="South", channel="C0SOUTH", terms=terms)).body
     return world
 
@@ -193,3 +206,119 @@ async def test_a_result_announced_on_the_earlier_order_still_replays(limited, mo
     facts = await limited.look(lambda tx: load_facts(tx, tx.decision(decision)))
     assert facts.decision.outcome.refused == {FIRST: "alternate-over-limit"}
     assert [deputy.seat for deputy in build_record(facts).alternates] == [SECOND, FIRST]
+
+
+async def displace(world):
+    """Open a vote on which the deputy named second votes For, and then loses the place."""
+    decision = await name_first_for_later(world)
+    await world.vote(decision, OTHER)
+    await begin_first_cover(world)
+    await world.vote(decision, COLLEAGUE, Choice.AGAINST)
+    assert await list_voted(world, decision) == [FIRST]
+    return decision
+
+
+async def explain_closed(world, decision):
+    await world.close(decision)
+    return repr(explanation(await world.brief(decision), words("en")))
+
+
+SET_ASIDE = "vote was set aside, because only so many can deputise at once and others were named first"
+
+
+@pytest.mark.parametrize("limited", [{}, {"shown": "never"}], indirect=True)
+@pytest.mark.parametrize("has_member_voted", [False, True])
+async def test_how_it_was_decided_shows_a_vote_that_was_set_aside(limited, has_member_voted):
+    decision = await displace(limited)
+    if has_member_voted:
+        await limited.vote(decision, SECOND, Choice.AGAINST)
+    assert (await explain_closed(limited, decision)).count(SET_ASIDE) == 1
+    seats = (await limited.brief(decision)).seats
+    assert [seat.seat for seat in seats if seat.not_counted] == [SECOND]
+    assert Choice.FOR not in {seat.voted for seat in seats}
+
+
+async def list_requests(world, decision, deputy):
+    """Render the requests to vote that a deputy has been sent, other than the one that gave them the cover."""
+    seen, parcels = await read(world, decision, deputy), await world.parcels("reminder")
+    return [repr(reminder(seen, parcel["data"], words("en"))) for parcel in parcels if parcel["to"] == deputy]
+
+
+async def free_by_voting(world, decision):
+    await world.vote(decision, FIRST)
+
+
+async def free_by_recording(world, decision):
+    vote = {"seat": FIRST, "choice": Choice.FOR, "received": ReceivedBy.EMAIL, "evidence": "Her email today"}
+    await world.do(record_vote, RecordVote, SECRETARY, decision=decision, **vote)
+
+
+async def free_by_cancelling(world, decision):
+    (offer,) = [offer for offer in (await world.brief(decision)).nominations if offer.seat == FIRST]
+    await world.do(cancel_nomination, CancelNomination, PEOPLE[FIRST], nomination=offer.id)
+
+
+@pytest.mark.parametrize("free", [free_by_voting, free_by_recording, free_by_cancelling])
+async def test_a_deputy_is_asked_once_when_a_place_is_free(limited, free):
+    await name_both(limited)
+    decision = await limited.opened()
+    await limited.vote(decision, "lead")
+    assert not await list_requests(limited, decision, OTHER)
+    await free(limited, decision)
+    (request,) = await list_requests(limited, decision, OTHER)
+    assert "You can vote now" in request
+    assert "vote.for" in request
+    await limited.vote(decision, "dental")
+    assert len(await list_requests(limited, decision, OTHER)) == 1
+
+
+async def test_a_deputy_is_asked_when_the_one_before_them_declines(limited):
+    decision = await limited.opened()
+    asked = await limited.do(nominate_alternate, NominateAlternate, PEOPLE[FIRST], decision=decision, person=COLLEAGUE)
+    await answer(limited, await name(limited, OTHER, SECOND, scope="open"), OTHER)
+    await limited.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=asked.nomination, accept=False)
+    assert len(await list_requests(limited, decision, OTHER)) == 1
+
+
+async def test_a_deputy_whose_vote_was_set_aside_is_asked_again_and_their_new_vote_counts(limited):
+    decision = await displace(limited)
+    await limited.vote(decision, FIRST)
+    assert len(await list_requests(limited, decision, OTHER)) == 1
+    assert (await limited.vote(decision, OTHER)).stands
+    assert SET_ASIDE not in await explain_closed(limited, decision)
+
+
+async def test_a_deputy_is_not_asked_if_their_member_has_voted(limited):
+    decision = await displace(limited)
+    await limited.votes(decision, (SECOND, FIRST))
+    assert not await list_requests(limited, decision, OTHER)
+
+
+async def test_a_deputy_is_asked_to_vote_on_a_motion_once_and_only_after_arriving(limited):
+    await name_both(limited)
+    meeting = await called(limited)
+    await start(limited, meeting, [seat for seat in SEATS if seat not in (FIRST, SECOND, "lead")])
+    motion = (await put(limited, meeting)).decision
+    assert not await limited.parcels("alternate-answered")
+    assert not await list_requests(limited, motion, COLLEAGUE)
+    await here(limited, meeting, COLLEAGUE)
+    await here(limited, meeting, OTHER)
+    (asked,), (told,) = await list_requests(limited, motion, COLLEAGUE), await list_requests(limited, motion, OTHER)
+    assert "vote.for" in asked
+    assert "only 1 can deputise at once" in told
+    assert "vote.for" not in told
+
+
+@pytest.mark.parametrize("is_recorded", [False, True])
+async def test_at_a_meeting_a_deputy_is_asked_when_the_one_before_them_leaves(limited, is_recorded):
+    await name_both(limited)
+    meeting = await called(limited)
+    await start(limited, meeting, (*MEMBERS, f"{SECOND}:{OTHER}", f"{FIRST}:{COLLEAGUE}"))
+    motion = (await put(limited, meeting)).decision
+    assert len(await list_requests(limited, motion, OTHER)) == 1
+    if is_recorded:
+        await limited.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={FIRST: "expected"})
+    else:
+        await limited.do(note_self, NoteSelf, COLLEAGUE, meeting=meeting, state=PresenceState.LEFT)
+    assert sum("You can vote now" in request for request in await list_requests(limited, motion, OTHER)) == 1
+    assert (await limited.vote(motion, OTHER)).stands
