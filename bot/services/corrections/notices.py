@@ -8,6 +8,7 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, notify, refresh_card, send_confidential_copies
 from bot.services.corrections.confirmers import list_confirmers, list_held
+from bot.services.corrections.options import list_attendance
 from bot.services.corrections.timeline import list_history
 from bot.services.decisions.casting_vote import ask_to_confirm
 from bot.services.decisions.matter_interests import apply_interests
@@ -20,6 +21,7 @@ from bot.services.minutes.corrections import list_as_accepted
 from bot.services.people.at_meeting import load_meeting, refresh_panel, tell_at
 from bot.services.people.presiding import presider
 from bot.services.people.seats import signing_under
+from bot.services.people.stays import ARRIVED
 from bot.services.record.disputes import is_stopped, waits_for
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
@@ -208,19 +210,20 @@ def _tell_named(
         change = correction.change
         if isinstance(change, InterestChange) and (item := tx.item(change.item)) is not None:
             apply_interests(tx, item.matter)
-        for person in _list_named(meeting, change, preview) - {correction.author, tx.act.person}:
+        for person in _list_named(tx, meeting, change, preview) - {correction.author, tx.act.person}:
             if tx.person(person) is not None:
                 named.setdefault(person, []).append(correction.id)
     for person, names in sorted(named.items()):
         tell_at(tx, PERSONAL, meeting, person, names[-1], corrections=" ".join(names))
 
 
-def _list_named(meeting: MeetingFacts, change: Change, preview: Preview) -> set[str]:
+def _list_named(tx: Transaction, meeting: MeetingFacts, change: Change, preview: Preview) -> set[str]:
     match change:
         case AttendanceChange() | InterestChange():
             return {change.person}
         case ChairChange():
-            return {meeting.holders.get(change.seat) or ""}
+            there = (row for row in list_attendance(tx, meeting) if row.state in ARRIVED)
+            return {row.person for row in there if row.seat == change.seat}
         case ResultChange() | VotesChange():
             about = {change.decision} if isinstance(change, ResultChange) else {vote.decision for vote in change.votes}
             return {person for effect in preview.effects if effect.decision in about for person in effect.revoted}

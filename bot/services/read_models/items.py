@@ -30,7 +30,7 @@ from bot.services.record.spending import find_spending_status
 from bot.services.record.spending_reports import with_cost
 from bot.services.record.unnamed_counts import map_count_voters
 from bot.services.record.voteless import find_voteless_present
-from storage.facts import DecisionState, ItemKind, MinutesState, SittingState
+from storage.facts import DecisionState, ItemKind, MinutesState, SittingState, StepKind
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
@@ -103,6 +103,7 @@ class PutBrief:
     """The reference of the decision that it is a motion to rescind."""
     took_part: frozenset[str] = frozenset()
     """The people who voted or, for a consensus, were present."""
+    casting_declined_by: str = ""
     rule_answers: tuple[RuleAnswer, ...] = ()
     terms: Terms | None = None
     """Those under which it was put."""
@@ -272,6 +273,12 @@ def _list_hands(
     return tuple((person, choice) for person, choice in votes if person and choice is not None)
 
 
+def _find_decliner(tx: Transaction, decision: Decision, outcome: Outcome | None) -> str:
+    if outcome is None or all(finding.code != "casting-not-given" for finding in outcome.findings):
+        return ""
+    return next((step.person for step in tx.steps(decision.id) if step.kind is StepKind.CASTING_DECLINED), "")
+
+
 def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decision: Decision) -> PutBrief:
     running, outcome = decision.state is DecisionState.OPEN, ended(tx, decision)
     has_count = tx.unnamed_count(decision.id) is not None
@@ -292,6 +299,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         hands=_list_hands(tx, decision, tabled, outcome) if by_show_of_hands else (),
         names_voters=tx.terms_on(decision).ballots.shown != "never",
         took_part=_list_participants(tx, decision, tabled),
+        casting_declined_by=_find_decliner(tx, decision, outcome),
         conflicts=tx.conflicts(decision.id),
         nominations=tx.nominations(decision=decision.id),
         rule_answers=load_facts(tx, decision).rule_answers if tx.terms_on(decision).unchecked else (),

@@ -20,7 +20,14 @@ from bot.views.components import form
 from bot.views.components.blocks import actions, button, context, section
 from bot.views.components.fields import carrier
 from bot.views.components.form import Field
-from bot.views.corrections.wording import MAX_NAME, get_correcting, name_decision, name_item, name_person
+from bot.views.corrections.wording import (
+    MAX_NAME,
+    get_correcting,
+    map_pending_attendance,
+    name_decision,
+    name_item,
+    name_person,
+)
 from bot.views.decisions.rule import name_class
 from bot.views.meetings.meeting import which
 from storage.facts import ItemKind, ItemState, PresenceState
@@ -118,11 +125,20 @@ class ChangeForm:
             fields.append(form.several(field, self._list_items(self.options.order), entered=attender.missed))
         return fields
 
+    def _list_chairs(self) -> list[tuple[str, str]]:
+        """List the seats that could take the chair, each by whoever was in it. If no one was, list them all."""
+        terms, pending = self.brief.terms, map_pending_attendance(self.brief)
+        able = [
+            row for row in self.options.attendance if row.seat in terms.seat_ids and may_take_chair(terms, row.seat)
+        ]
+        there = [row for row in able if pending.get((row.seat, row.person), row.state in ARRIVED)] or able
+        names: dict[str, list[str]] = {seat.id: [] for seat in terms.seats}
+        for row in there:
+            names[row.seat].append(self._name_attender(row))
+        return [(seat, self.words.listing(each, of_choices=True)) for seat, each in names.items() if each]
+
     def _ask_chair(self) -> list[Block]:
-        terms = self.brief.terms
-        members = (row for row in self.options.attendance if row.arrives_as is PresenceState.PRESENT)
-        choices = [(row.seat, self._name_attender(row)) for row in members if may_take_chair(terms, row.seat)]
-        fields = [form.chosen(self._field("seat", "correct-chair"), choices[:MAX_OPTIONS])]
+        fields = [form.chosen(self._field("seat", "correct-chair"), self._list_chairs()[:MAX_OPTIONS])]
         unchaired = get_correcting(self.brief).drafts.preview.unchaired
         decided = [item.item.id for item in self.brief.items if item.put]
         if items := self._list_items(self.options.order):

@@ -10,6 +10,7 @@ from bot.text.marks import own, own_lines, person, strong
 from bot.text.naming import body_words, holder_of
 from bot.views.meetings.agenda_rows import number_items
 from bot.views.meetings.items import item_title
+from bot.views.papers.minute_order import list_moments
 from storage.facts import PresenceState
 from storage.facts.record_corrections import (
     AttendanceChange,
@@ -78,7 +79,7 @@ def describe_change(brief: MeetingBrief, change: Change | None, words: Words) ->
         case AttendanceChange():
             return [_describe_attendance(brief, change, words)]
         case ChairChange():
-            who = holder_of(brief.terms, change.seat, words)
+            who = _name_chair(brief, change, words)
             return [words.say("correct-chaired", who=who, **_list_numbers(brief, change.items, words))]
         case InterestChange():
             return _describe_interest(brief, change, words)
@@ -97,6 +98,31 @@ def describe_change(brief: MeetingBrief, change: Change | None, words: Words) ->
         case ItemChange() | OrderChange():
             return [strong(name_item(brief, change.item, words)), _describe_item(brief, change, words)]
     return [words.say("correct-hidden")]
+
+
+def map_pending_attendance(brief: MeetingBrief) -> dict[tuple[str, str], bool]:
+    """Return whether each (seat, person) was present, according to the corrections that have yet to take effect."""
+    correcting = get_correcting(brief)
+    changes = (row.change for row in (*correcting.waiting.corrections, *correcting.drafts.corrections))
+    return {(row.seat, row.person): row.state in ARRIVED for row in changes if isinstance(row, AttendanceChange)}
+
+
+def _name_chair(brief: MeetingBrief, change: ChairChange, words: Words) -> str:
+    """Name whoever was in the seat for those items: its member, a deputy, or each in turn."""
+    numbers = {number for number, entry in brief.agenda if entry.item.id in change.items}
+    moments = [moment.at for moment in list_moments(brief) if moment.number in numbers]
+    stays = [stay for stay in brief.attendance.stays if stay.seat == change.seat]
+    stays = [stay for stay in stays if any(map(stay.covers, moments))] or stays
+    present = {(stay.seat, stay.person): True for stay in stays} | map_pending_attendance(brief)
+    member, own_words = holder_of(brief.terms, change.seat, words), body_words(brief.terms)
+    names = [
+        member
+        if who == brief.holders.get(seat)
+        else words.say("correct-deputy-for", who=name_person(brief, who), member=member, **own_words)
+        for (seat, who), is_present in present.items()
+        if is_present and seat == change.seat
+    ]
+    return words.listing(names or [member], of_choices=True)
 
 
 def _describe_item(brief: MeetingBrief, change: ItemChange | OrderChange, words: Words) -> str:

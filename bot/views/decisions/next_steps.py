@@ -13,6 +13,7 @@ from bot.views.decisions.hindrances import is_stopped, nobody_signs, objections
 from bot.views.decisions.layout import get_committee_word
 from bot.views.decisions.periods import left_to_above
 from bot.views.decisions.status import choose_casting_key, find_status, involves_spending, is_declined, is_unconfirmed
+from bot.views.decisions.ties import list_held_seats
 from bot.views.decisions.titles import by_names, presiding
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
 
@@ -117,7 +118,7 @@ class NextSteps:
         if brief.dispute is not None and not brief.dispute.stands:
             return []
         steps = self._list_member_steps() if Waiting.MEMBER in waits else []
-        if Waiting.RULING in waits or brief.is_casting_on_hold:
+        if Waiting.RULING in waits or list_held_seats(brief):
             steps += self._list_ruling_steps()
         if self.outcome.unchecked_rules:
             steps += self._list_rule_steps()
@@ -146,7 +147,8 @@ class NextSteps:
         if status == "tied":
             who = by_names(brief, [brief.casting_by], words) if brief.casting_by else presiding(brief, words)
             deadline = describe_casting_deadline(brief, words, in_document=self.in_document)
-            return f"{words.say('next-casting-vote', who=who)} {deadline}".strip()
+            holder = words.say("next-casting-on-hold" if brief.is_casting_on_hold else "next-casting-vote", who=who)
+            return f"{holder} {deadline}".strip()
         if status == "tie-falls":
             why = self._find_tie_end()
             key = choose_casting_key("next-tie-falls", brief) if why == "unused" else "next-tie-falls"

@@ -12,6 +12,7 @@ from bot.views.components.blocks import (
     actions,
 )
 from bot.views.decisions import buttons
+from bot.views.decisions.actors import name_actor, name_actors
 from bot.views.decisions.consensus import to_next_agenda, to_open_again
 from bot.views.decisions.details import kept
 from bot.views.decisions.entries import list_entry_buttons
@@ -19,9 +20,16 @@ from bot.views.decisions.layout import Quote, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.status import choose_casting_key, find_status, get_headline, has_casting_vote, is_declined
 from bot.views.decisions.tallies import describe_figures
-from bot.views.decisions.ties import explain_tie, is_unmet_reason, word_tie_reason
+from bot.views.decisions.ties import (
+    describe_declined_casting,
+    explain_tie,
+    is_unmet_reason,
+    list_held_seats,
+    word_tie_reason,
+)
 from bot.views.decisions.timeline import list_completed_steps
 from bot.views.decisions.vote_blocks import name_cost_confirmer
+from storage.facts import StepKind
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -87,9 +95,7 @@ def list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str
     has_enough = outcome.needed is not None and outcome.votes_for >= outcome.needed
     if (outcome.result is Result.INQUORATE and not is_short) or (outcome.result is Result.LOST and has_enough):
         unmet = (finding for finding in list_reasons(brief, outcome) if is_unmet_reason(finding))
-        return [_describe_recusal(finding, brief, words) or words.finding(finding, brief.terms) for finding in unmet][
-            :1
-        ]
+        return [_word_finding(finding, brief, words, marked=False) for finding in unmet][:1]
     return []
 
 
@@ -109,15 +115,30 @@ def list_reasons(brief: DecisionBrief, outcome: Outcome) -> list[Finding]:
 
 
 def describe_reason(finding: Finding, brief: DecisionBrief, words: Words) -> str:
-    line = _describe_recusal(finding, brief, words) or words.finding(finding, brief.terms, marked=True)
+    line = _word_finding(finding, brief, words, marked=True)
     if finding.code == "consensus" and brief.dispute is not None and brief.dispute.denials:
         line = words.say("as-recorded", said=line)
     is_unmet = finding.met is False and finding.code not in SAYS_SO
     return word_tie_reason(finding, line, words) or (words.say("not-met", said=line) if is_unmet else line)
 
 
+def _word_finding(finding: Finding, brief: DecisionBrief, words: Words, *, marked: bool) -> str:
+    declined = next((step for step in brief.steps if step.kind is StepKind.CASTING_DECLINED), None)
+    if finding.code == "casting-not-given" and declined is not None and declined.person in brief.names:
+        who = own(name_actor(declined.seat, declined.person, brief, words))
+        return describe_declined_casting(finding, who, words)
+    named = name_actors(finding, brief, words)
+    return _describe_recusal(finding, brief, words) or named.finding(finding, brief.terms, marked=marked)
+
+
 def _split_by_reason(finding: Finding, brief: DecisionBrief) -> list[Finding]:
-    """Split a "not counted" finding to separate the votes cast by someone the member denies sending."""
+    """Split a "not counted" finding to separate the votes cast by someone the member denies sending.
+
+    A ruling that a casting vote waits for is left out of those that would not change the result.
+    """
+    if finding.code == "ruling-missing" and (held := list_held_seats(brief)):
+        others = tuple(seat for seat in _get_seats(finding) if seat not in held)
+        return [replace(finding, facts={**finding.facts, "seats": others})] if others else []
     strangers = tuple(
         voter.seat for voter in brief.seats if voter.not_counted == "not-sent" and voter.seat in _get_seats(finding)
     )

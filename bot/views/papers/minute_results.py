@@ -20,7 +20,7 @@ from bot.views.decisions.money import all_said
 from bot.views.decisions.result import told_once
 from bot.views.decisions.status import has_casting_vote
 from bot.views.decisions.tallies import agreed_there, explains_result, heads
-from bot.views.decisions.ties import TIES, explain_tie
+from bot.views.decisions.ties import TIES, describe_declined_casting, explain_tie
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
 from bot.views.papers.runs import NAME, labelled, runs, typed
@@ -177,7 +177,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
         details += [words.say("full-stop", sentence=ended_as(outcome, dispute, words)), way_out(dispute, words)]
     if put.agreed and dispute is not None and dispute.denials:
         details.append(agreed_there(outcome, dispute, brief.terms, words))
-    details += [*_explain_outcome(outcome, brief, words), *_describe_proxies(put.proxies, brief, words)]
+    details += [*_explain_outcome(put, outcome, brief, words), *_describe_proxies(put.proxies, brief, words)]
     parts: list[Part] = [_quote_decision(label, "", decision, words), *_make_paragraph(details, words)]
     if dispute is not put.dispute:
         since = f"{ended_as(outcome, put.dispute, words)} {way_out(put.dispute, words)}".strip()
@@ -249,7 +249,7 @@ def _format_votes(in_favour: int, against: int, abstained: int, words: Words) ->
     return words.say("figures-votes", **{"for": in_favour, "against": against, "abstain": abstained})
 
 
-def _explain_outcome(outcome: Outcome, brief: MeetingBrief, words: Words) -> list[str]:
+def _explain_outcome(put: PutBrief, outcome: Outcome, brief: MeetingBrief, words: Words) -> list[str]:
     """Give the reasons that the figures do not show: a tie, a missing group, and a quorum that was in doubt."""
     codes = set() if has_casting_vote(outcome) else {*TIES, "casting-vote", "casting-not-given"}
     if outcome.result is Result.INQUORATE or brief.quorum.met is not True:
@@ -258,7 +258,13 @@ def _explain_outcome(outcome: Outcome, brief: MeetingBrief, words: Words) -> lis
         codes |= {"class-not-here", "too-many-recused"}
     findings = told_once(explain_tie(brief.terms, outcome))
     reasons = (finding for finding in findings if finding.code in codes or _is_the_cause(finding, outcome))
-    return [words.finding(finding, brief.terms) for finding in reasons]
+    return [_describe_reason(finding, put, brief, words) for finding in reasons]
+
+
+def _describe_reason(finding: Finding, put: PutBrief, brief: MeetingBrief, words: Words) -> str:
+    if finding.code == "casting-not-given" and put.casting_declined_by:
+        return describe_declined_casting(finding, name_person(put.casting_declined_by, brief, words), words)
+    return words.finding(finding, brief.terms)
 
 
 def _is_the_cause(finding: Finding, outcome: Outcome) -> bool:
