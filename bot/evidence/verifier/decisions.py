@@ -35,6 +35,7 @@ ID_LENGTH = 200
 """Far longer than any decision's ID."""
 SECRET, DOUBTS = "the votes are not in this file", "too much was never said or ruled on"
 NO_ATTENDANCE, OTHER_TERMS = "the log does not say who was at the meeting", "the meeting had other terms"
+NO_RULING = "an interest in it had no ruling at the meeting"
 NO_RECORD = "the decision was not counted again as one that awaited ratification"
 
 
@@ -305,7 +306,7 @@ class Decisions:
             return
         details = (*vote.get("alternates", ()), *vote.get("proxies", ()))
         if vote.get("unruled") or any(entry["unruled"] for entry in details):
-            self.skipped.setdefault(DOUBTS, []).append(str(known["ref"]))
+            self.skipped.setdefault(NO_RULING, []).append(str(known["ref"]))
         elif any(way.result != "carried" or not way.quorate for way in ways):
             self.problems.append(f"{known['ref']}: the meeting that is said to have ratified it could not, or did not.")
         else:

@@ -90,7 +90,8 @@ def list_not_recounted(checked: Checked) -> Iterator[str]:
     decisions = checked.decisions
     for why, number in sorted(decisions.uncounted.items()):
         yield f"Not counted again: {counted(number, 'decision')}, for {why}."
-    for why, refs in sorted(decisions.skipped.items()):
+    for why, every in sorted(decisions.skipped.items()):
+        refs = list(dict.fromkeys(every))  # A corrected ratification is in the log twice.
         more = f" and {len(refs) - MAX_PROBLEMS} more" if len(refs) > MAX_PROBLEMS else ""
         named = ", ".join(ref[:MAX_WIDTH] for ref in refs[:MAX_PROBLEMS])
         yield f"Not counted again: the ratification of {named}{more}, because {why}."
