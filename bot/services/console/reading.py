@@ -30,6 +30,7 @@ from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import cast_free_proxies
 from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import load_facts
+from bot.services.record.ties import is_tie_in_doubt
 from bot.services.votes.ballots import check_ballot
 from bot.services.votes.counts import CountForm, find_count_form
 from bot.services.votes.show_of_hands import HandsQuery, ShowOfHands, find_show_of_hands
@@ -91,6 +92,8 @@ class Console:
     """The show of hands that was recorded on the open motion, if the reader can enter it again."""
     records_casting: bool = False
     """The casting vote is someone else's, and the reader can record it."""
+    is_tie_in_doubt: bool = False
+    """A vote that made the tie may not stand, so a casting vote can't carry the motion."""
     welcome_draft: str = ""
     """The notes that the reader has typed before the start."""
 
@@ -150,8 +153,9 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
         about = BriefQuery(act=query.act, decision=step.decision, reader=reader, outlook=False, names=True)
         console = replace(console, decision=brief(tx, about))
     if step.stage is Stage.TIE and (tie := tx.decision(step.decision)) is not None:
-        voter = find_voter_to_record(tx, meeting, load_facts(tx, tie), reader)
-        return replace(console, records_casting=not isinstance(voter, Finding))
+        facts = load_facts(tx, tie)
+        can_record = not isinstance(find_voter_to_record(tx, meeting, facts, reader), Finding)
+        return replace(console, records_casting=can_record, is_tie_in_doubt=is_tie_in_doubt(tx, facts))
     if step.stage in (Stage.HANDS, Stage.VOTE):
         listed = find_show_of_hands(tx, HandsQuery(act=query.act, decision=step.decision))
         console = replace(console, hands=listed if isinstance(listed, ShowOfHands) and listed.hands else None)

@@ -105,6 +105,7 @@ def _choose_step(tx: Transaction, meeting: MeetingFacts, item: AgendaItem | None
         step = _find_vote_step(tx, meeting, item, vote)
     elif item.progress not in (Stage.DISCUSSION, Stage.MOTION) and (motion := _find_last_motion(tx, item)) is not None:
         step = _find_result_step(tx, motion)
+        step = (_find_item_ruling(tx, meeting, item) or step) if step.stage is Stage.TIE else step
     else:
         step = _find_item_step(tx, meeting, item)
     return replace(step, item=item.id)
@@ -149,7 +150,7 @@ def _find_result_step(tx: Transaction, motion: Decision) -> MeetingStep:
         return ruling
     if is_waiting_tie(outcome):
         if not opened_again(tx, motion) and (voter := find_casting_voter(tx, facts)) is not None:
-            for conflict in list_unruled_interests(facts, voter.person):
+            for conflict in list_unruled_interests(facts, voter):
                 if ruler := presiding_over(tx, motion, terms, conflict).person:
                     return MeetingStep(stage=Stage.RULING, decision=motion.id, conflict=conflict, actor=ruler)
             return MeetingStep(stage=Stage.TIE, decision=motion.id, actor=voter.person)

@@ -324,7 +324,7 @@ def _check_casting_voter(tx: Transaction, facts: DecisionFacts, now: datetime) -
     finding = _check_presiding(tx, "casting", facts, voter, now)
     if finding is not None or voter is None:
         return finding or not_met(terms, "not-the-casting-voter", "tie", presiding="")
-    must_wait = is_awaiting_ruling(tx, facts, voter.person)
+    must_wait = is_awaiting_ruling(tx, facts, voter)
     return not_met(terms, "casting-awaits-ruling", "conflicts") if must_wait else voter
 
 

@@ -28,7 +28,7 @@ from bot.services.record.rules_input import apply_denials, load_facts
 from bot.services.record.signatories import naming_body, naming_of
 from bot.services.record.spending import find_question_time
 from bot.services.record.spending_reports import with_cost
-from bot.services.record.ties import find_casting_end, find_casting_voter, list_unruled_interests
+from bot.services.record.ties import find_casting_end, find_casting_voter, is_awaiting_ruling
 from bot.services.record.unchecked_rules import map_rule_confirmers
 from storage.facts import DecisionState, ItemKind, ItemState
 
@@ -145,7 +145,7 @@ def _list_casting_duty(here: BodyThatDay, terms: Terms, facts: DecisionFacts) ->
     voter = find_casting_voter(here.tx, facts)
     if voter is None or find_casting_end(here.tx, facts, here.now) is not None:
         return
-    if list_unruled_interests(facts, voter.person):  # The ruling comes first, and is someone else's task.
+    if is_awaiting_ruling(here.tx, facts, voter):  # The ruling comes first, and is someone else's task.
         return
     duty = _build_duty(here, facts.decision, "casting", (voter.person,), terms.tie.clause)
     deadline = facts.decision.casting_until

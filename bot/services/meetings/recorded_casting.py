@@ -85,6 +85,6 @@ def find_voter_to_record(
     if voter is None or room is None or was_recorded or is_item_hidden(tx, room.item, person):
         return not_met(meeting.terms, "casting-not-recordable", "tie")
     is_recordable = voter.person != person and voter.seat not in room.sent
-    if not is_recordable or is_awaiting_ruling(tx, facts, voter.person):
+    if not is_recordable or is_awaiting_ruling(tx, facts, voter):
         return not_met(meeting.terms, "casting-not-recordable", "tie")
     return voter

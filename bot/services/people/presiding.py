@@ -41,7 +41,7 @@ class Presider:
 def presider(tx: Transaction, decision: Decision, terms: Terms) -> Presider | None:
     """Return who presides over a decision: its meeting's chair, or else the first officer who is not recused.
 
-    After the close, prefer someone whom no pending ruling could bar, because a casting vote is given only once.
+    After the close, prefer someone whom no pending ruling could bar, because what they confirm is final.
     """
     ruled, at_worst = find_recusal_range(tx, decision.id)
     is_in_doubt = decision.state is DecisionState.CLOSED and at_worst != ruled

@@ -55,8 +55,8 @@ from bot.services.record.ties import (
     find_casting_end,
     find_casting_voter,
     has_casting_passed,
+    is_awaiting_ruling,
     is_waiting_tie,
-    list_unruled_interests,
 )
 from bot.services.record.totals import EVERYONE
 from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
@@ -216,7 +216,7 @@ def _describe_casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | 
     return {
         "casting_by": voter.person if voter else "",
         "casting_until": facts.decision.casting_until,
-        "is_casting_on_hold": voter is not None and bool(list_unruled_interests(facts, voter.person)),
+        "is_casting_on_hold": voter is not None and is_awaiting_ruling(tx, facts, voter),
     }
 
 

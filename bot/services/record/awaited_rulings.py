@@ -95,7 +95,7 @@ def awaited(tx: Transaction, facts: DecisionFacts) -> tuple[Conflict, ...]:
     if Waiting.RULING in outcome.waiting_for:
         return missing_rulings(facts)
     if is_waiting_tie(outcome) and (voter := find_casting_voter(tx, facts)) is not None:
-        return list_unruled_interests(facts, voter.person)
+        return list_unruled_interests(facts, voter)
     answer = answered(tx, facts) if Waiting.RATIFICATION in outcome.waiting_for else None
     if answer is None or not answer.waits:
         return ()

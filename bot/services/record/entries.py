@@ -25,7 +25,7 @@ from bot.services.record.meeting_entries import is_waiting, list_entries
 from bot.services.record.outcomes import is_unconfirmed, opened_again, outcome_now
 from bot.services.record.ratification_votes import on_record
 from bot.services.record.rules_input import build_record, load_facts
-from bot.services.record.ties import find_casting_voter, has_new_interest, is_tie_in_doubt
+from bot.services.record.ties import find_casting_voter, is_awaiting_ruling, is_tie_in_doubt
 from storage.facts import SittingState, Step, StepKind
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
@@ -350,7 +350,7 @@ def _list_casting_confirmer(tx: Transaction, facts: DecisionFacts, casting: Step
     if voter is None or voter.seat != casting.seat or voter.person in list_authors(facts):
         return ()
     is_in_doubt = casting.choice is Choice.FOR and is_tie_in_doubt(tx, tie)
-    return () if is_in_doubt or has_new_interest(tx, tie, voter.person) else (voter.person,)
+    return () if is_in_doubt or is_awaiting_ruling(tx, tie, voter) else (voter.person,)
 
 
 def _map_eligible(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:

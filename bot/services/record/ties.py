@@ -16,7 +16,7 @@ from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import days_off
 from bot.services.people.meeting_hours import TOGETHER
-from bot.services.people.presiding import Presider, presider, presides_there
+from bot.services.people.presiding import Presider, presides_there, rank_officers
 from bot.services.people.seats import seated_under
 from bot.services.record.lost_before import bare
 from bot.services.record.outcomes import ended, opened_again, outcome_now
@@ -75,11 +75,11 @@ def has_casting_passed(tx: Transaction, facts: DecisionFacts) -> bool:
 
 
 def _list_between_meetings(tx: Transaction, facts: DecisionFacts) -> list[Presider]:
-    """List the current holders of the offices that preside, starting with whoever presides over this decision."""
+    """List the current holders of the offices that preside. An interest with no ruling yet passes no one over."""
     terms = tx.terms_on(facts.decision)
-    first, holders = presider(tx, facts.decision, terms), seated_under(tx, facts.decision.body, terms)
-    officers = [Presider(seat=seat, person=person) for seat in terms.may_preside if (person := holders.get(seat))]
-    return officers if first is None else [first, *officers]
+    officers = rank_officers(terms, seated_under(tx, facts.decision.body, terms))
+    places = (*filter(None, [presides_there(tx, facts.decision)]), *officers)
+    return [Presider(seat=seat, person=person) for seat, person in places]
 
 
 def _list_in_room(tx: Transaction, facts: DecisionFacts, room: Room) -> list[Presider]:
@@ -146,14 +146,22 @@ def has_new_interest(tx: Transaction, facts: DecisionFacts, person: str) -> bool
     )
 
 
-def list_unruled_interests(facts: DecisionFacts, person: str) -> tuple[Conflict, ...]:
-    """Return the interests that the person had declared when the vote closed, and that still have no ruling."""
-    return tuple(entry for entry in facts.conflicts if entry.declared_by == person and entry.ruling is None)
+def _list_answerable(facts: DecisionFacts, voter: Presider) -> set[str]:
+    """Return the people whose interests can bar a casting vote: its holder and, for a deputy, their member."""
+    is_deputy = facts.room is not None and voter.seat in facts.room.sent
+    return {voter.person, *filter(None, [facts.holders.get(voter.seat)] if is_deputy else [])}
 
 
-def is_awaiting_ruling(tx: Transaction, facts: DecisionFacts, person: str) -> bool:
-    """Return whether the person's casting vote must wait for a ruling on an interest of their own."""
-    return bool(list_unruled_interests(facts, person)) or has_new_interest(tx, facts, person)
+def list_unruled_interests(facts: DecisionFacts, voter: Presider) -> tuple[Conflict, ...]:
+    """Return the interests from before the close that could bar a casting vote, and that still have no ruling."""
+    people = _list_answerable(facts, voter)
+    return tuple(entry for entry in facts.conflicts if entry.declared_by in people and entry.ruling is None)
+
+
+def is_awaiting_ruling(tx: Transaction, facts: DecisionFacts, voter: Presider) -> bool:
+    """Return whether a casting vote must wait for a ruling on an interest, declared before the close or since."""
+    is_new = any(has_new_interest(tx, facts, person) for person in _list_answerable(facts, voter))
+    return is_new or bool(list_unruled_interests(facts, voter))
 
 
 def is_tie_in_doubt(tx: Transaction, facts: DecisionFacts) -> bool:

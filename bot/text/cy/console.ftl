@@ -137,6 +137,7 @@ console-casting = Sut ydych chi’n pleidleisio?
 console-tied-of = Cyfartal, { $ayes }–{ $noes }. { $who } sydd â’r bleidlais fwrw.
 console-casting-of = Sut y cafodd ei defnyddio?
 console-casting-confirmed = Gofynnir iddynt gadarnhau pleidlais o blaid neu yn erbyn.
+console-tie-in-doubt = Ni all basio’r cynnig, oherwydd bod rhywun a bleidleisiodd wedi’i eithrio neu’n aros am ddyfarniad. Gallwch roi’r cynnig eto.
 console-falls = Mae’r cynnig yn methu
 console-appoint = Gwneud penodiad
 console-appointed-at = Cyfarfod { $day }, eitem { $number }

@@ -87,6 +87,7 @@ step-confirm-entry = { $who } i gadarnhau’r hyn a gofnododd { $author }
 step-confirm-entry-any = Aelod arall a oedd yn bresennol i gadarnhau’r hyn a gofnododd { $author }
 step-confirm-entry-none = Ni all neb gadarnhau hyn, felly bydd yn mynd i’r cyfarfod nesaf
 step-ruling = { $who } i ddyfarnu ar fuddiant { $member }
+step-ruling-later = Dyfarniad ar fuddiant a ddatganwyd ar ôl y bleidlais
 step-ruling-none = Ni all neb ddyfarnu ar y buddiant, felly mae angen pleidlais newydd
 step-presence = { $seats } i ddweud a oeddent yn bresennol, ynteu a yw’r procsi’n cyfrif
 step-deputy = { $seats } i ddweud a wnaethant anfon { $alternate }
@@ -485,7 +486,7 @@ signatory-missing = Angen llofnodwr
 
 casting-asked = Angen pleidlais fwrw
 casting-asked-how = Chi sydd â’r bleidlais fwrw. Os na fyddwch yn ei defnyddio, bydd y cynnig yn methu.
-casting-on-hold = Mae’r bleidlais yn gyfartal. Mae eich pleidlais fwrw yn aros am y dyfarniad ar eich buddiant.
+casting-on-hold = Mae’r bleidlais yn gyfartal. Mae eich pleidlais fwrw yn aros am y dyfarniad ar fuddiant.
 button-casting-for = Pleidlais fwrw o blaid
 button-casting-against = Pleidlais fwrw yn erbyn
 button-casting-decline = Dim pleidlais fwrw

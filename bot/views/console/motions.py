@@ -277,15 +277,18 @@ def render_tie(console: Console, _entered: Entered, words: Words) -> Middle:
     motion = get_motion(console)
     votes = motion.outcome.votes_for if motion.outcome else 0
     against = motion.outcome.votes_against if motion.outcome else 0
-    choices = [(choice.value, words.say(f"choice-{choice}"), "") for choice in (Choice.FOR, Choice.AGAINST)]
+    allowed = (Choice.AGAINST,) if console.is_tie_in_doubt else (Choice.FOR, Choice.AGAINST)
+    choices = [(choice.value, words.say(f"choice-{choice}"), "") for choice in allowed]
     choices.append((NO_CASTING_VOTE, words.say("button-casting-decline"), words.say("console-falls")))
     suffix, who = "-of" if console.records_casting else "", name_person(console, console.step.actor, words)
     hint = words.say("console-casting-confirmed" if console.records_casting else "console-final")
     field = Field(name="casting", label=words.say(f"console-casting{suffix}"), hint=hint)
-    lead = section(strong(words.say(f"console-tied{suffix}", ayes=votes, noes=against, who=who)))
-    return Middle(
-        blocks=[render_quote(motion.decision.text), lead, form.picked(field, choices)], submit="console-confirm"
-    )
+    lead, buttons = [strong(words.say(f"console-tied{suffix}", ayes=votes, noes=against, who=who))], []
+    if console.is_tie_in_doubt:
+        lead.append(words.say("console-tie-in-doubt"))
+        buttons.append(button("console.discuss", words.say("console-put-again"), console.step.key))
+    blocks = [render_quote(motion.decision.text), section(*lead), form.picked(field, choices)]
+    return Middle(blocks=blocks, submit="console-confirm", buttons=buttons)
 
 
 def describe_result(console: Console, words: Words) -> tuple[list[Block], list[str]]:

@@ -199,17 +199,22 @@ async def test_an_alternates_own_conflict_is_ruled_on_after_the_close_as_well(ei
     assert await whole(world, decision) == (True, ())
 
 
-async def test_a_casting_vote_is_asked_of_somebody_whom_no_missing_ruling_could_bar(world):
+@pytest.mark.parametrize(("ruling", "voter"), [(Ruling.TAKE_PART, "lead"), (Ruling.WITHDRAW, "gp")])
+async def test_a_casting_vote_leaves_the_chair_only_when_they_are_ruled_out(world, ruling, voter):
+    """The Vice Chair, who rules, must not gain the casting vote by leaving the interest unanswered."""
     await with_casting_vote(world)
     decision = await world.opened(decision_class="ordinary", amount="")
     await world.votes(decision, ("gp", "pharmacy", "ahp"))
     await world.votes(decision, ("nursing", "medicines", "optometry"), Choice.AGAINST)
     await world.vote(decision, "lead", Choice.ABSTAIN)
-    await declare(world, decision, "lead")
+    conflict = await declare(world, decision, "lead")
     assert (await world.close(decision)).waiting_for == ("casting-vote",)
-    assert [parcel["to"] for parcel in await world.parcels("casting-request")] == [PEOPLE["gp"]]
-    refused(await gives(world, decision), "not-the-casting-voter")
-    await gives(world, decision, "gp")
+    assert [parcel["to"] for parcel in await world.parcels("casting-request")] == [PEOPLE["lead"]]
+    refused(await gives(world, decision, "gp"), "not-the-casting-voter")
+    refused(await gives(world, decision), "casting-awaits-ruling")
+    await rule(world, conflict, ruling, who="gp")
+    assert (await world.parcels("casting-request"))[-1]["to"] == PEOPLE[voter]
+    await gives(world, decision, voter)
     assert (await outcome(world, decision)).result == "carried"
     assert await whole(world, decision) == (True, ())
 

@@ -394,14 +394,15 @@ async def test_only_the_chairs_own_casting_vote_is_credited_to_the_chair(world, 
 
 @pytest.mark.parametrize("is_declined", [True, False])
 async def test_an_unused_casting_vote_is_not_put_down_to_a_chair_who_was_passed_over(world, is_declined):
-    """The Chair's interest has no ruling, so between meetings the Vice Chair has the casting vote."""
+    """The Chair is ruled out after the close, so the Vice Chair has the casting vote."""
     await with_casting_vote(world)
     decision = await world.opened(decision_class="ordinary", amount="")
-    await declare(world, decision, "lead")
+    conflict = await declare(world, decision, "lead")
     await world.votes(decision, ("gp", "pharmacy", "dental", "optometry"))
     await world.votes(decision, ("nursing", "ahp", "medicines", "third-sector"), Choice.AGAINST)
     await world.close(decision)
-    assert await asked(world) == [PEOPLE["gp"]]
+    await rule(world, conflict, Ruling.WITHDRAW, who="gp")
+    assert await asked(world) == [LEAD, PEOPLE["gp"]]
     if is_declined:
         await declines(world, decision, PEOPLE["gp"])
     else:

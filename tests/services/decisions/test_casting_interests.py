@@ -4,21 +4,28 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+import pytest
+
 from bot.rules.facts.record import Choice, Ruling
+from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.console.reading import read_console
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
+from bot.views.console.screen import render_console
 from bot.views.decisions.result import result
 from bot.views.votes.ruling_request import conflict_ruling
 from bot.views.votes.steps import casting_request
+from storage.facts import PresenceState
 from tests.services import planning
+from tests.services.alternates.test_alternate_confirmations import named
 from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.deciding import adopt, casting_terms
 from tests.services.decisions.test_casting import gives, tied
-from tests.services.meeting_world import close, put
-from tests.services.world import PEOPLE, refused
+from tests.services.meeting_world import close, gathered, here, matters, put
+from tests.services.meetings.test_chairing import tied as tied_at_meeting
+from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
 
 CHAIR, VICE = PEOPLE["lead"], PEOPLE["gp"]
 
@@ -30,6 +37,7 @@ async def tie_with_unruled_interest(world, seat):
     await adopt(world, terms, seats=PEOPLE, fill=fill)
     decision = await world.opened(decision_class="ordinary", amount="")
     conflict = await declare(world, decision, seat)
+    assert conflict.conflict
     await world.votes(decision, ("gp", "pharmacy", "dental", "optometry"))
     await world.votes(decision, ("nursing", "ahp", "medicines", "third-sector"), Choice.AGAINST)
     assert (await world.close(decision)).result == "tied"
@@ -73,7 +81,7 @@ async def test_a_ruling_against_the_only_person_who_could_break_the_tie_ends_it(
 
 
 async def test_the_interest_of_another_member_who_did_not_vote_holds_nothing_up(world):
-    decision, _ = await tie_with_unruled_interest(world, "public-health")
+    decision, _ = await tie_with_unruled_interest(world, "mental-health")
     assert "rule-after-close" not in await list_tasks(world, CHAIR)
     assert (await gives(world, decision)).result == "carried"
 
@@ -99,3 +107,56 @@ async def test_at_a_meeting_the_ruling_is_the_next_step_and_can_pass_the_casting
     refused(await gives(world, decision, planning.CHAIR), "casting-awaits-ruling")
     await rule(world, conflict, Ruling.WITHDRAW, who=planning.VICE)
     assert (await gives(world, decision, planning.VICE)).result == "carried"
+
+
+async def read_screen(world, meeting, person):
+    console = await world.ask(read_console, MeetingQuery, person, meeting=meeting, reader=person)
+    return console.step, str(render_console(console, words()))
+
+
+@pytest.mark.parametrize("is_before_close", [True, False])
+@pytest.mark.parametrize(("ruling", "outcome"), [(Ruling.TAKE_PART, "carried"), (Ruling.WITHDRAW, "lost")])
+async def test_a_deputys_casting_vote_waits_for_the_ruling_on_their_members_interest(
+    world, is_before_close, ruling, outcome
+):
+    terms, fill = casting_terms()
+    await adopt(world, terms, seats=PEOPLE, fill=fill)
+    ayes, noes = ("pharmacy", "dental", "optometry", "nursing"), ("ahp", "medicines", "third-sector", "mental-health")
+    meeting = await gathered(world, (*ayes, *noes))
+    await here(world, meeting, "lead", PresenceState.LEFT)
+    await named(world, meeting, "lead")
+    await here(world, meeting, COLLEAGUE)
+    decision, item = (await put(world, meeting, by=COLLEAGUE)).decision, (await matters(world, meeting))[0].id
+    await world.votes(decision, ayes)
+    await world.votes(decision, noes, Choice.AGAINST)
+    if is_before_close:
+        conflict = await declare(world, decision, "lead")
+    assert (await close(world, decision, COLLEAGUE)).result == "tied"
+    world.now += timedelta(minutes=1)
+    if not is_before_close:
+        conflict = await world.do(declare_on_item, DeclareOnItem, CHAIR, item=item, kind="financial", nature="Mine")
+
+    refused(await gives(world, decision, COLLEAGUE), "casting-awaits-ruling")
+    step, _ = await read_screen(world, meeting, SECRETARY)
+    assert step.stage == "ruling"
+    assert "No one can rule" not in str(result(await world.brief(decision), words()))
+    if is_before_close:
+        await rule(world, conflict, ruling, who=step.actor)
+    else:
+        await world.do(rule_on_item, RuleOnItem, step.actor, conflict=conflict.conflict, ruling=ruling)
+    await gives(world, decision, COLLEAGUE)
+    assert (await world.brief(decision)).outcome.result == outcome
+
+
+async def test_a_tie_that_includes_a_barred_vote_offers_a_new_vote_instead_of_carrying_it(world):
+    meeting = await planning.planning_group(world)
+    await tied_at_meeting(world, meeting)
+    _, screen = await read_screen(world, meeting, planning.CHAIR)
+    assert ("'value': 'for'" in screen, "Put motion again" in screen) == (True, False)
+    world.now += timedelta(minutes=1)
+    item, member = (await matters(world, meeting))[0].id, planning.PCPG["director-of-social-services"]
+    declared = await world.do(declare_on_item, DeclareOnItem, member, item=item, kind="financial", nature="Mine")
+    assert (await read_screen(world, meeting, planning.CHAIR))[0].stage == "ruling"
+    await world.do(rule_on_item, RuleOnItem, planning.CHAIR, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
+    _, screen = await read_screen(world, meeting, planning.CHAIR)
+    assert ("'value': 'for'" in screen, "Put motion again" in screen) == (False, True)
