@@ -115,7 +115,7 @@ async def test_a_hold_for_an_interest_declared_after_the_tie_does_not_call_for_a
     meeting = await planning.planning_group(world)
     decision, item = await tied(world, meeting), (await matters(world, meeting))[0].id
     await world.do(declare_on_item, DeclareOnItem, planning.CHAIR, item=item, kind="financial", nature="I own it")
-    brief = replace(await world.brief(decision), is_casting_on_hold=True)
+    brief = await world.brief(decision)
     text = " ".join(read(render_modal(brief, ENGLISH)["blocks"]))
     assert WAITS in text
     assert "No one can rule" not in text
