@@ -22,6 +22,8 @@ def messages(own: str):
     waiting = b.closed(title=own, text=own, body=b.body(name=own), asked_meeting=b.MEETING)
     yield "result (not yet final)", RENDER["result"](waiting, {}, SAY)
     yield "signature-request (asked)", RENDER["signature-request"](waiting, {}, SAY)
+    refused = replace(waiting, ratification=b.ratification(ratified=False))
+    yield "not-ratified (refused)", RENDER["not-ratified"](refused, {"chair": "U0LEAD"}, SAY)
     for stage, is_starting in (("start", True), ("after", False)):
         data = {"meeting": b.MEETING.id, "starting": is_starting}
         yield f"ratification-prompt ({stage})", RENDER["ratification-prompt"](waiting, data, SAY)

@@ -150,7 +150,7 @@ def test_committees_with_a_problem_come_first_and_the_rest_of_twenty_are_behind_
     summaries = [d.committee(f"Group {number:02}") for number in range(18)]
     summaries += [d.committee("Youth", without_minutes=(b.CLOSES,), overdue_tasks=3, **faults)]
     summaries += [d.committee("Works", next_meeting=None, overdue_tasks=7)]
-    overdue_ones = "1 signature overdue · 2 ratifications overdue · 1 review overdue"
+    overdue_ones = "1 signature overdue · 2 ratifications overdue · Terms of reference review overdue"
     blocks = render(roles=(SECRETARY,), committees=tuple(summaries))
     assert read(blocks)[2:11] == [
         *(

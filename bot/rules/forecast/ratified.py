@@ -8,7 +8,7 @@ from bot.rules.conduct.actors import IN_ORDER, not_met
 from bot.rules.decision.franchise import build_roll, find_proxies_against
 from bot.rules.decision.rights import find_voteless
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, enumerate_rulings, judge_votes
-from bot.rules.facts.findings import Finding, Result
+from bot.rules.facts.findings import Finding, Outcome, Result
 from bot.rules.facts.record import EDITION, Alternate, Ballot, Capacity, Channel, Choice, MeetingVote, Record
 from bot.rules.forecast.unanimous import find_consensus_question
 from bot.rules.terms.parts import Terms
@@ -54,6 +54,20 @@ def find_ratification_question(
     """Return what `find_consensus_question` says of a show of hands on a ratification."""
     record = replace(_build_record(decision_class, vote), opened_as=opened_as, edition=edition, cost_pence=cost_pence)
     return find_consensus_question(terms, _as_agreed(terms, record, replace(vote, needs_majority=True)))
+
+
+def judge_ratification_vote(
+    terms: Terms,
+    decision_class: str,
+    vote: MeetingVote,
+    *,
+    opened_as: str = "",
+    edition: int = EDITION,
+    cost_pence: int | None = None,
+) -> Outcome:
+    """Return the figures behind `ratified_there`, including the number of votes that were needed."""
+    record = replace(_build_record(decision_class, vote), opened_as=opened_as, edition=edition, cost_pence=cost_pence)
+    return judge_votes(terms, _as_agreed(terms, record, vote))
 
 
 def count_proxy_votes(terms: Terms, vote: MeetingVote) -> dict[str, Choice | None]:

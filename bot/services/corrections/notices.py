@@ -12,13 +12,14 @@ from bot.services.corrections.options import list_attendance
 from bot.services.corrections.timeline import list_history
 from bot.services.decisions.casting_vote import ask_to_confirm
 from bot.services.decisions.matter_interests import apply_interests
-from bot.services.decisions.presence_counted import tell_counted
+from bot.services.decisions.presence_counted import refresh_ratifiers, tell_counted
 from bot.services.decisions.ratification import redraw_requests as redraw_decision_requests
+from bot.services.decisions.ratification import redraw_stop_notices
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import REQUEST as SIGNATURE_REQUEST
 from bot.services.decisions.signature import ask_signatories, signatories
 from bot.services.minutes.corrections import list_as_accepted
-from bot.services.people.at_meeting import load_meeting, refresh_panel, tell_at
+from bot.services.people.at_meeting import load_meeting, refresh_outcomes, tell_at
 from bot.services.people.presiding import presider
 from bot.services.people.seats import signing_under
 from bot.services.people.stays import ARRIVED
@@ -154,6 +155,7 @@ def announce_applied(
         set_hold(tx, ident, None)
     for effect in preview.effects:
         _follow_effect(tx, effect, was_held=effect.decision in was_held)
+        _refresh_ratification(tx, meeting, effect.decision)
     for ident in sorted(was_held - {effect.decision for effect in preview.effects}):
         if (decision := tx.decision(ident)) is not None:
             tell_result(tx, decision, "stands")
@@ -163,8 +165,7 @@ def announce_applied(
     tell_authors(tx, meeting, corrections, "confirmed")
     update_agendas(tx, meeting.body.id)
     if (current := load_meeting(tx, meeting.meeting.id)) is not None:
-        refresh_panel(tx, current)
-        tx.redraw(key=f"meeting-over:{meeting.meeting.id}")
+        refresh_outcomes(tx, current)
         list_as_accepted(tx, current, [(row.author, row.reason) for row in corrections], store_copies)
 
 
@@ -186,6 +187,14 @@ def _follow_effect(tx: Transaction, effect: Effect, *, was_held: bool) -> None:
     for person in signatories(tx, tx.terms_on(decision), facts) if is_news and Waiting.SIGNATURE in waits else ():
         if tx.posted_at(f"{SIGNATURE_REQUEST}:{decision.id}:{person}") is not None:  # It is far back in their messages.
             notify(tx, SIGNATURE_REQUEST, decision, person, f"{decision.id}:{decision.correction}")
+
+
+def _refresh_ratification(tx: Transaction, meeting: MeetingFacts, ident: str) -> None:
+    """Refresh the messages that gave this meeting's answer, if it was asked to ratify the decision."""
+    decision, tabled = tx.decision(ident), tx.tabled(ident)
+    if decision is not None and (tabled is None or tabled.meeting != meeting.meeting.id):
+        redraw_stop_notices(tx, decision, meeting.meeting)
+        refresh_ratifiers(tx, decision, meeting.meeting.id)
 
 
 def _stop_later(tx: Transaction, ident: str) -> None:

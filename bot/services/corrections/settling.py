@@ -30,7 +30,7 @@ from bot.services.matters.interests import has_interest
 from bot.services.meetings.quorum import inquorate_there, without_unsent
 from bot.services.minutes.corrections import WORDS_LIMIT, amended
 from bot.services.minutes.minutes import update_draft
-from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, refresh_outcomes, refuse_at, unfit_at
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_hours import before_its_time, is_write_up
 from bot.services.people.stays import ARRIVED
@@ -185,8 +185,7 @@ def settle_doubt(
     _carry_out_answer(tx, earlier, doubt, replace(command, note=note), by_meeting, store_copies)
     update_draft(tx, command.meeting, store_copies)
     update_agendas(tx, earlier.body.id)
-    refresh_panel(tx, earlier)
-    tx.redraw(key=f"meeting-over:{command.meeting}")
+    refresh_outcomes(tx, earlier)
     for item in tx.items(by_meeting):
         if (item.kind, item.decision) == (ItemKind.MINUTES, command.meeting):
             amended(tx, current, {item.id: f"{item.note}\n{note}"}, {})

@@ -12,7 +12,7 @@ from bot.services.corrections import notices
 from bot.services.corrections.applying import apply_corrections, preview_corrections
 from bot.services.corrections.confirmers import list_confirmers
 from bot.services.minutes.minutes import update_draft
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, refresh_outcomes, refuse_at, unfit_at
 from storage.canonical import canonical
 from storage.facts.record_corrections import (
     AttendanceChange,
@@ -159,6 +159,7 @@ def review_waiting(
     for correction in waiting:
         tx.update_record_correction(correction.id, agreed_by="", preview=preview if correction is waiting[-1] else None)
     notices.update_holds(tx, before, preview)
+    refresh_outcomes(tx, meeting)
     update_draft(tx, meeting.meeting.id, store_copies)
     notices.ask(tx, meeting, waiting, preview, fingerprint(waiting, preview))
 

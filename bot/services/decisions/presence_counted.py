@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import find_casting_only
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import MeetingVote
-from bot.services.common.messages import notify
+from bot.services.common.messages import notify, refresh_notification
 from bot.services.common.write_ups import find_held_batch, queue_receipts
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.unconfirmed_alternates import unsent
@@ -252,6 +252,19 @@ def tell_ratified(tx: Transaction, decision: Decision, meeting: Meeting, answer:
         gone = member.how is Counts.GONE and (kind.financial or kind.needs_signature or member.person not in checked_in)
         if member.person != member.by and (unheard or gone):
             _notify_counted(tx, decision, member)
+
+
+def refresh_ratifiers(tx: Transaction, decision: Decision, meeting: str) -> None:
+    """Bring each receipt for a meeting's ratification into line with the corrected record."""
+    facts, about = load_facts(tx, decision), f"{decision.id}:{meeting}"
+    counted = {
+        member.person: said_of(member)
+        for member in _list_all(tx, facts)
+        if (member.meeting, member.how) == (meeting, Counts.RATIFIED)
+    }
+    for person in sorted({*counted, *(entry.person for entry in tx.comings(meeting))}):
+        if tx.posted_at(f"counted:{about}:{person}") is not None:
+            refresh_notification(tx, "counted", decision, person, about, data=counted.get(person, {"is_over": True}))
 
 
 def _notify_counted(tx: Transaction, decision: Decision, member: Counted) -> None:

@@ -97,12 +97,23 @@ def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is
 
 def _refresh_held_answer(tx: Transaction, decision: Decision, entry: MeetingEntry) -> None:
     if entry.kind is EntryKind.NOT_RATIFIED:
-        for person in ("", *_list_stopped(tx, decision)):
-            tx.redraw(key=":".join(filter(None, ("not-ratified", decision.id, entry.id, person))))
+        _redraw_stops(tx, decision, entry.id)
     redraw_requests(tx, decision)
     refresh_card(tx, decision)
     refresh_result(tx, decision)
     update_agendas(tx, decision.body)
+
+
+def redraw_stop_notices(tx: Transaction, decision: Decision, meeting: Meeting) -> None:
+    """Refresh the notices that told people of this meeting's refusal to ratify, after its answer is corrected."""
+    entries = (entry.id for entry in tx.meeting_entries(meeting.id) if entry.about == decision.id)
+    _redraw_stops(tx, decision, meeting.id, *entries)
+
+
+def _redraw_stops(tx: Transaction, decision: Decision, *occasions: str) -> None:
+    with tx.batch_redraws(""):
+        for occasion, person in product(occasions, ("", *_list_stopped(tx, decision))):
+            tx.redraw(key=":".join(filter(None, ("not-ratified", decision.id, occasion, person))))
 
 
 def _list_stopped(tx: Transaction, decision: Decision) -> list[str]:

@@ -28,9 +28,8 @@ _KIND_BY_TASK = {
     "signature-declined": "declined",
     "ratification": "ratifications",
     "vacancy": "vacancies",
+    **dict.fromkeys(("terms-review", "date-of-review"), "reviews"),
 }
-_SAME_REVIEW = {"date-of-review": "terms-review"}
-"""A cluster has two deadlines for the one review of its terms of reference."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -46,6 +45,7 @@ class CommitteeSummary:
     overdue_signatures: int = 0
     overdue_ratifications: int = 0
     overdue_reviews: int = 0
+    """1 if the review of the terms of reference is overdue. A cluster has two deadlines for that one review."""
     overdue_tasks: int = 0
     """Overdue tasks that no other field counts."""
     vacancies: int = 0
@@ -65,8 +65,7 @@ def _get_name(duty: Duty) -> str:
 
 
 def _classify(duty: Duty) -> str:
-    name = _get_name(duty)
-    return "reviews" if "review" in name.split("-") else _KIND_BY_TASK.get(name, "other")
+    return _KIND_BY_TASK.get(_get_name(duty), "other")
 
 
 def summarise_committee(
@@ -81,7 +80,6 @@ def summarise_committee(
     drafted = {duty.held_at for duty in missing if duty.act == MINUTES_ACTS[SittingState.CLOSED]}
     late = [line.owed for line in merge_owners(visible) if line.late]
     overdue = Counter(map(_classify, late))
-    reviews = (_get_name(duty) for duty in late if _classify(duty) == "reviews")
     return CommitteeSummary(
         body=body,
         zone=terms.time_zone,
@@ -91,7 +89,7 @@ def summarise_committee(
         running_meeting=find_running_meeting(tx, body),
         overdue_signatures=overdue["signatures"],
         overdue_ratifications=overdue["ratifications"],
-        overdue_reviews=len({_SAME_REVIEW.get(name, name) for name in reviews}),
+        overdue_reviews=min(overdue["reviews"], 1),
         overdue_tasks=overdue["other"],
         vacancies=sum(holders.get(seat) is None for seat in terms.seat_ids),
         awaited=awaited,

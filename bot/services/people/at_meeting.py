@@ -239,6 +239,14 @@ def redraw_agenda(tx: Transaction, house: MeetingFacts) -> None:
             tx.redraw(key=f"{key}:{person}")
 
 
+def refresh_outcomes(tx: Transaction, meeting: MeetingFacts) -> None:
+    """Refresh every message that lists what became of a meeting's items: its panel, its agenda and its summary."""
+    refresh_panel(tx, meeting)
+    with tx.batch_redraws(""):
+        redraw_agenda(tx, meeting)
+        tx.redraw(key=f"meeting-over:{meeting.meeting.id}")
+
+
 def name_papers_offer(meeting: MeetingFacts) -> str:
     """Return the key part of the offer to tell members about papers. There is one after each posting of the agenda."""
     return f"{meeting.meeting.id}:{len((meeting.sitting.agenda_posts or '').split())}"

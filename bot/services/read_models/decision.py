@@ -284,6 +284,8 @@ class DecisionBrief:
     hold: Hold | None = None
     entered_by: tuple[str, ...] = ()
     """Who recorded it, while that can be confirmed or withdrawn."""
+    refusal_count: Outcome | None = None
+    """The vote in which a meeting refused to ratify it, if the votes were counted."""
     waiting_answer: MeetingEntry | None = None
     """A meeting's answer on ratification that is still to be confirmed."""
     can_withdraw_entry: bool = False

@@ -46,6 +46,7 @@ from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.periods import periods_of
 from bot.services.record.presence_denials import ratified_since
 from bot.services.record.ratification_meetings import may_be_asked
+from bot.services.record.ratification_votes import count_refusal
 from bot.services.record.rescissions import can_rescind
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
@@ -260,7 +261,8 @@ def _find_later_meetings(tx: Transaction, facts: DecisionFacts, outcome: Outcome
     """Return when a closed decision was put to a meeting for ratification, or the meeting that it was referred to."""
     decision = facts.decision
     if facts.ratification is not None:
-        return {"ratified_at": date_ratification(tx, facts.ratification)}
+        count = count_refusal(tx, decision, facts.ratification)
+        return {"ratified_at": date_ratification(tx, facts.ratification), "refusal_count": count}
     if outcome is None or outcome.result not in (Result.REFERRED, Result.DEFERRED):
         return {}
     listed = {item.meeting for item in tx.matter_items(decision.matter) if item.state is not ItemState.NOT_TAKEN}

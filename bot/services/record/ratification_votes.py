@@ -7,9 +7,14 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.money import find_current_class
-from bot.rules.facts.findings import Finding
+from bot.rules.facts.findings import Finding, Outcome, Result
 from bot.rules.facts.record import MeetingVote, Proxy
-from bot.rules.forecast.ratified import RULING_NEEDED, find_ratification_question, ratified_there
+from bot.rules.forecast.ratified import (
+    RULING_NEEDED,
+    find_ratification_question,
+    judge_ratification_vote,
+    ratified_there,
+)
 from bot.services.common.permissions import not_met
 from bot.services.matters.interests import find_interest
 from bot.services.people.attendance import load_attendance_list
@@ -22,7 +27,7 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import Terms
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import AgendaItem, Decision, Meeting
+    from storage.facts import AgendaItem, Decision, Meeting, Ratification
     from storage.transaction import Transaction
 
 EVERYBODY = "everybody"
@@ -99,6 +104,17 @@ def find_question(tx: Transaction, decision: Decision, vote: MeetingVote) -> Fin
     return find_ratification_question(
         terms, judged, vote, opened_as=own_class, edition=decision.edition, cost_pence=decision.rule_cost_pence
     )
+
+
+def count_refusal(tx: Transaction, decision: Decision, answer: Ratification) -> Outcome | None:
+    """Return the count by which a meeting refused to ratify. None if it ratified, or if no count settled it."""
+    if answer.ratified or answer.vote is None or not answer.vote.voted:
+        return None
+    terms, judged, own_class = _find_rules(tx, decision, answer.vote)
+    outcome = judge_ratification_vote(
+        terms, judged, answer.vote, opened_as=own_class, edition=decision.edition, cost_pence=decision.rule_cost_pence
+    )
+    return None if outcome.result is Result.UNDETERMINED else outcome
 
 
 def _find_rules(tx: Transaction, decision: Decision, vote: MeetingVote) -> tuple[Terms, str, str]:

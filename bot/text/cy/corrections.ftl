@@ -146,6 +146,7 @@ correct-taken = { $count ->
 
 correct-no-result-changes = Nid oes canlyniad yn newid.
 correct-recounted = Mae’r ffigurau’n newid ar gyfer { $count } penderfyniad, heb newid y canlyniad.
+correct-others-recounted = Mae’r ffigurau’n newid ar gyfer { $count } penderfyniad arall, heb newid y canlyniad.
 correct-later = Dilynodd { $count } penderfyniad diweddarach o hyn: { $refs }. Bydd unrhyw wariant yn stopio nes i gyfarfod ei gadarnhau.
 correct-count-too = Ychwanegwch newid arall i gywiro’r cyfrif hwn hefyd.
 correct-secret = Roedd y bleidlais yn gudd, felly dangosir y canlyniad newydd pan ddaw i rym yn unig.

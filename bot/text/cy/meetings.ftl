@@ -118,7 +118,7 @@ headline-not-cancelled = Cyfarfod heb ei ganslo
 ## Agenda
 
 title-agenda = Agenda
-agenda-waits = Agenda ddrafft, yn aros am gytundeb y rhain: { $seats }
+agenda-waits = Agenda ddrafft, i’w chytuno gan y rhain: { $seats }
 agenda-not-set = Agenda ddrafft
 agenda-complete = Agenda wedi’i chytuno
 agenda-empty = Dim eitemau eto. Bydd datganiadau, cofnodion a phenderfyniadau i’w cadarnhau yn cael eu hychwanegu’n awtomatig.

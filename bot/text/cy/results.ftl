@@ -525,6 +525,7 @@ confirmation-settled = Mae’r canlyniad wedi’i gadarnhau.
 
 ratification-ahead = I’w gadarnhau { MEDDAL($date) }
 ratification-carried = Derbyniwyd { $date }
+ratification-chairs-action = Cam gweithredu’r cadeirydd, { $date }
 ratification-signed = { $carried }, llofnodwyd { $date }
 ratification-item = Eitem { $number } ar yr agenda
 button-view-agenda = Gweld yr agenda
@@ -660,6 +661,7 @@ counted-ratified = Yn ôl y cofnod, { $answer ->
 counted-silent = Yn ôl y cofnod, roeddech yn bresennol ond heb bleidleisio.
 counted-proxied = Roeddech wedi rhoi procsi. Yn ôl y cofnod, roeddech yn bresennol ond heb bleidleisio.
 counted-gone = Yn ôl y cofnod, nid oeddech yn bresennol adeg y penderfyniad.
+counted-no-longer = Cywirwyd y cofnodion, ac nid ydynt yn eich cyfrif yn y cadarnhad hwn mwyach.
 counted-how-proxied = Mae’r canlyniad yn dibynnu ar eich ateb. Dim ond os oeddech yn absennol y mae eich procsi’n cyfrif.
 counted-how-settled = Nid yw’r canlyniad yn dibynnu ar eich ateb.
 counted-how-gone = Os arhosoch ac anghytuno, bydd eich cywiriad yn berthnasol i benderfyniadau diweddarach hefyd.
@@ -685,6 +687,7 @@ not-so-nothing = Mae’r cofnod yn gywir
 not-so-nothing-proxied = Roeddwn yn bresennol, a dewisais beidio â phleidleisio
 not-so-whole-meeting = Mae hyn yn berthnasol i’r cyfarfod cyfan.
 not-so-withdraws = Byddwch yn cyfrif yn bresennol drwy’r cyfarfod.
+not-so-other-vote = Os gwnaethoch bleidleisio o blaid neu ymatal yn lle hynny, dywedwch wrth yr ysgrifennydd, neu gofynnwch am gywiro’r cofnodion drafft.
 not-so-vote = Cofnodwyd fy mhleidlais wreiddiol yn anghywir
 not-so-proxy = Cofnodwyd fy mhleidlais brocsi wreiddiol yn anghywir
 

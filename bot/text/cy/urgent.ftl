@@ -12,6 +12,7 @@ delegated-urgent-fallen = ❌ Nid yw’r penderfyniad brys wedi dod i rym
 delegated-outcome-is-chairs-action = Penderfyniad brys wedi’i wneud
 delegated-outcome-is-chairs-action-not-final = Penderfyniad brys, ddim yn derfynol eto
 delegated-signature-chairs-action = Penderfyniad brys: { $who }
+delegated-ratification-chairs-action = Penderfyniad brys, { $date }
 delegated-minute-chairs-action = Penderfyniad brys ({ $who }), { $day }.
 delegated-finding-urgent-authority = { $why ->
     [not-the-office] Yn y rôl honno, nid { $by } sydd â’r pŵer i wneud penderfyniad brys

@@ -149,6 +149,10 @@ correct-recounted = { $count ->
     [one] The figures change for 1 decision, with the same result.
    *[other] The figures change for { $count } decisions, with the same results.
 }
+correct-others-recounted = { $count ->
+    [one] The figures change for 1 other decision, with the same result.
+   *[other] The figures change for { $count } other decisions, with the same results.
+}
 correct-later = { $count ->
     [one] A later decision followed from this: { $refs }. Any spending on it stops until a meeting confirms it.
    *[other] Later decisions followed from this: { $refs }. Any spending on them stops until a meeting confirms them.

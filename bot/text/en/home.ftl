@@ -70,10 +70,7 @@ committee-ratifications = { $count ->
     [one] 1 ratification overdue
    *[other] { $count } ratifications overdue
   }
-committee-reviews = { $count ->
-    [one] 1 review overdue
-   *[other] { $count } reviews overdue
-  }
+committee-reviews = Terms of reference review overdue
 committee-vacancies = { $count ->
     [one] 1 vacancy
    *[other] { $count } vacancies

@@ -117,7 +117,7 @@ headline-not-cancelled = Meeting not cancelled
 ## Agenda
 
 title-agenda = Agenda
-agenda-waits = Draft agenda, awaiting agreement from { $seats }
+agenda-waits = Draft agenda, to be agreed by { $seats }
 agenda-not-set = Draft agenda
 agenda-complete = Agenda agreed
 agenda-empty = No items yet. Declarations, minutes and ratifications are added automatically.

@@ -212,6 +212,16 @@ minute-vote-disputed = { $count ->
     [one] 1 member disputed the vote recorded for them.
    *[other] { $count } members disputed the votes recorded for them.
 }
+minute-presence-disputed-by = { CAP($names) } disputed being recorded as present.
+minute-presence-disputed = { $count ->
+    [one] 1 member
+   *[other] { $count } members
+} disputed being recorded as present.
+minute-silence-disputed-by = { CAP($names) } disputed being recorded as not voting.
+minute-silence-disputed = { $count ->
+    [one] 1 member
+   *[other] { $count } members
+} disputed being recorded as not voting.
 minute-count-corrected = { $count ->
     [one] 1 member who was counted is now recorded as absent.
    *[other] { $count } members who were counted are now recorded as absent.

@@ -553,6 +553,7 @@ confirmation-settled = The result is confirmed.
 
 ratification-ahead = For ratification on { $date }
 ratification-carried = Carried on { $date }
+ratification-chairs-action = Chair’s action on { $date }
 ratification-signed = { $carried }, signed on { $date }
 ratification-item = Item { $number } on the agenda
 button-view-agenda = View agenda
@@ -688,6 +689,7 @@ counted-ratified = You’re recorded as { $answer ->
 counted-silent = You’re recorded as present but not voting.
 counted-proxied = You had given a proxy, and you’re recorded as present but not voting.
 counted-gone = You’re recorded as not present when this was decided.
+counted-no-longer = The minutes were corrected, and no longer count you in this ratification.
 counted-how-proxied = The result depends on your answer. Your proxy counts only if you were absent.
 counted-how-settled = The result does not depend on your answer.
 counted-how-gone = If you stayed and disagreed, your correction also covers later decisions.
@@ -713,6 +715,7 @@ not-so-nothing = The record is correct
 not-so-nothing-proxied = I was present and chose not to vote
 not-so-whole-meeting = This applies to the whole meeting.
 not-so-withdraws = You then count as present for the whole meeting.
+not-so-other-vote = If you voted for or abstained instead, tell the secretary, or tap Request correction on the draft minutes.
 not-so-vote = My original vote was recorded incorrectly
 not-so-proxy = My original proxy vote was recorded incorrectly
 

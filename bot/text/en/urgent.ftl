@@ -12,6 +12,7 @@ delegated-urgent-fallen = ❌ Urgent decision not made
 delegated-outcome-is-chairs-action = Urgent decision made
 delegated-outcome-is-chairs-action-not-final = Urgent decision, not yet final
 delegated-signature-chairs-action = Urgent decision by { $who }
+delegated-ratification-chairs-action = Urgent decision on { $date }
 delegated-minute-chairs-action = { CAP($who) } made this urgent decision on { $day }.
 delegated-finding-urgent-authority = { $why ->
     [not-the-office] In that role, { $by } has no power to make an urgent decision

@@ -5,11 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import can_deputies_vote
-from bot.rules.facts.record import Ruling
+from bot.rules.facts.record import Channel, Ruling
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.dispute_stage import END, NOTICE
 from bot.services.record.outcomes import settled_by
 from bot.text import body_words, holder_of, own, person, plainly, strong, title_of
+from bot.text.urgent import choose_urgent_key
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, bullets, button, paragraph, rich, section
 from bot.views.components.boxes import render_boxes
@@ -269,9 +270,9 @@ def render_ratification(console: Console, entered: Entered, words: Words) -> Mid
     decision, answer = item.about, entered.values.get("ratification", "")
     if decision is None:
         raise LookupError(item.item.decision)
-    carried = words.say(
-        "ratification-carried", date=words.past(decision.closed_at or decision.opened_at, decision.zone)
-    )
+    key = "ratification-chairs-action" if decision.channel is Channel.URGENT else "ratification-carried"
+    day = words.past(decision.closed_at or decision.opened_at, decision.zone)
+    carried = words.say(choose_urgent_key(key, console.meeting.terms), date=day)
     lead = " · ".join([strong(carried), *([words.money(decision.amount_pence)] if decision.amount_pence else [])])
     can_ratify = item.dispute is None or item.dispute.stands
     obstacle = _explain_no_consensus(console, words)

@@ -172,7 +172,7 @@ def describe_effects(brief: MeetingBrief, corrections: CorrectionSet, words: Wor
     recounted = sum(effect.before != effect.after for effect in preview.effects if effect not in changed)
     rest = [
         "" if changed else words.say("correct-no-result-changes"),
-        words.say("correct-recounted", count=recounted) if recounted else "",
+        words.say("correct-others-recounted" if changed else "correct-recounted", count=recounted) if recounted else "",
         words.say("correct-later", count=len(preview.later), refs=words.listing(preview.later))
         if preview.later
         else "",

@@ -134,13 +134,19 @@ def with_needed(said: str, outcome: Outcome, words: Words) -> str:
     return words.say("card-votes-needed", tally=said, needed=outcome.needed, base=outcome.base)
 
 
-def ratified_how(answer: Ratification, terms: Terms, words: Words) -> str:
-    """Summarise the attendance and votes on a ratification. Return "" if they were not recorded."""
+def ratified_how(answer: Ratification, terms: Terms, words: Words, count: Outcome | None = None) -> str:
+    """Summarise the attendance and votes on a ratification, or return "". With `count`, give its figures in full."""
     if answer.vote is None:
         return ""
-    summary = words.say(
-        "ratified-vote" if answer.ratified or answer.vote.voted else "refused-vote", **heads(answer.vote, terms)
-    )
+    has_votes = count is None and (answer.ratified or answer.vote.voted)
+    summary = words.say("ratified-vote" if has_votes else "refused-vote", **heads(answer.vote, terms))
+    if count is not None:
+        figures = words.say(
+            "figures-votes", **{"for": count.votes_for, "against": count.votes_against, "abstain": count.abstentions}
+        )
+        if explains_result(count):
+            figures = words.say("figures-needed", figures=figures, needed=count.needed)
+        summary = f"{summary} {words.say('full-stop', sentence=figures)}"
     choices = list(count_proxy_votes(terms, answer.vote).values())
     if not choices:
         return summary

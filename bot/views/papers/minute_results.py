@@ -25,6 +25,7 @@ from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
 from bot.views.papers.runs import NAME, labelled, runs, typed
 from storage.facts import ItemKind, ItemState, SittingState
+from storage.facts.around_meetings import Denies
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -202,11 +203,14 @@ def _describe_objections(put: PutBrief, dispute: Dispute | None, brief: MeetingB
     corrected = {denial.seat for denial in dispute.denials if denial.recorded_by}.difference(dispute.seats)
     seats = [] if put.agreed else [seat for seat in _list_objectors(dispute) if seat not in corrected]
     sentences = [words.say("minute-count-corrected", count=len(corrected))] if corrected else []
-    if seats and put.names_voters:
-        names = words.listing([name_member(seat, brief, words) for seat in seats])
-        sentences.append(words.say("minute-vote-disputed-by", names=names, count=len(seats)))
-    elif seats:
-        sentences.append(words.say("minute-vote-disputed", count=len(seats)))
+    absent = {denial.seat for denial in dispute.denials if denial.said is Denies.ABSENT}
+    groups: dict[str, list[str]] = {}
+    for seat in seats:
+        fact = "vote" if seat in dispute.seats else "presence" if seat in absent else "silence"
+        groups.setdefault(f"minute-{fact}-disputed", []).append(seat)
+    for key, group in groups.items():
+        names = words.listing([name_member(seat, brief, words) for seat in group])
+        sentences.append(words.say(f"{key}-by" if put.names_voters else key, names=names, count=len(group)))
     is_unaffected = dispute.stands and not (dispute.refused or dispute.fallen)
     return [*sentences, words.say("minute-result-stands") if sentences and is_unaffected else ""]
 

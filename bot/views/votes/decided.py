@@ -268,7 +268,7 @@ def _describe_ratification(brief: DecisionBrief, words: Words) -> list[str]:
     recorded = words.say("recorded-by", who=by_names(brief, [answer.recorded_by], words))
     note = words.say("quoted", text=own(answer.note, MAX_WORDS))
     return [
-        ratified_how(answer, brief.terms, words),
+        ratified_how(answer, brief.terms, words, brief.refusal_count),
         words.say("case-present", seats=words.listing(present)) if present else "",
         words.say("colon", label=recorded, said=note) if answer.note else recorded,
     ]

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import own, own_lines, strong
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, section
+from bot.views.components.blocks import Block, Message, actions, context, section
 from bot.views.components.form import question
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
@@ -28,6 +28,8 @@ Data = Mapping[str, object]
 MAX_REASON_LENGTH, TEXT = 500, 1900
 SAID = {"gone": ("agreeing", "nothing"), "unnamed": ("absent", "nothing")}
 """The objections available for each way of being counted. Any way not listed allows all three."""
+VOTED = frozenset({"against", "abstained", "no-vote", "refused-agreed", "refused-against", "refused-abstained"})
+"""The answers on a ratification that a member may want to change to a vote which this form does not offer."""
 VOTE = "vote:"
 """The prefix of an answer that objects to the recorded vote whose reference follows."""
 
@@ -36,6 +38,8 @@ def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell a member how someone else recorded their part in a meeting, with a way to correct it."""
     if brief.state == "withdrawn":
         return compose_about(brief, words, words.say("counted-struck-out"))
+    if data.get("is_over"):
+        return compose_about(brief, words, words.say("counted-no-longer"))
     meeting, reader = text_of(data, "meeting"), brief.reader.person.id if brief.reader else ""
     how, answer = text_of(data, "how") or _infer_how_counted(brief, meeting), text_of(data, "answer") or "none"
     held_at = datetime.fromisoformat(written) if (written := text_of(data, "held_at")) else brief.opened_at
@@ -89,7 +93,8 @@ def objection(brief: DecisionBrief, words: Words) -> Block:
     votes = [vote for vote in latest.values() if vote.objected_at is None]
     if votes and brief.room is not None and brief.room.meeting == reader.counted.meeting:
         return statement_forms.objection(brief, words)
-    how = reader.counted.how.value
+    how, answer = reader.counted.how.value, reader.counted.answer
+    answer = answer if answer in VOTED else "none"
     keys = {name: f"not-so-{name}-{how}" for name in SAID.get(how, ("absent", "agreeing", "nothing"))}
     was_absent = any((denial.person, denial.said) == (reader.person.id, "absent") for denial in _get_denials(brief))
     notes = dict.fromkeys(keys, words.say("not-so-withdraws") if was_absent else "")
@@ -101,13 +106,14 @@ def objection(brief: DecisionBrief, words: Words) -> Block:
         (f"{VOTE}{vote.ballot}", words.say("not-so-proxy" if vote.proxy else "not-so-vote"), "") for vote in votes
     ]
     why = question("words", "object-words", words, optional=True)
-    intro = section(strong(get_title(brief, words)), words.say(f"counted-{how}", answer="none"))
+    intro = section(strong(get_title(brief, words)), words.say(f"counted-{how}", answer=answer))
     return form.sheet(
         "vote.object",
         "not-so",
         [
             intro,
             form.picked(question("said", "not-so-said", words), choices),
+            *([context(words.say("not-so-other-vote"))] if answer in VOTED else []),
             form.typed(why, lines=True, most=MAX_REASON_LENGTH),
         ],
         words,

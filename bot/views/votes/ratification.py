@@ -5,7 +5,9 @@ from __future__ import annotations
 from datetime import datetime
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.record import Channel
 from bot.text import Words, own, strong
+from bot.text.urgent import choose_urgent_key
 from bot.views.components.blocks import Block, Message, actions, button, primary, section, top_text
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
@@ -35,8 +37,10 @@ def render_expired_notice(brief: DecisionBrief, data: Data, words: Words) -> Mes
 def render_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the Chair, a few days ahead, that a decision is on the agenda for ratification."""
     held_at, meeting = _read_meeting_time(brief, data), text_of(data, "meeting")
+    is_alone = brief.channel == Channel.URGENT
     history = words.say(
-        "ratification-carried", date=words.past(brief.dated_at or brief.closed_at or brief.opened_at, brief.zone)
+        choose_urgent_key("ratification-chairs-action", brief.terms) if is_alone else "ratification-carried",
+        date=words.past(brief.dated_at or brief.closed_at or brief.opened_at, brief.zone),
     )
     if brief.signature is not None and brief.signature.signed:
         history = words.say("ratification-signed", carried=history, date=words.past(brief.signature.at, brief.zone))
@@ -100,9 +104,9 @@ def _describe_answer(brief: DecisionBrief, meeting: str, words: Words) -> str:
 
 
 def render_stop_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """Tell the channel or one person that a decision was not ratified."""
+    """Tell the channel or one person that a decision was not ratified. If that is no longer so, give the result."""
     lead, row = Heading(words.say("not-ratified-stop"), "🛑"), actions("explain", buttons.how_decided(brief, words))
-    if data.get("unconfirmed") and (brief.ratification is None or brief.ratification.ratified):
+    if brief.ratification is None or brief.ratification.ratified:
         if not has_waiting_refusal(brief):
             return result(brief, words)
         lead = Heading(words.say("not-ratified-unconfirmed"), "🛑")

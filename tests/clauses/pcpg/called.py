@@ -64,7 +64,7 @@ async def chair_and_vice_chair_set_the_agenda(room):
     """The agenda is posted once the Chair and Vice-Chair have both agreed it."""
     await room.types(CHAIR, "/quorate agenda")
     await room.taps(CHAIR, "agenda.agree")
-    assert "awaiting agreement from Gwenllian Parry" in await room.types("SENIORAHP", "/quorate agenda")
+    assert "to be agreed by Gwenllian Parry" in await room.types("SENIORAHP", "/quorate agenda")
     await room.taps(VICE, "agenda.agree", on="Late item needs your agreement")
     agenda = await room.said("Agenda agreed")
     assert "Winter beds" in agenda

@@ -31,6 +31,7 @@ from bot.views.decisions.register import state
 from bot.views.papers import books, codes, minutes, report
 from bot.views.votes import chairs_actions, outcome_form
 from bot.views.votes.decided import render_modal
+from bot.views.votes.ratification import render_notice
 from storage.facts import ItemKind, ItemState
 from tests.services.bodies.test_appointing import give
 from tests.services.bodies.test_budgets import enters
@@ -349,6 +350,22 @@ async def test_a_meeting_that_is_to_ratify_is_told_of_a_declined_signature(world
     step = render_console(await world.ask(read_console, MeetingQuery, LEAD, meeting=meeting, reader=LEAD), words())
     assert "Record outcome" in str(step)
     assert ["The signatory declined to sign." in str(view) for view in (form, step)] == [not is_signed] * 2
+
+
+async def test_a_chairs_action_for_ratification_is_not_called_carried(world):
+    await require_ratification(world)
+    decision, meeting = await world.opened(**LOCUM), await get_meeting(world)
+    world.now = MEETING
+    await sits(world, meeting, at=MEETING)
+    for entry in (await look(world, meeting)).items:
+        if entry.item.decision == decision:
+            break
+        await world.do(settle_item, SettleItem, LEAD, item=entry.item.id, outcome=ItemState.DONE)
+    step = render_console(await world.ask(read_console, MeetingQuery, LEAD, meeting=meeting, reader=LEAD), words())
+    for blocks in (step["blocks"], render_notice(await world.brief(decision, LEAD), {}, words()).blocks):
+        text = "\n".join(read(blocks))
+        assert "Chair’s action on 24 Nov" in text
+        assert "Carried" not in text
 
 
 async def test_the_database_takes_one_withdrawal_and_only_of_a_chairs_action(either):

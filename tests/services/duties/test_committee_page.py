@@ -17,10 +17,11 @@ from tests.services.alternates.naming import answer, name
 from tests.services.alternates.test_alternates import answer as answer_nomination
 from tests.services.alternates.test_alternates import nominate
 from tests.services.bodies import test_budgets as budgets
+from tests.services.deciding import adopt
 from tests.services.duties.test_years import carried
 from tests.services.meeting_world import gathered
 from tests.services.meetings.test_following import signs
-from tests.services.world import COLLEAGUE, MEETING, PEOPLE, SECRETARY, STRANGER, terms_data
+from tests.services.world import COLLEAGUE, FILL, MEETING, PEOPLE, SECRETARY, STRANGER, terms_data
 from tests.views.reading import buttons, read
 
 
@@ -74,6 +75,17 @@ async def test_a_review_is_a_problem_only_once_it_is_overdue(world):
     assert (await load_page(world, SECRETARY)).summary.overdue_reviews
 
 
+async def test_only_the_review_of_the_terms_is_counted_as_a_review(world):
+    await adopt(world, terms_data(), fill={**FILL, "agreed_on": "2026-11-01", "review_on": "2028-02-10"})
+    parent = await world.adopt(key="south", name="South", channel="C0SOUTH", terms=terms_data())
+    await world.do(name_parent, NameParent, SECRETARY, body=world.body, parent=parent.body)
+    world.now += timedelta(days=150)
+    brief = await world.ask(duties_of, DutiesQuery, SECRETARY, body=world.body)
+    assert "financial-review" in {line.owed.key.partition(":")[0] for line in brief.bodies[0].lines if line.late}
+    summary = (await load_page(world, SECRETARY)).summary
+    assert (summary.overdue_reviews, summary.overdue_tasks > 0) == (0, True)
+
+
 async def test_the_review_of_the_terms_is_counted_once_and_listed_once(world):
     parent = await world.adopt(key="south", name="South", channel="C0SOUTH", terms=terms_data())
     await world.do(name_parent, NameParent, SECRETARY, body=world.body, parent=parent.body)
@@ -81,7 +93,7 @@ async def test_the_review_of_the_terms_is_counted_once_and_listed_once(world):
     brief = await world.ask(duties_of, DutiesQuery, SECRETARY, body=world.body)
     names = {line.owed.key.partition(":")[0] for line in brief.bodies[0].lines if line.late}
     assert {"terms-review", "date-of-review", "financial-review", "peer-review"} <= names
-    assert (await load_page(world, SECRETARY)).summary.overdue_reviews == 3
+    assert (await load_page(world, SECRETARY)).summary.overdue_reviews == 1
     assert "\n".join(read(duties(brief, words()).blocks)).count("Review of the Cluster's terms") == 1
 
 

@@ -9,12 +9,14 @@ import pytest
 from bot.papers.kept import said_in
 from bot.services.bodies.parent_naming import NameParent, name_parent
 from bot.services.common.visibility import Readers
+from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
 from bot.views.papers.minutes import minutes
 from storage.facts import PresenceState
+from storage.facts.around_meetings import Denies
 from tests.model.counting import CLUSTER_SEATS
 from tests.model.life import Life
 from tests.model.product import SECRETARY
@@ -78,6 +80,16 @@ def test_a_vote_is_not_unanimous_while_a_member_disputes_their_hand():
         replace(item, put=tuple(replace(put, names_voters=False) for put in item.put)) for item in brief.items
     )
     assert f"1 member {ending}" in said_in(minutes(replace(brief, items=items), EN))
+
+
+@pytest.mark.parametrize(("said", "fact"), [(Denies.ABSENT, "present"), (Denies.AGREEING, "not voting")])
+def test_a_member_with_no_vote_recorded_is_not_said_to_dispute_one(said, fact):
+    motion = Motion()
+    motion.record(motion.enter(none=["dental"]))
+    motion.life.run(deny, Deny, "dental", decision=motion.id, said=said)
+    text = read(motion.life, Document.MINUTES, close(motion.life))
+    assert f"disputed being recorded as {fact}. This did not affect the result." in text
+    assert "disputed the vote" not in text
 
 
 def test_a_casting_vote_is_in_the_decision_log_and_is_not_given_as_the_cause_of_a_dispute():

@@ -30,4 +30,4 @@ def test_the_minutes_step_has_the_corrections_and_the_open_actions():
 def test_an_agreed_agenda_with_a_late_item_is_not_a_draft():
     meeting = replace(brief(), agenda_waits=("lead",))
     shown = str(pages.agenda(replace(meeting, sitting=replace(meeting.sitting, agenda_agreed_at=HELD)), SAY))
-    assert "Agenda agreed, with a change awaiting agreement" in shown
+    assert "Agenda agreed, with a change to be agreed by" in shown

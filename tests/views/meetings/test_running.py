@@ -101,7 +101,7 @@ def test_whose_agreement_an_agenda_needs_is_said_once_there_is_something_to_agre
     empty = dataclasses.replace(filled, items=())
     for shown, needs in ((filled, True), (empty, False)):
         blocks = meeting_pages.agenda(shown, SAY)["blocks"]
-        assert any("awaiting agreement from" in line for line in read(blocks)) is needs
+        assert any("Draft agenda, to be agreed by" in line for line in read(blocks)) is needs
     assert "Draft agenda" in read(blocks)
     assert any("are added automatically" in line for line in read(blocks))
 

@@ -95,7 +95,8 @@ def test_the_prompts_at_and_after_the_meeting(data, opening, offered):
 
 @pytest.mark.parametrize(("seat", "tell"), [("gp", ["Tell @U0LEAD about anything already committed."]), ("lead", [])])
 def test_the_notice_to_stop(seat, tell):
-    lines, _, _ = as_read("not-ratified", b.closed(reader=b.reader(seat)), {**AFTER, "chair": "U0LEAD"})
+    refused = b.closed(reader=b.reader(seat), ratification=b.ratification(ratified=False))
+    lines, _, _ = as_read("not-ratified", refused, {**AFTER, "chair": "U0LEAD"})
     opening = ["🛑 Stop: not ratified", TITLE, "£12,500 · Cluster meeting, 14 Jan 2027"]
     assert lines == [*opening, "No further action or spending is authorised.", *tell, REF]
 

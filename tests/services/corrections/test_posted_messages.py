@@ -1,0 +1,90 @@
+"""What members read about a ratification or a vote, before and after the record is corrected."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.text import plainly, words
+from bot.views.corrections.wording import describe_effects
+from bot.views.votes.decided import render_sections
+from bot.views.votes.presence_denied import objection
+from storage.facts.record_corrections import HowDecided, ResultChange
+from tests.services.corrections.correcting import LEAD, confirm, correct, draft, hold_meeting, never_there
+from tests.services.corrections.correcting import read as read_correcting
+from tests.services.inbox import Inbox
+from tests.services.meeting_world import look
+from tests.services.meetings.test_ratification_interests import records
+from tests.services.meetings.test_ratification_roll import carry, convene
+from tests.services.secrecy.months import accepted
+from tests.services.world import CHANNEL, PEOPLE, SEATS
+from tests.views.reading import read
+
+GP, DENTAL = PEOPLE["gp"], PEOPLE["dental"]
+THREE = ("gp", *[seat for seat in SEATS if seat not in ("lead", "gp", "dental")][:2])
+"""With these against, 9 of 12 are in favour, which is just the 75% that spending needs."""
+
+
+async def hold_ratification(world, **answer):
+    decision, meeting = await carry(world)
+    for seat in ("lead", "development-manager"):
+        accepted(await world.do(agree_agenda, AgreeAgenda, PEOPLE[seat], meeting=meeting))
+    await convene(world, meeting, 12)
+    accepted(await records(world, decision, **answer))
+    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
+    return meeting, decision
+
+
+async def test_the_agenda_and_receipts_follow_a_ratification_that_a_correction_reverses(world):
+    meeting, decision = await hold_ratification(world, against=THREE, voted=True)
+    inbox = Inbox(world, "agenda", "counted")
+    assert "– ratified" in (await inbox.texts(CHANNEL))[0]
+    assert "voting against. The decision was ratified." in (await inbox.texts(GP))[-1]
+
+    assert await correct(world, meeting, never_there("dental"))
+    accepted(await confirm(world, meeting))
+
+    assert "– not ratified" in (await inbox.texts(CHANNEL))[0]
+    assert "voting against. The decision was not ratified." in (await inbox.texts(GP))[-1]
+    assert "no longer count you in this ratification" in (await inbox.texts(DENTAL))[-1]
+    brief = await world.brief(decision, LEAD)
+    explanation = "\n".join(read(render_sections(brief, brief.outcome, words())))
+    assert "11 of 12 members were present. 8 for, 3 against (9 needed)." in explanation
+
+
+async def test_a_notice_to_stop_gives_the_result_once_the_refusal_is_corrected(world):
+    meeting, decision = await hold_ratification(world, ratified=False)
+    inbox = Inbox(world, "not-ratified")
+    assert "Stop: not ratified" in (await inbox.texts(GP))[0]
+
+    assert await correct(world, meeting, ResultChange(decision=decision, how=HowDecided.AGREED))
+    accepted(await confirm(world, meeting))
+
+    for reader in (CHANNEL, GP):
+        (text,) = await inbox.texts(reader)
+        assert "Ratified on" in text
+        assert "not ratified" not in text
+
+
+async def test_a_member_recorded_as_against_is_told_how_to_claim_another_vote(world):
+    _, decision = await hold_ratification(world, against=THREE, voted=True)
+    form = "\n".join(read(objection(await world.brief(decision, GP), words())["blocks"]))
+    assert "You’re recorded as voting against." in form
+    assert "If you voted for or abstained instead, tell the secretary, or tap Request correction" in form
+
+
+async def test_a_preview_counts_other_decisions_apart_from_those_whose_result_changes(world):
+    meeting, _ = await hold_meeting(world)
+    accepted(await draft(world, meeting, never_there("dental")))
+    correcting = await read_correcting(world, meeting)
+    brief, drafts = replace(await look(world, meeting), correcting=correcting), correcting.drafts
+    (changed,) = drafts.preview.effects
+    same = replace(changed, changes_result=False)
+
+    def describe(*effects):
+        shown = replace(drafts, preview=replace(drafts.preview, effects=effects))
+        return plainly(describe_effects(brief, shown, words())[-1][-1])
+
+    assert describe(changed, same) == "The figures change for 1 other decision, with the same result."
+    assert describe(same) == "The figures change for 1 decision, with the same result."
