@@ -87,7 +87,6 @@ step-confirm-entry = { $who } i gadarnhau’r hyn a gofnododd { $author }
 step-confirm-entry-any = Aelod arall a oedd yn bresennol i gadarnhau’r hyn a gofnododd { $author }
 step-confirm-entry-none = Ni all neb gadarnhau hyn, felly bydd yn mynd i’r cyfarfod nesaf
 step-ruling = { $who } i ddyfarnu ar fuddiant { $member }
-step-ruling-later = Dyfarniad ar fuddiant a ddatganwyd ar ôl y bleidlais
 step-ruling-none = Ni all neb ddyfarnu ar y buddiant, felly mae angen pleidlais newydd
 step-presence = { $seats } i ddweud a oeddent yn bresennol, ynteu a yw’r procsi’n cyfrif
 step-deputy = { $seats } i ddweud a wnaethant anfon { $alternate }

@@ -91,7 +91,6 @@ step-confirm-entry = { $who } to confirm what { $author } recorded
 step-confirm-entry-any = Another member who was present to confirm what { $author } recorded
 step-confirm-entry-none = No one can confirm this, so it goes to the next meeting
 step-ruling = { $who } to rule on { $member }’s interest
-step-ruling-later = A ruling on an interest that was declared after the vote
 step-ruling-none = No one can rule on the interest, so this needs a new vote
 step-presence = { $seats } to say whether they were present, or their proxy counts
 step-deputy = { $seats } to say whether they sent { A($alternate) }

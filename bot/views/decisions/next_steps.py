@@ -208,9 +208,7 @@ class NextSteps:
             for conflict in brief.conflicts
             if conflict.asked
         ]
-        has_no_ruler = any(conflict.ruling is None and conflict.rulers == () for conflict in brief.conflicts)
-        is_later = brief.is_casting_on_hold and not has_no_ruler
-        return list(dict.fromkeys(steps)) or [words.say("step-ruling-later" if is_later else "step-ruling-none")]
+        return list(dict.fromkeys(steps)) or [words.say("step-ruling-none")]
 
     def _list_rule_steps(self) -> list[str]:
         brief, words, steps = self.brief, self.words, []
