@@ -108,6 +108,8 @@ class Account:
     """The latest answer, or None if there is none or the question has been asked again."""
     most: int
     """The most that can have been spent, or 0 if no amount was ever named."""
+    answers: tuple[tuple[str, Sum], ...] = ()
+    """Each decision on which an amount was recorded as spent, with that amount, oldest first. The last one counts."""
 
     @property
     def pence(self) -> int:
@@ -185,6 +187,7 @@ class _Replay:
     """The most that has been allowed at one time since the last answer."""
     most: int = 0
     spent: int | None = None
+    answers: list[tuple[str, Sum]] = field(default_factory=list)
 
     def apply(self, at: datetime, events: Iterable[_Event]) -> None:
         """Apply the events of one moment. A decision that begins and ends in that moment allows nothing."""
@@ -212,6 +215,7 @@ class _Replay:
                 self.ended_at[name] = event.at
             case _Kind.ANSWERED if version.spent is not None:
                 self.spent, self.peak, self.unaccounted = version.spent.pence, 0, set()
+                self.answers.append((name, version.spent))
 
     def _sign(self, name: str, *, signed: bool) -> None:
         if self.own.get(name) in (State.IN_FORCE, State.AWAITING_SIGNATURE, State.DECLINED):
@@ -272,6 +276,7 @@ def _replay(versions: Sequence[Version], until: datetime | None) -> Account | No
         question=Question(asked_at=replay.ended_at[last_ended], held=held) if is_asked and last_ended else None,
         spent=None if is_asked else replay.spent,
         most=max(replay.most, held, *(version.cost or 0 for version in listed)),
+        answers=tuple(replay.answers),
     )
 
 

@@ -44,6 +44,15 @@ class Commitment:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class SpentAnswer:
+    """An amount that was recorded as already spent, on the decision with the reference `ref`."""
+
+    ref: str
+    pence: int
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class SpendingStatus:
     """What the ledger adds to the result of a decision."""
 
@@ -65,6 +74,8 @@ class SpendingStatus:
     state: State | None = None
     is_unauthorised: bool = False
     """It passed as an ordinary decision, and a member named a cost only afterwards."""
+    answers: tuple[SpentAnswer, ...] = ()
+    """The amounts recorded on any version of the proposal, oldest first. Each replaces the one before."""
 
     @property
     def needs_amount(self) -> bool:
@@ -122,6 +133,8 @@ def find_spending_status(tx: Transaction, decision: Decision, until: datetime | 
         return None
     state = states.get(decision.id)
     status = SpendingStatus(declined=state is State.DECLINED, refused=state is State.NOT_RATIFIED, state=state)
+    if account.answers and decision.id == _choose_subject(tx, account, decision.id):
+        status = replace(status, answers=_list_answers(tx, account))
     if account.last_ended is None or decision.id != _choose_subject(tx, account, account.last_ended):
         return status
     spender = tx.decision(account.spender) if account.spender != decision.id else None
@@ -131,6 +144,11 @@ def find_spending_status(tx: Transaction, decision: Decision, until: datetime | 
         status = replace(status, asked_at=account.question.asked_at, held=account.question.held)
     has_replaced = is_larger and status.needs_amount and decision.id == account.last_ended
     return replace(status, replaced_ref=spender.ref) if spender is not None and has_replaced else status
+
+
+def _list_answers(tx: Transaction, account: Account) -> tuple[SpentAnswer, ...]:
+    answers = ((tx.decision(name), spent) for name, spent in account.answers)
+    return tuple(SpentAnswer(ref=version.ref, pence=spent.pence, at=spent.at) for version, spent in answers if version)
 
 
 def _choose_subject(tx: Transaction, account: Account, ended: str) -> str:

@@ -178,6 +178,19 @@ def describe_status(status: SpendingStatus | None, words: Words) -> str:
     return " ".join(sentences)
 
 
+def list_answers(status: SpendingStatus | None, words: Words) -> list[str]:
+    """List the amounts that were recorded as already committed under any version of a proposal, oldest first."""
+    answers = status.answers if status else ()
+    return [
+        words.say(
+            "committed-answer" if answer is answers[-1] else "committed-answer.replaced",
+            amount=words.money(answer.pence),
+            ref=answer.ref,
+        )
+        for answer in answers
+    ]
+
+
 def add_status(text: str, status: SpendingStatus | None, words: Words) -> str:
     """Follow a result, which has no full stop, with what `describe_status` says."""
     detail = describe_status(status, words)

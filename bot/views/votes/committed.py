@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.text import strong
@@ -40,10 +41,16 @@ def render_amount_button(brief: DecisionBrief, words: Words) -> Block:
 
 
 def render_form(brief: DecisionBrief, words: Words) -> Block:
-    field = form.typed(question("amount", "committed-amount", words), most=MAX_AMOUNT_LENGTH)
-    return form.sheet(
-        "money.committed", "committed", [section(strong(get_title(brief, words))), field], words, about=brief.id
-    )
+    """Ask for the amount. It replaces any figure on this or another version of the proposal, so show that figure."""
+    blocks, field = [section(strong(get_title(brief, words)))], question("amount", "committed-amount", words)
+    if brief.spending is not None and brief.spending.answers:
+        latest = brief.spending.answers[-1]
+        amount = words.money(latest.pence)
+        blocks.append(section(words.say("committed-so-far", amount=amount, ref=latest.ref)))
+        if latest.pence:
+            field = replace(field, hint=words.say("committed-so-far.hint", amount=amount))
+    blocks.append(form.typed(field, most=MAX_AMOUNT_LENGTH))
+    return form.sheet("money.committed", "committed", blocks, words, about=brief.id)
 
 
 def _explain_request(brief: DecisionBrief, words: Words) -> str:

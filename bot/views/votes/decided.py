@@ -27,7 +27,7 @@ from bot.views.components.form import modal
 from bot.views.decisions.conflicts import after_close
 from bot.views.decisions.consensus import all_said
 from bot.views.decisions.details import list_background, render_withheld
-from bot.views.decisions.funding import left_after
+from bot.views.decisions.funding import left_after, list_answers
 from bot.views.decisions.layout import MAX_NAME, get_cost, get_first_name, get_title, join_facts
 from bot.views.decisions.money import money_said
 from bot.views.decisions.next_steps import NextSteps
@@ -96,7 +96,7 @@ def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> lis
         "column-silent": _join_names(did_not_answer(brief, words), words),
         "attendance-absent": _join_names(not_there(brief, words), words),
         "needed-said": all_said(brief, words),
-        "rule-spending": [money_said(brief, words), left_after(brief, words)],
+        "rule-spending": [money_said(brief, words), left_after(brief, words), *list_answers(brief.spending, words)],
         "decided-ratification": [] if is_refused else ratification,
         "decided-timeline": [*list_events(brief, words), _describe_declined_signature(brief, words)],
     }
