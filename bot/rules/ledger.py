@@ -267,7 +267,7 @@ def _replay(versions: Sequence[Version], until: datetime | None) -> Account | No
     ]
     last_ended = max(ended, key=replay.ended_at.__getitem__, default=None)
     is_asked = not replay.unaccounted.isdisjoint(ended) and (replay.peak > cost or not in_force)
-    spender = max(reversed(listed), key=lambda row: (min(held, replay.allowed.get(row.decision, 0)), bool(row.spent)))
+    spender = _choose_spender(replay, listed, held, is_asked=is_asked)
     return Account(
         lines=tuple(_build_lines(replay, listed, in_force, spender, max(0, held - cost))),
         versions=frozenset(replay.states),
@@ -278,6 +278,16 @@ def _replay(versions: Sequence[Version], until: datetime | None) -> Account | No
         most=max(replay.most, held, *(version.cost or 0 for version in listed)),
         answers=tuple(replay.answers),
     )
+
+
+def _choose_spender(replay: _Replay, listed: Sequence[Version], held: int, *, is_asked: bool) -> Version:
+    """Choose the version that allowed most of `held`. Among equals, prefer one that still has to be accounted for."""
+
+    def rank(version: Version) -> tuple[int, bool, bool]:
+        is_unaccounted = is_asked and version.decision in replay.unaccounted
+        return min(held, replay.allowed.get(version.decision, 0)), is_unaccounted, bool(version.spent)
+
+    return max(reversed(listed), key=rank)
 
 
 def _build_lines(
