@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
 from bot.services.people.confidence import decision_told
 from bot.services.record.chosen_budget import (
@@ -15,7 +16,8 @@ from bot.services.record.chosen_budget import (
     find_motion_preset,
     list_offered_budgets,
 )
-from bot.services.record.disputes import is_disputed
+from bot.services.record.disputes import dispute_on, has_objection, is_disputed
+from bot.services.record.meeting_entries import has_waiting_refusal
 from bot.services.record.outcomes import can_replace, get_closing_order, list_versions
 from bot.services.record.spending import list_commitments
 from bot.services.record.spending_reports import find_spending_word
@@ -272,5 +274,18 @@ def _build_brief(tx: Transaction, budget: Budget, entries: Iterable[Budget], spe
 
 
 def _is_in_doubt(tx: Transaction, commitment: Commitment) -> bool:
+    """Return whether a decision in force is stopped because its result or its ratification is in doubt."""
     decision = commitment.decision
-    return commitment.state.is_in_force and (decision.hold is not None or is_disputed(tx, decision))
+    return commitment.state.is_in_force and (
+        decision.hold is not None or is_disputed(tx, decision) or _is_ratification_in_doubt(tx, decision)
+    )
+
+
+def _is_ratification_in_doubt(tx: Transaction, decision: Decision) -> bool:
+    """Every balance asks this of every decision, so the usual cases must not read any meeting."""
+    if decision.outcome is None or Waiting.RATIFICATION not in decision.outcome.waiting_for:
+        return False
+    if tx.ratification(decision.id) is None:
+        return has_waiting_refusal(tx, decision)
+    dispute = dispute_on(tx, decision) if has_objection(tx, decision) else None
+    return dispute is not None and bool(dispute.fallen)

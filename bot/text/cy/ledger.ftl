@@ -16,6 +16,7 @@ budget-used = { $state ->
    *[other] { $title }: { $amount } ({ $ref })
  }
 budget-used-reduced = { $title }: { $amount } yn cyfrif fel gwariant, er mai { $cost } yw’r gost bellach ({ $ref })
+    .in-doubt = { $title }: { $amount } yn cyfrif fel gwariant. { $cost } yw’r gost bellach, ac mae’n destun anghydfod neu i’w gadarnhau ({ $ref })
 committed-because = { $ended ->
     [not-ratified] Ni chafodd hyn ei gadarnhau.
     [replaced] Cafodd hyn ei ddisodli gan benderfyniad sy’n costio llai.

@@ -16,6 +16,7 @@ budget-used = { $state ->
    *[other] { $title }: { $amount } ({ $ref })
  }
 budget-used-reduced = { $title }: { $amount } counted as committed, although its cost is now { $cost } ({ $ref })
+    .in-doubt = { $title }: { $amount } counted as committed. Its cost is now { $cost }, and it is disputed or to be confirmed ({ $ref })
 committed-because = { $ended ->
     [not-ratified] This was not ratified.
     [replaced] This was replaced by a decision that costs less.

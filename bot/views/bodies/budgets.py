@@ -113,7 +113,8 @@ def _list_spending(brief: BudgetBrief, words: Words) -> list[str]:
 def _describe_spending(brief: BudgetBrief, used: Decision, words: Words) -> str:
     facts = {"ref": used.ref, "title": own(used.title, NAME), "amount": words.money(used.amount_pence or 0)}
     if used.id in brief.reduced_to:
-        return words.say("budget-used-reduced", cost=words.money(brief.reduced_to[used.id]), **facts)
+        key = "budget-used-reduced.in-doubt" if used.id in brief.in_doubt else "budget-used-reduced"
+        return words.say(key, cost=words.money(brief.reduced_to[used.id]), **facts)
     state = "in-doubt" if used.id in brief.in_doubt else str(brief.states.get(used.id, ""))
     return words.say("budget-used", state=state, **facts)
 
