@@ -11,6 +11,7 @@ from bot.services.corrections.confirmers import list_confirmers, list_held
 from bot.services.corrections.options import list_attendance
 from bot.services.corrections.timeline import list_history
 from bot.services.decisions.casting_vote import ask_to_confirm
+from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.matter_interests import apply_interests
 from bot.services.decisions.presence_counted import refresh_ratifiers, tell_counted
 from bot.services.decisions.ratification import redraw_requests as redraw_decision_requests
@@ -102,6 +103,7 @@ def refresh(tx: Transaction, decision: Decision) -> None:
     refresh_card(tx, decision)
     send_confidential_copies(tx, decision)
     redraw_earlier(tx, decision)
+    ask_committed(tx, decision)  # A corrected ratification leaves no mark on the decision for `redraw_earlier` to see.
     redraw_decision_requests(tx, decision)
     for person in signing_under(tx, decision.body, terms):
         for correction in _list_corrections(tx, decision):

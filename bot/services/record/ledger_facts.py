@@ -46,17 +46,18 @@ def _read_version(
     is_carried = outcome is not None and _is_carried(tx, decision, outcome, signings)
     if not (is_carried or corrections):
         return None
+    cost = (with_cost(tx, decision).amount_pence or 0) if is_spending(tx, decision) else None
     return Version(
         decision=decision.id,
         carried_at=_find_carried_at(tx, decision, until) if is_carried else None,
-        cost=(with_cost(tx, decision).amount_pence or 0) if is_spending(tx, decision) else None,
+        cost=cost,
         budget=find_budget(tx, decision, until),
         replaces=replaces,
         rescinds=bool(decision.rescinds),
         needs_signature=needs_signature,
         signings=signings,
         stop=min(_list_stops(tx, decision), default=None) if is_carried else None,
-        corrections=corrections,
+        corrections=(*corrections, *_list_signed_after_refusal(tx, decision, signings, cost)),
         spent=_find_spent(tx, decision),
     )
 
@@ -121,6 +122,16 @@ def _list_corrections(tx: Transaction, decision: Decision) -> Iterator[Sum]:
         is_allowed = before.outcome.result is Result.CARRIED and Waiting.SIGNATURE not in before.outcome.waiting_for
         if pence and is_allowed and get_entry(step for step in tx.steps(decision.id) if step.at < at) is None:
             yield Sum(at, pence)
+
+
+def _list_signed_after_refusal(
+    tx: Transaction, decision: Decision, signings: tuple[Signing, ...], cost: int | None
+) -> list[Sum]:
+    """A refusal that comes from a correction is dated at its meeting, but a signature in between let spending start."""
+    answer = tx.ratification(decision.id)
+    if answer is None or answer.ratified or cost is None:
+        return []
+    return [Sum(signing.at, cost) for signing in signings if signing.signed and signing.at > answer.at]
 
 
 def _find_spent(tx: Transaction, decision: Decision) -> Sum | None:
