@@ -4,6 +4,7 @@ budgets-older = Mae cyllidebau a ddaeth i ben dros flwyddyn yn ôl yng nghofnod 
 signature-replaces = Mae hyn yn disodli { $ref }, ac yn rhoi’r gost gyfan.
 card-again-ended = Nid yw’r penderfyniad hwnnw mewn grym mwyach.
 minute-balances-at-close = Dyma’r balansau ar ddiwedd y cyfarfod.
+minute-committed-later = Ar ôl y cyfarfod y cofnodwyd swm a ddangosir fel un a ymrwymwyd eisoes, felly nid yw’r balansau yn ei adlewyrchu.
 budget-used = { $state ->
     [awaiting-signature] { $title }: { $amount }, yn aros am lofnod ({ $ref })
     [in-doubt] { $title }: { $amount }, yn destun anghydfod neu i’w gadarnhau ({ $ref })

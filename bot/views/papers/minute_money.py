@@ -50,6 +50,14 @@ def build_spending_table(items: Iterable[ItemBrief], brief: MeetingBrief, words:
     ]
 
 
+def note_later_amounts(items: Iterable[ItemBrief], brief: MeetingBrief, words: Words) -> list[str]:
+    """Warn if the table for these items gives an amount that is newer than the balances, which are as at the close."""
+    closed_at = brief.sitting.closed_at
+    statuses = (status for item in items for status in (item.spending, *(put.spending for put in item.put)))
+    times = (status.answers[-1].at for status in statuses if status and status.answers and status.committed is not None)
+    return [words.say("minute-committed-later")] if closed_at and any(at > closed_at for at in times) else []
+
+
 def _list_decisions(
     item: ItemBrief, brief: MeetingBrief, words: Words
 ) -> Iterator[tuple[Decision, str, FundingBrief | None]]:

@@ -21,7 +21,7 @@ from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_actions import build_action_table, list_action_lines
 from bot.views.papers.minute_attendance import list_attendance
 from bot.views.papers.minute_interests import describe_interests, list_declarations, recall_interests
-from bot.views.papers.minute_money import build_spending_table
+from bot.views.papers.minute_money import build_spending_table, note_later_amounts
 from bot.views.papers.minute_names import find_meeting_chair, find_occupant, name_person
 from bot.views.papers.minute_order import sort_as_taken
 from bot.views.papers.minute_results import list_results
@@ -254,6 +254,7 @@ def _list_spending(brief: MeetingBrief, words: Words) -> list[Part]:
     added = [] if brief.part_two else _quote_added_text(brief, words)
     balances = list_balances(brief.budgets, words)
     balances += [words.say("minute-balances-at-close")] if balances and brief.sitting.closed_at else []
+    balances += note_later_amounts((item for _, item in brief.part_one), brief, words) if balances else []
     return [*table, *_make_paragraphs(balances, words), *added]
 
 
@@ -300,8 +301,11 @@ def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:
         else:
             parts += _minute_item(number, item, brief, words)
     parts += _build_subsection("minute-part-two-actions", build_action_table(brief, words, part_two=True), words)
-    spending = build_spending_table((item for _, item in brief.part_two if not item.is_withheld), brief, words)
-    spending += [*_make_paragraphs(list_balances(brief.reader_budgets, words), words), *_quote_added_text(brief, words)]
+    items = [item for _, item in brief.part_two if not item.is_withheld]
+    balances = list_balances(brief.reader_budgets, words)
+    balances += note_later_amounts(items, brief, words) if balances else []
+    spending = build_spending_table(items, brief, words)
+    spending += [*_make_paragraphs(balances, words), *_quote_added_text(brief, words)]
     parts += _build_subsection("minute-part-two-money", spending, words)
     parts += _build_subsection("paper-corrections", _list_corrections(brief, words), words)
     return [*_keep_last_with_next(parts), *_build_subsection("paper-approval", _list_approval(brief, words), words)]
