@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
     from bot.rules.facts.findings import Outcome
     from storage.facts import Decision
+    from storage.facts.record_corrections import RecordCorrection
     from storage.transaction import Transaction
 
 
@@ -57,7 +58,7 @@ def _read_version(
         needs_signature=needs_signature,
         signings=signings,
         stop=min(_list_stops(tx, decision), default=None) if is_carried else None,
-        corrections=(*corrections, *_list_signed_after_refusal(tx, decision, signings, cost)),
+        corrections=(*corrections, *_list_allowed_after_refusal(tx, decision, signings, cost)),
         spent=_find_spent(tx, decision),
     )
 
@@ -124,14 +125,28 @@ def _list_corrections(tx: Transaction, decision: Decision) -> Iterator[Sum]:
             yield Sum(at, pence)
 
 
-def _list_signed_after_refusal(
+def _list_allowed_after_refusal(
     tx: Transaction, decision: Decision, signings: tuple[Signing, ...], cost: int | None
 ) -> list[Sum]:
-    """A refusal that comes from a correction is dated at its meeting, but a signature in between let spending start."""
+    """A refusal is dated at its meeting. If it was entered or corrected later, spending may have been allowed since."""
     answer = tx.ratification(decision.id)
     if answer is None or answer.ratified or cost is None:
         return []
-    return [Sum(signing.at, cost) for signing in signings if signing.signed and signing.at > answer.at]
+    signed = [signing.at for signing in signings if signing.signed]
+    needs_signature = (outcome := _find_count_result(tx, decision)) and Waiting.SIGNATURE in outcome.waiting_for
+    corrected = [
+        at
+        for row in tx.record_corrections(answer.meeting, CorrectionState.APPLIED)
+        if (at := row.settled_at) is not None and _was_ratified_before(row, decision)
+        if not needs_signature or any(moment < at for moment in signed)
+    ]
+    return [Sum(at, cost) for at in (*signed, *corrected) if at > answer.at]
+
+
+def _was_ratified_before(correction: RecordCorrection, decision: Decision) -> bool:
+    effects = correction.preview.effects if correction.preview else ()
+    outcomes = (effect.before.outcome for effect in effects if effect.decision == decision.id)
+    return any(outcome is not None and outcome.result is Result.CARRIED for outcome in outcomes)
 
 
 def _find_spent(tx: Transaction, decision: Decision) -> Sum | None:

@@ -152,3 +152,20 @@ async def test_the_minutes_say_when_their_balance_is_older_than_the_amount_commi
     assert "Already committed: £1,000." in text
     assert f"{left} left" in text
     assert ("was recorded after the meeting, so the balances do not reflect it" in text) is is_late
+
+
+async def test_the_chair_is_asked_again_when_a_refusal_comes_back_after_spending_could_resume(world):
+    await enters(world)
+    decision = await carry_signed(world, 5000)
+    meeting = await refuse_ratification(world, decision)
+    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
+    world.now += timedelta(hours=1)
+    accepted(await answer(world, decision, "1200"))
+    for how in (HowDecided.AGREED, HowDecided.REFUSED):
+        world.now += timedelta(days=2)
+        assert await correct(world, meeting, ResultChange(decision=decision, how=how))
+        accepted(await confirm(world, meeting))
+        assert await get_spent(world) == 5000
+    world.now += timedelta(hours=1)
+    accepted(await answer(world, decision, "3000"))
+    assert await get_spent(world) == 3000
