@@ -62,7 +62,7 @@ _PUBLIC_FIELDS = {
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
         meeting_at dated_at entry entered_by confirmers counted_by hold
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
-        withdrawal corrects is_casting_on_hold has_casting_passed
+        withdrawal corrects is_casting_on_hold casting_held_by has_casting_passed
         referred_to proposed_by waiting_answer rescinds rule_answers rule_confirmers refusal_count
     """,
     "DecisionLine": """

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -209,6 +210,10 @@ def change_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refu
         confirmed = confirm_result(tx, ConfirmResult(act=command.act, decision=step.decision))
         if not isinstance(confirmed, Confirmed):
             return confirmed
+    if step is not None and step.stage is Stage.TIE and (tie := tx.decision(step.decision)) is not None:
+        # Only the same proposal can be put while the tie waits.
+        cost = str(Decimal(tie.amount_pence) / 100) if tie.amount_pence else ""
+        return set_progress(tx, replace(command, stage=Stage.MOTION, text=tie.text, cost=cost))
     if item is not None and item.state is ItemState.REFERRED:  # For a compromise after a split vote.
         taken = take_item(tx, TakeItem(act=command.act, item=item.id, reopen=True))
         if isinstance(taken, Refusal):

@@ -17,7 +17,7 @@ from bot.services.common.roles import Role
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.presiding import Presider, presider
-from bot.services.record.awaited_rulings import ask_to_rule
+from bot.services.record.awaited_rulings import ask_to_rule, redraw_rulings
 from bot.services.record.entries import request_action_confirmation, request_confirmations
 from bot.services.record.facts import CASTING_ENDS, DecisionFacts, get_entry
 from bot.services.record.first_asked import send_request
@@ -236,6 +236,7 @@ def end_tie(
     seat, person = (by.seat, by.person) if by else ("", "")
     tx.add_step(Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=person, at=at))
     result = follow_step(tx, decision, person)
+    redraw_rulings(tx, facts)  # A ruling that the casting vote waited for is no longer needed.
     tx.log(decision.body, CASTING_EVENTS[kind], {"seat": seat, "result": result.value}, decision=decision.id)
     return result
 

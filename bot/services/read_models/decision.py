@@ -261,6 +261,8 @@ class DecisionBrief:
     """When that casting vote lapses, if it does."""
     is_casting_on_hold: bool = False
     """That casting vote waits for a ruling on an interest that its holder declared before the vote closed."""
+    casting_held_by: frozenset[str] = frozenset()
+    """The seats whose interests, declared before the close, the casting vote waits for or lapsed waiting for."""
     has_casting_passed: bool = False
     """The casting vote that was given or left unused was not the Chair's own."""
     rejected_as: str = ""

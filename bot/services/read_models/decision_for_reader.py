@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.rules.facts.record import Channel
+from bot.rules.facts.record import CastingEnd, Channel
 from bot.rules.forecast.standing import outlook
 from bot.rules.terms.bands import get_class_title
 from bot.services.common.messages import get_body
@@ -16,7 +16,7 @@ from bot.services.decisions.money import money_brief
 from bot.services.decisions.signature import signatories
 from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
-from bot.services.people.presiding import presider, presiding_over
+from bot.services.people.presiding import Presider, presider, presiding_over
 from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced
 from bot.services.read_models.readers import reader_on
 from bot.services.read_models.seats import seat_briefs
@@ -58,6 +58,7 @@ from bot.services.record.ties import (
     has_casting_passed,
     is_awaiting_ruling,
     is_waiting_tie,
+    list_unruled_interests,
 )
 from bot.services.record.totals import EVERYONE
 from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
@@ -212,13 +213,19 @@ def _describe_replaced(tx: Transaction, decision: Decision) -> Replaced | None:
 def _describe_casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now: datetime) -> dict[str, Any]:
     """Return who has the casting vote on a waiting tie, and until when, or else whose it was."""
     if not is_waiting_tie(outcome):
-        return {"has_casting_passed": has_casting_passed(tx, facts)}
+        voter = find_casting_voter(tx, facts) if facts.casting_ended is CastingEnd.LAPSED else None
+        return {"has_casting_passed": has_casting_passed(tx, facts), "casting_held_by": _list_held_by(facts, voter)}
     voter = find_casting_voter(tx, facts) if find_casting_end(tx, facts, now) is None else None
     return {
         "casting_by": voter.person if voter else "",
         "casting_until": facts.decision.casting_until,
         "is_casting_on_hold": voter is not None and is_awaiting_ruling(tx, facts, voter),
+        "casting_held_by": _list_held_by(facts, voter),
     }
+
+
+def _list_held_by(facts: DecisionFacts, voter: Presider | None) -> frozenset[str]:
+    return frozenset(conflict.seat for conflict in list_unruled_interests(facts, voter)) if voter else frozenset()
 
 
 def _describe_unchecked(tx: Transaction, facts: DecisionFacts, reader: str | None) -> dict[str, Any]:

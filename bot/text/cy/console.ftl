@@ -138,6 +138,7 @@ console-tied-of = Cyfartal, { $ayes }–{ $noes }. { $who } sydd â’r bleidlai
 console-casting-of = Sut y cafodd ei defnyddio?
 console-casting-confirmed = Gofynnir iddynt gadarnhau pleidlais o blaid neu yn erbyn.
 console-tie-in-doubt = Ni all basio’r cynnig, oherwydd bod rhywun a bleidleisiodd wedi’i eithrio neu’n aros am ddyfarniad. Gallwch roi’r cynnig eto.
+console-back-to-tie = Yn ôl i’r canlyniad
 console-falls = Mae’r cynnig yn methu
 console-appoint = Gwneud penodiad
 console-appointed-at = Cyfarfod { $day }, eitem { $number }

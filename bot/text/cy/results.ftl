@@ -99,6 +99,7 @@ casting-lapses-on = Daw i ben ar ddiwedd { $date }.
 next-tie-falls = { $why ->
     [none] Nid oes pleidlais fwrw.
     [unused] Ni ddefnyddiodd { Y($chair) } y bleidlais fwrw.
+    [unruled] Daeth y bleidlais fwrw i ben wrth aros am ddyfarniad ar fuddiant.
     [over] Nid oes modd defnyddio’r bleidlais fwrw mwyach.
    *[other] Nid oedd neb yn gallu defnyddio’r bleidlais fwrw.
  }

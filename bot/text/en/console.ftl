@@ -138,6 +138,7 @@ console-tied-of = Tied { $ayes }–{ $noes }. { $who } has the casting vote.
 console-casting-of = How was it used?
 console-casting-confirmed = They will be asked to confirm a vote for or against.
 console-tie-in-doubt = It can’t carry the motion, because someone who voted is ruled out or awaits a ruling. You can put the motion again.
+console-back-to-tie = Back to the tie
 console-falls = The motion falls
 console-appoint = Make appointment
 console-appointed-at = Meeting of { $day }, item { $number }

@@ -103,6 +103,7 @@ casting-lapses-on = It lapses at the end of { $date }.
 next-tie-falls = { $why ->
     [none] There is no casting vote.
     [unused] The { CAP($chair) } did not use the casting vote.
+    [unruled] The casting vote lapsed while it waited for a ruling on an interest.
     [over] The casting vote can no longer be used.
    *[other] No one was able to use the casting vote.
  }

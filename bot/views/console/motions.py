@@ -118,6 +118,9 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     blocks += _render_warnings(console, words)
     change = button("console.discuss", words.say("console-change-motion"), console.step.key)
     add = [] if has_supporters else [button("console.supporters", words.say("console-add-proposer"), brief.meeting.id)]
+    last = item.put[-1].outcome if item.put else None
+    if last is not None and Waiting.CASTING_VOTE in last.waiting_for:  # Its wording can't change while the tie waits.
+        change = button("console.slack", words.say("console-back-to-tie"), console.step.key)
     return Middle(blocks=blocks, submit="console-continue", buttons=[change], menu=add)
 
 

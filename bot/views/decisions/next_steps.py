@@ -13,7 +13,6 @@ from bot.views.decisions.hindrances import is_stopped, nobody_signs, objections
 from bot.views.decisions.layout import get_committee_word
 from bot.views.decisions.periods import left_to_above
 from bot.views.decisions.status import choose_casting_key, find_status, involves_spending, is_declined, is_unconfirmed
-from bot.views.decisions.ties import list_held_seats
 from bot.views.decisions.titles import by_names, presiding
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
 
@@ -118,7 +117,7 @@ class NextSteps:
         if brief.dispute is not None and not brief.dispute.stands:
             return []
         steps = self._list_member_steps() if Waiting.MEMBER in waits else []
-        if Waiting.RULING in waits or list_held_seats(brief):
+        if Waiting.RULING in waits or (brief.is_casting_on_hold and brief.casting_held_by):
             steps += self._list_ruling_steps()
         if self.outcome.unchecked_rules:
             steps += self._list_rule_steps()
@@ -186,6 +185,8 @@ class NextSteps:
     def _find_tie_end(self) -> str:
         ends = (str(finding.facts["why"]) for finding in self.outcome.findings if finding.code == "casting-not-given")
         why = next(ends, "over" if self.brief.terms.tie.casting_vote else "none")
+        if why == "lapsed" and self.brief.casting_held_by:
+            return "unruled"
         return "unused" if why in {"declined", "lapsed"} else why
 
     def _list_member_steps(self) -> list[str]:

@@ -24,7 +24,6 @@ from bot.views.decisions.ties import (
     describe_declined_casting,
     explain_tie,
     is_unmet_reason,
-    list_held_seats,
     word_tie_reason,
 )
 from bot.views.decisions.timeline import list_completed_steps
@@ -136,7 +135,7 @@ def _split_by_reason(finding: Finding, brief: DecisionBrief) -> list[Finding]:
 
     A ruling that a casting vote waits for is left out of those that would not change the result.
     """
-    if finding.code == "ruling-missing" and (held := list_held_seats(brief)):
+    if finding.code == "ruling-missing" and (held := brief.casting_held_by):
         others = tuple(seat for seat in _get_seats(finding) if seat not in held)
         return [replace(finding, facts={**finding.facts, "seats": others})] if others else []
     strangers = tuple(

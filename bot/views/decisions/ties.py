@@ -10,7 +10,6 @@ from bot.rules.facts.findings import Finding, Result
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
     from bot.rules.terms.parts import Terms
-    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
 
 CASTING_ANSWERS = ("for", "against", "decline")
@@ -36,15 +35,6 @@ def is_casting_not_given(outcome: Outcome) -> bool:
 def describe_declined_casting(finding: Finding, who: str, words: Words) -> str:
     """Word a "casting-not-given" finding with the name of the person who declined. A lapse is stored without one."""
     return words.say("full-stop", sentence=words.say("casting-declined-by", who=who) + words.cited(finding.clause))
-
-
-def list_held_seats(brief: DecisionBrief) -> set[str]:
-    """Return the seats whose interests, declared before the close, the casting vote is waiting for."""
-    if not brief.is_casting_on_hold:
-        return set()
-    there = brief.room.there if brief.room else {}
-    unruled = (entry for entry in brief.conflicts if entry.ruling is None)
-    return {entry.seat for entry in unruled if brief.casting_by in (entry.declared_by, there.get(entry.seat))}
 
 
 def explain_tie(terms: Terms, outcome: Outcome) -> tuple[Finding, ...]:

@@ -8,13 +8,16 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.console.commands import SetProgress, change_progress
 from bot.services.console.reading import read_console
+from bot.services.console.steps import Stage
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.console.screen import render_console
 from bot.views.decisions.result import result
+from bot.views.votes.explanation import explanation
 from bot.views.votes.ruling_request import conflict_ruling
 from bot.views.votes.steps import casting_request
 from storage.facts import PresenceState
@@ -148,7 +151,7 @@ async def test_a_deputys_casting_vote_waits_for_the_ruling_on_their_members_inte
     assert (await world.brief(decision)).outcome.result == outcome
 
 
-async def test_a_tie_that_includes_a_barred_vote_offers_a_new_vote_instead_of_carrying_it(world):
+async def test_a_tie_that_includes_a_barred_vote_offers_a_new_vote_instead_of_carrying_it(world, held_to_the_log):
     meeting = await planning.planning_group(world)
     await tied_at_meeting(world, meeting)
     _, screen = await read_screen(world, meeting, planning.CHAIR)
@@ -160,3 +163,27 @@ async def test_a_tie_that_includes_a_barred_vote_offers_a_new_vote_instead_of_ca
     await world.do(rule_on_item, RuleOnItem, planning.CHAIR, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
     _, screen = await read_screen(world, meeting, planning.CHAIR)
     assert ("'value': 'for'" in screen, "Put motion again" in screen) == (False, True)
+
+    tie = (await read_screen(world, meeting, planning.CHAIR))[0].decision
+
+    await world.do(change_progress, SetProgress, planning.CHAIR, item=item, stage=Stage.DISCUSSION)
+    step, screen = await read_screen(world, meeting, planning.CHAIR)
+    assert step.stage == "motion"
+    assert (await world.brief(tie)).text in screen
+    assert "Back to the tie" in screen
+    await world.do(change_progress, SetProgress, planning.CHAIR, item=item, stage=Stage.VOTE)
+    assert (await read_screen(world, meeting, planning.CHAIR))[0].stage == "tie"
+    # Moving between an item's steps decides nothing, so it is not logged.
+    assert [problem.split()[0] for problem in held_to_the_log] == ["ProgressSet"] * 2
+    held_to_the_log.clear()
+
+
+async def test_a_casting_vote_that_lapses_for_want_of_a_ruling_is_not_put_down_to_the_chair(world):
+    decision, _ = await tie_with_unruled_interest(world, "lead")
+    world.now += timedelta(days=14)
+    refused(await gives(world, decision), "casting-ended")
+    brief = await world.brief(decision, VICE)
+    assert "lapsed while it waited for a ruling" in result(brief, words()).text
+    assert "would not change the result" not in str(explanation(brief, words()))
+    request = (await world.parcels("conflict-ruling"))[-1]
+    assert "conflict.rule.take-part" not in str(conflict_ruling(brief, request["data"], words()))
