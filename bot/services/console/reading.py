@@ -153,9 +153,7 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
         about = BriefQuery(act=query.act, decision=step.decision, reader=reader, outlook=False, names=True)
         console = replace(console, decision=brief(tx, about))
     if step.stage is Stage.TIE and (tie := tx.decision(step.decision)) is not None:
-        facts = load_facts(tx, tie)
-        can_record = not isinstance(find_voter_to_record(tx, meeting, facts, reader), Finding)
-        return replace(console, records_casting=can_record, is_tie_in_doubt=is_tie_in_doubt(tx, facts))
+        return _add_tie(tx, meeting, console, tie)
     if step.stage in (Stage.HANDS, Stage.VOTE):
         listed = find_show_of_hands(tx, HandsQuery(act=query.act, decision=step.decision))
         console = replace(console, hands=listed if isinstance(listed, ShowOfHands) and listed.hands else None)
@@ -174,6 +172,12 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
             unheard=still_to_ask(tx, ItemQuery(act=query.act, about=vote.id)),
         )
     return console
+
+
+def _add_tie(tx: Transaction, meeting: MeetingFacts, console: Console, tie: Decision) -> Console:
+    facts = load_facts(tx, tie)
+    can_record = not isinstance(find_voter_to_record(tx, meeting, facts, console.reader), Finding)
+    return replace(console, records_casting=can_record, is_tie_in_doubt=is_tie_in_doubt(tx, facts))
 
 
 def _is_out_of_reach(tx: Transaction, decision_id: str, asked: MeetingAsked | None) -> bool:
