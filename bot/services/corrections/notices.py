@@ -196,7 +196,8 @@ def _refresh_ratification(tx: Transaction, meeting: MeetingFacts, ident: str) ->
     decision, tabled = tx.decision(ident), tx.tabled(ident)
     if decision is not None and (tabled is None or tabled.meeting != meeting.meeting.id):
         redraw_stop_notices(tx, decision, meeting.meeting)
-        refresh_ratifiers(tx, decision, meeting.meeting.id)
+        attenders = (entry.person for entry in list_history(tx, meeting.meeting.id))
+        refresh_ratifiers(tx, decision, meeting.meeting.id, attenders)
 
 
 def _stop_later(tx: Transaction, ident: str) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 from functools import partial
@@ -12,7 +13,6 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import MeetingVote
 from bot.services.common.messages import notify, refresh_notification
 from bot.services.common.write_ups import find_held_batch, queue_receipts
-from bot.services.corrections.timeline import list_history
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.disputes import matters
@@ -255,7 +255,7 @@ def tell_ratified(tx: Transaction, decision: Decision, meeting: Meeting, answer:
             _notify_counted(tx, decision, member)
 
 
-def refresh_ratifiers(tx: Transaction, decision: Decision, meeting: str) -> None:
+def refresh_ratifiers(tx: Transaction, decision: Decision, meeting: str, attenders: Iterable[str]) -> None:
     """Bring each receipt for a meeting's ratification into line with the corrected record."""
     facts, about = load_facts(tx, decision), f"{decision.id}:{meeting}"
     counted = {
@@ -263,7 +263,7 @@ def refresh_ratifiers(tx: Transaction, decision: Decision, meeting: str) -> None
         for member in _list_all(tx, facts)
         if (member.meeting, member.how) == (meeting, Counts.RATIFIED)
     }
-    for person in sorted({*counted, *(entry.person for entry in list_history(tx, meeting))}):
+    for person in sorted({*counted, *attenders}):
         if tx.posted_at(f"counted:{about}:{person}") is not None:
             refresh_notification(tx, "counted", decision, person, about, data=counted.get(person, {"is_over": True}))
 
