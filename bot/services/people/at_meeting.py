@@ -240,7 +240,7 @@ def redraw_agenda(tx: Transaction, house: MeetingFacts) -> None:
 
 
 def refresh_outcomes(tx: Transaction, meeting: MeetingFacts) -> None:
-    """Refresh every message that lists what became of a meeting's items: its panel, its agenda and its summary."""
+    """Refresh every message that lists the outcomes of a meeting's items: its panel, its agenda and its summary."""
     refresh_panel(tx, meeting)
     with tx.batch_redraws(""):
         redraw_agenda(tx, meeting)

@@ -126,7 +126,7 @@ class ChangeForm:
         return fields
 
     def _list_chairs(self) -> list[tuple[str, str]]:
-        """List the seats that could take the chair, each by whoever was in it. If no one was, list them all."""
+        """List the seats that could take the chair, named by their occupants. If all were empty, list them all."""
         terms, pending = self.brief.terms, map_pending_attendance(self.brief)
         able = [
             row for row in self.options.attendance if row.seat in terms.seat_ids and may_take_chair(terms, row.seat)

@@ -108,7 +108,7 @@ def map_pending_attendance(brief: MeetingBrief) -> dict[tuple[str, str], bool]:
 
 
 def _name_chair(brief: MeetingBrief, change: ChairChange, words: Words) -> str:
-    """Name whoever was in the seat for those items: its member, a deputy, or each in turn."""
+    """Name the person who was in the seat for those items: its member, a deputy, or each in turn."""
     numbers = {number for number, entry in brief.agenda if entry.item.id in change.items}
     moments = [moment.at for moment in list_moments(brief) if moment.number in numbers]
     stays = [stay for stay in brief.attendance.stays if stay.seat == change.seat]
