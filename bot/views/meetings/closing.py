@@ -14,6 +14,7 @@ from bot.views.decisions.funding import describe_status, list_balances
 from bot.views.decisions.one_line import put_line
 from bot.views.meetings.items import TITLE, item_title
 from bot.views.meetings.meeting import which
+from bot.views.meetings.result_status import name_ratification
 from bot.views.meetings.times import render_times
 
 if TYPE_CHECKING:
@@ -86,24 +87,25 @@ def money_lines(brief: MeetingBrief, words: Words) -> list[str]:
     lines = [_describe_spending(put_line(put, words), put.decision, put.funding, words) for put in brief.money]
     statuses = [put.spending for put in brief.money]
     for entry in brief.items:
-        about, key = entry.about, _find_prior_key(entry)
-        if about is not None and key and about.names_spending:
+        about = entry.about
+        if about is not None and about.names_spending and (summary := _describe_prior(entry, about, words)):
             statuses.append(entry.spending)
-            named = words.say("named", ref=about.ref, title=own(about.title, TITLE))
-            lines.append(_describe_spending(words.say(key, decision=named), about, entry.funding, words))
+            lines.append(_describe_spending(summary, about, entry.funding, words))
     lines = [f"{line} {describe_status(status, words)}".strip() for line, status in zip(lines, statuses, strict=True)]
     return [*(lines or [words.say("money-none")]), *list_balances(brief.reader_budgets or brief.budgets, words)]
 
 
-def _find_prior_key(entry: ItemBrief) -> str:
-    """Return the log's message key for a decision taken before the meeting, or "" if it was not dealt with."""
+def _describe_prior(entry: ItemBrief, about: Decision, words: Words) -> str:
+    """Say what the meeting did with a decision that was taken before it, or return "" if it was not dealt with."""
+    named = words.say("named", ref=about.ref, title=own(about.title, TITLE))
     if entry.item.kind == "noting":
         key = choose_variant("money-urgent", is_delegated=entry.is_delegated)
-        key = "money-withdrawn-action" if entry.about and entry.about.withdrawn_at else key
-        return key if entry.item.state in ("accepted", "done") else ""
+        key = "money-withdrawn-action" if about.withdrawn_at else key
+        return words.say(key, decision=named) if entry.item.state in ("accepted", "done") else ""
     if entry.answer is None:
         return ""
-    return "money-ratified" if entry.answer.ratified else "money-not-ratified"
+    status = name_ratification(entry, entry.answer, entry.dispute, words)
+    return words.say("full-stop", sentence=words.say("colon", label=status, said=named))
 
 
 def _describe_spending(summary: str, decision: Decision, funding: FundingBrief | None, words: Words) -> str:

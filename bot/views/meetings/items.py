@@ -11,6 +11,7 @@ from bot.views.components.earlier import marked
 from bot.views.decisions.conflicts import interests
 from bot.views.decisions.one_line import put_line
 from bot.views.decisions.wording import reason_kept
+from bot.views.meetings.result_status import name_ratification
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
@@ -111,10 +112,11 @@ def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
 
 
 def describe_outcome(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
-    """Describe an item's outcome in a few words. For a ratification, say whether it was ratified."""
+    """Describe an item's outcome in a few words. For a ratification, say how it stands now."""
     if one.answer is None or one.item.state != "done":
         return state_of_item(one.item, brief, words)
-    return words.say("item-state-ratified" if one.answer.ratified else "item-state-not-ratified")
+    status = name_ratification(one, one.answer, one.dispute, words)
+    return status[:1].lower() + status[1:]
 
 
 def state_of_item(item: AgendaItem, brief: MeetingBrief, words: Words) -> str:

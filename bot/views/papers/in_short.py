@@ -9,9 +9,10 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.services.read_models.minutes_editions import without_later_disputes
 from bot.text import own
 from bot.views.meetings.items import item_title
+from bot.views.meetings.result_status import classify_dispute, classify_ratification
 from bot.views.papers.minute_actions import select_actions
 from bot.views.papers.minute_order import sort_as_taken
-from bot.views.papers.minute_results import classify_dispute, classify_ratification, is_unanswered
+from bot.views.papers.minute_results import is_unanswered
 from bot.views.papers.runs import labelled, runs
 
 if TYPE_CHECKING:

@@ -9,7 +9,8 @@ from bot.rules.ledger import State
 from bot.text import own
 from bot.views.decisions.funding import add_status
 from bot.views.decisions.hindrances import in_few_words
-from bot.views.papers.minute_results import classify_ratification, find_dispute, is_unanswered
+from bot.views.meetings.result_status import name_ratification
+from bot.views.papers.minute_results import find_dispute, is_unanswered
 from bot.views.papers.runs import runs
 from storage.facts import ItemKind, ItemState
 
@@ -24,14 +25,6 @@ if TYPE_CHECKING:
     from storage.facts import Decision
 
 MAX_TITLE = 150
-_ANSWERS = {
-    "ratified": "paper-ratified",
-    "unsigned": "minute-log-unsigned",
-    "disputed": "status-disputed",
-    "reopened": "minute-log-reopened",
-    "rescinded": "minute-log-rescinded",
-    "refused": "ended-not-ratified",
-}
 
 
 def build_spending_table(items: Iterable[ItemBrief], brief: MeetingBrief, words: Words) -> list[Part]:
@@ -67,7 +60,10 @@ def _list_decisions(
         else:
             result = in_few_words(put.outcome, find_dispute(put.dispute, put.disputed_at, brief), words)
         yield put.decision, add_status(result, put.spending, words), put.funding
-    if item.about is not None and (key := _find_earlier_result(item, brief)):
+    if item.about is not None and item.answer is not None and item.item.kind is not ItemKind.NOTING:
+        result = name_ratification(item, item.answer, find_dispute(item.dispute, item.disputed_at, brief), words)
+        yield item.about, add_status(result, item.spending, words), item.funding
+    elif item.about is not None and (key := _find_earlier_result(item, brief)):
         state = item.spending.state if item.spending and item.answer is None else None
         key = f"outcome-is-{state}" if state in (State.REPLACED, State.RESCINDED) else key
         yield item.about, add_status(words.say(key), item.spending, words), item.funding
@@ -77,8 +73,6 @@ def _find_earlier_result(item: ItemBrief, brief: MeetingBrief) -> str:
     if item.item.kind is ItemKind.NOTING:
         how = "result-withdrawn" if item.about and item.about.withdrawn_at else "how-alone"
         return how if item.item.state in (ItemState.ACCEPTED, ItemState.DONE) else ""
-    if item.answer is not None:
-        return _ANSWERS[classify_ratification(item, item.answer, find_dispute(item.dispute, item.disputed_at, brief))]
     return "status-ratification" if is_unanswered(item, brief) else ""
 
 

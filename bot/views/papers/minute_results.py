@@ -22,6 +22,7 @@ from bot.views.decisions.status import has_casting_vote
 from bot.views.decisions.tallies import agreed_there, explains_result, heads
 from bot.views.decisions.ties import TIES, describe_declined_casting, explain_tie
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
+from bot.views.meetings.result_status import classify_dispute, classify_ratification
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
 from bot.views.papers.runs import NAME, labelled, runs, typed
 from storage.facts import ItemKind, ItemState, SittingState
@@ -98,25 +99,6 @@ def find_dispute(dispute: Dispute | None, disputed_at: datetime | None, brief: M
     """Return the dispute unless it arose after the minutes were approved."""
     approved = brief.sitting.minutes_approved_at
     return None if approved is not None and disputed_at is not None and disputed_at > approved else dispute
-
-
-def classify_dispute(dispute: Dispute | None) -> str:
-    """Return "disputed", "reopened" or "rescinded" if a result cannot be relied on, and otherwise ""."""
-    if dispute is None or dispute.stands:
-        return ""
-    return "rescinded" if dispute.rescinded else "reopened" if dispute.overtaken else "disputed"
-
-
-def classify_ratification(item: ItemBrief, answer: Ratification, dispute: Dispute | None) -> str:
-    """Classify a meeting's ratification as ratified, refused, unsigned, disputed, reopened or rescinded.
-
-    The summary, the item and the financial log all use this, so that they agree.
-    """
-    if dispute is not None and dispute.fallen == answer.meeting:
-        return "disputed"
-    if not answer.ratified:
-        return "refused"
-    return classify_dispute(dispute) or ("unsigned" if item.awaits_signature else "ratified")
 
 
 def _make_paragraph(sentences: Iterable[str], words: Words) -> list[Part]:

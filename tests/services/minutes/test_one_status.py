@@ -1,4 +1,4 @@
-"""The summary, the item, the financial log and the registers give a decision the same status."""
+"""The agenda, the summary, the item, the financial log and the registers give a decision the same status."""
 
 from __future__ import annotations
 
@@ -13,6 +13,8 @@ from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
+from bot.views.meetings.agenda import describe_item
+from bot.views.meetings.closing import money_lines
 from bot.views.papers.documents import drawn
 from bot.views.papers.minutes import minutes
 from storage.facts import PresenceState
@@ -105,19 +107,43 @@ def test_a_casting_vote_is_in_the_decision_log_and_is_not_given_as_the_cause_of_
     assert "The tie was decided by casting vote." in text
 
 
-@pytest.mark.parametrize("is_signed", [True, False])
-def test_a_ratification_claims_no_vote_and_says_if_a_signature_is_awaited(is_signed):
+def ratify_spending(*, is_signed=True, against=()):
     life = Life("cluster")
     assert life.start_vote("clinic", MATTER, "financial", 12_500, False)
     assert life.vote("for", list(CLUSTER_SEATS))
     life.close_vote()
     assert not is_signed or life.sign("clinic", True)
     assert life.open_meeting([], [], [])
-    assert life.ratify("clinic", [], [], False)
-    text = read(life, Document.MINUTES, close(life))
+    assert life.ratify("clinic", list(against), [], False)
+    return life
+
+
+def read_screens(life, meeting):
+    """Return the ratification's status on the Agenda page, and its line in the financial log of the closing form."""
+    brief = load(life, Document.MINUTES, meeting).about
+    (item,) = (item for item in brief.items if item.answer)
+    return describe_item(item, brief, EN)[0].split(" · ")[-1], money_lines(brief, EN)[0].split(":")[0]
+
+
+@pytest.mark.parametrize(("against", "status"), [(2, "Ratified"), (3, "Disputed"), (4, "Not ratified")])
+def test_a_ratification_that_turns_on_a_disputed_hand_is_disputed_everywhere(against, status):
+    """Spending needs 9 of the 12 members."""
+    life = ratify_spending(against=CLUSTER_SEATS[-against:])
+    meeting = close(life)
+    life.run(deny, Deny, CLUSTER_SEATS[1], decision=next(iter(life.ids.values())), said=Denies.ABSENT)
+    assert read_screens(life, meeting) == (status.lower(), status)
+    assert f"£12,500 | {status}" in read(life, Document.MINUTES, meeting)
+
+
+@pytest.mark.parametrize("is_signed", [True, False])
+def test_a_ratification_claims_no_vote_and_says_if_a_signature_is_awaited(is_signed):
+    life = ratify_spending(is_signed=is_signed)
+    meeting = close(life)
+    text = read(life, Document.MINUTES, meeting)
     status = "Ratified" if is_signed else "Ratified, awaiting signature"
     assert f"{status}: {MATTER}, £12,500" in text
     assert f"£12,500 | {status}\n" in text
+    assert read_screens(life, meeting) == (status.lower(), status)
     assert ("It still awaited a signature." in text) is not is_signed
     assert "RESOLVED, with no one against: to ratify" in text
 
