@@ -12,6 +12,7 @@ from sqlalchemy import bindparam, delete, select
 
 from storage import tables as t
 from storage.canonical import canonical
+from storage.database.batch_reads import among, listed
 from storage.database.connection import Prepared
 from storage.facts import Body, Person
 from storage.queries.row_mapper import RowMapper
@@ -35,17 +36,17 @@ _PUT_PERSON = Prepared(
         )
     )
 )
+_SELECT_PEOPLE = Prepared(PEOPLE.select().where(among(PEOPLE.table.c.id)))
 _SELECT_BY_KEY = Prepared(BODIES.select().where(BODIES.table.c.key == bindparam("key")))
 _SELECT_BY_CHANNEL = Prepared(
     BODIES.select().where(BODIES.table.c.channel == bindparam("channel")).order_by(BODIES.table.c.key)
 )
 _SELECT_BODIES = Prepared(BODIES.select().order_by(BODIES.table.c.key))
 _PUT_NAME = Prepared(lambda insert: insert(_names).values({c.name: bindparam(c.name) for c in _names.c}).inline())
-_SELECT_NAME_AT = Prepared(
-    select(_names.c.name)
-    .where(_names.c.team == bindparam("team"), _names.c.person == bindparam("person"), _names.c.until > bindparam("at"))
-    .order_by(_names.c.until)
-    .limit(1)
+_SELECT_NAMES_AT = Prepared(
+    select(_names.c.person, _names.c.name)
+    .where(_names.c.team == bindparam("team"), among(_names.c.person), _names.c.until > bindparam("at"))
+    .order_by(_names.c.until.desc())
 )
 _PUT_TERMS = Prepared(
     lambda insert: (
@@ -121,8 +122,12 @@ class PeopleQueries(TransactionScope):
 
     def name_at(self, person: Person, at: datetime) -> str:
         """Return the name that a person had at a given time."""
-        row = self._link.row(_SELECT_NAME_AT, team=self.team, person=person.id, at=at)
-        return person.name if row is None else str(row[0])
+        return self.names_at([person], at)[person.id]
+
+    def names_at(self, people: Iterable[Person], at: datetime) -> dict[str, str]:
+        """Return the names that these people had at a given time, keyed by ID."""
+        names = {person.id: person.name for person in people}
+        return names | dict(self._link.rows(_SELECT_NAMES_AT, team=self.team, alike=listed(names), at=at))
 
     def person(self, person: str) -> Person | None:
         return self._find(PEOPLE, person)
@@ -130,10 +135,11 @@ class PeopleQueries(TransactionScope):
     def people(self, ids: Iterable[str]) -> dict[str, Person]:
         """Return the known people among these IDs, keyed by ID."""
         ids = dict.fromkeys(ids)
-        if self._link.remembers:
+        if self._link.remembers:  # A batch remembers each person, for the page's other lists.
             self.together("people", ids)
-        people = (self.person(ident) for ident in ids)
-        return {person.id: person for person in people if person is not None}
+            return {ident: person for ident in ids if (person := self.person(ident)) is not None}
+        found = {person.id: person for person in self._all(PEOPLE, _SELECT_PEOPLE, alike=listed(ids))} if ids else {}
+        return {ident: found[ident] for ident in ids if ident in found}
 
     def add_body(self, body: Body) -> None:
         """Store a new body. Its terms must already be stored."""

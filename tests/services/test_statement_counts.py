@@ -71,6 +71,17 @@ async def test_home_runs_no_more_statements(*, world, decision, statements, pers
         assert 0 < len(statements) <= limit, "\n".join(statements)
 
 
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_a_card_names_its_members_without_a_statement_for_each(world, decision, statements, is_closed):
+    """Every vote draws the card and a receipt, and a committee can have thousands of members."""
+    if is_closed:
+        await world.close(decision)
+    statements.clear()
+    brief = await world.brief(decision)
+    assert brief.names.keys() >= set(PEOPLE.values())
+    assert len([sql for sql in statements if "FROM people" in sql or "FROM formernames" in sql]) <= 2
+
+
 async def test_home_runs_no_more_statements_to_show_who_covers(*, world, statements):
     await answer(world, await name(world, scope="period", last="2026-12-05"))
     await world.ask(home_of, HomeQuery, PEOPLE["dental"], tab_only=True)

@@ -260,8 +260,8 @@ def _describe_entry(tx: Transaction, facts: DecisionFacts, reader: str | None) -
 
 def _name_ratifiers(tx: Transaction, answer: Ratification) -> dict[str, str]:
     present = tx.present_seats(answer.meeting, until=answer.at + timedelta(seconds=1))  # The list is stored with it.
-    known = tx.people(list(present.values()))
-    return {seat: tx.name_at(known[person], answer.at) for seat, person in present.items() if person in known}
+    names = tx.names_at(tx.people(present.values()).values(), answer.at)
+    return {seat: names[person] for seat, person in present.items() if person in names}
 
 
 def _find_later_meetings(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None) -> dict[str, Any]:
@@ -420,7 +420,9 @@ def _load_names(
     acted += map_rule_confirmers(tx, facts.decision)
     acted += list_confirmers(tx, facts) if facts.room is None and facts.entry is not None else ()
     known, closed = tx.people([*sitting, *acted]), facts.decision.closed_at
-    return {ident: profile.name if closed is None else tx.name_at(profile, closed) for ident, profile in known.items()}
+    if closed is not None:
+        return tx.names_at(known.values(), closed)
+    return {ident: profile.name for ident, profile in known.items()}
 
 
 def _recorded(tx: Transaction, facts: DecisionFacts, reader: str | None) -> tuple[RecordedVote, ...]:

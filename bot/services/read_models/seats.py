@@ -28,6 +28,7 @@ def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBr
     over_limit = find_seats_over_limit(terms, facts) if is_open else frozenset()
     voteless = find_voteless_present(terms, facts) - proxied
     voted_elsewhere = find_seats_voted_elsewhere(facts)
+    awaiting_alternate = facts.ruled.for_alternates - responded
     return [
         SeatBrief(
             seat=seat.id,
@@ -38,7 +39,7 @@ def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBr
             proxied=seat.id in proxied,
             in_count=seat.id in facts.count_voters,
             recused=seat.id in barred,
-            awaits_alternate=seat.id in facts.ruled.for_alternates - responded,
+            awaits_alternate=seat.id in awaiting_alternate,
             doubled=seat.id in facts.doubled,
             voted_elsewhere=seat.id in voted_elsewhere,
             voteless=seat.id in voteless,
