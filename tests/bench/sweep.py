@@ -8,10 +8,12 @@ from datetime import timedelta
 from pathlib import Path
 from statistics import median
 from time import perf_counter
+from unittest.mock import patch
 
 from sqlalchemy import Connection, text
 
 from bot.jobs import sweep
+from storage.database.server_connection import ServerConnection
 from tests.databases import postgres_url, sqlite_url
 from tests.services.reminded import give
 from tests.services.world import PEOPLE, World
@@ -54,7 +56,8 @@ async def _measure(kind: str, url: str, bodies: int) -> None:
         due = (world.now + timedelta(days=5 + 4 * number)).date()
         await give(world, PEOPLE["gp"], ident=f"A{number}", due=due)
     await sweep(world.store)
-    with world.store._engine.database.begin() as connection:
+    # Copying the rows can take longer than a server is allowed to stay silent.
+    with patch.object(ServerConnection, "patient", new=True), world.store._engine.database.begin() as connection:
         _copy_bodies(connection, bodies)
         _mark_checked(connection, world)
     before = _resident()
