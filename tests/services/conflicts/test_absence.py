@@ -17,6 +17,7 @@ from bot.views.papers.documents import drawn
 from bot.views.votes.presence_denied import objection
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import MONEY, hands, is_stopped, says
+from tests.services.inbox import Inbox
 from tests.services.meeting_world import LEAD, SEVEN, add, close, gathered, here, matters, put
 from tests.services.meetings.test_everybody_heard import sits
 from tests.services.meetings.test_following import carried, ratifies, signs
@@ -111,6 +112,25 @@ async def test_it_applies_to_a_ratification(world, ratified_first):
     assert await is_stopped(world, earlier)
     assert [notice["to"] for notice in await world.parcels("signed-disputed")] == [SIGNATORY]
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
+
+
+async def test_the_meetings_message_in_the_channel_follows_a_ratification(world):
+    earlier, inbox = await carried(world), Inbox(world, "meeting-panel")
+
+    async def read_status():
+        (panel,) = await inbox.texts(CHANNEL)
+        return next(line for line in panel.splitlines() if "For ratification" in line).rpartition("– ")[2]
+
+    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
+    await sits(world, meeting, LEAD, FIVE, MEETING)
+    await ratifies(world, earlier)
+    assert await read_status() == "ratified, awaiting signature"
+    await signs(world, earlier)
+    assert await read_status() == "ratified"
+    await says(world, earlier, "gp", Denies.ABSENT)
+    assert await read_status() == "disputed"
+    await says(world, earlier, "gp", Denies.NOTHING)
+    assert await read_status() == "ratified"
 
 
 @pytest.mark.parametrize("is_personal", [False, True])
