@@ -42,7 +42,7 @@ result-rescinded-by = Wedi’i ddiddymu gan { $ref }
 rescinded-by = Cafodd y penderfyniad hwn ei ddiddymu gan { $ref }.
 signed-rescinded = Stopiwch: penderfyniad wedi’i ddiddymu
 signed-unrescinded = Nid yw wedi’i ddiddymu mwyach
-paper-short-rescinded = Wedi’i ddiddymu:
+paper-short-rescinded = Diddymwyd wedyn:
 minute-log-rescinded = Cadarnhawyd, yna diddymwyd
 
 ## Gwrthodiadau
