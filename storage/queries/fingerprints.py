@@ -124,6 +124,10 @@ class _Plan:
     is_upsert: bool
 
 
+_DIALECTS: dict[str, Dialect] = {}
+"""One dialect for each kind of database. Every store has its own, which would have each plan compiled again."""
+
+
 @lru_cache(maxsize=1024)
 def _plan(statement: Prepared, dialect: Dialect, layout: Layout) -> _Plan:
     built: Any = statement.built(dialect)
@@ -171,8 +175,8 @@ class RowTracker:
 
     def write(self, table: str, statement: Prepared, values: dict[str, Any]) -> Cursor:
         """Execute a write, and remember each row before and after it."""
-        layout = layout_of(table)
-        plan, changes = _plan(statement, self._link.dialect, layout), self._changes.setdefault(table, {})
+        layout, dialect = layout_of(table), _DIALECTS.setdefault(self._link.dialect.name, self._link.dialect)
+        plan, changes = _plan(statement, dialect, layout), self._changes.setdefault(table, {})
         may_race = self._link.locks_rows and plan.before is not None
         if may_race and plan.is_upsert:
             # A fingerprint that is already there without its row is left from a deletion by hand, not from a race.

@@ -19,11 +19,12 @@ from bot.services.record.rules_input import load_facts
 from bot.services.votes.ballots import BallotCast
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
-from storage.database.connection import DbConnection
+from storage.database.connection import DbConnection, Prepared
+from tests.databases import sqlite_url
 from tests.services.alternates.naming import answer, name
 from tests.services.participation.routes import close_awaiting_ruling
 from tests.services.participation.test_deputies import record as record_absence
-from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
+from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, World
 
 DENTIST = PEOPLE["dental"]
 
@@ -152,3 +153,16 @@ async def test_a_decisions_facts_are_loaded_once_while_reads_are_batched(world, 
     first, second, altered = await world.look(load_thrice)
     assert second is first
     assert altered.decision.title == "Altered"
+
+
+async def test_a_second_store_compiles_no_statement_again(tmp_path, monkeypatch):
+    compiled, compile_statement = [], Prepared._compile
+    monkeypatch.setattr(Prepared, "_compile", lambda *given: compiled.append(given) or compile_statement(*given))
+    for name in ("first", "second"):
+        compiled.clear()
+        (folder := tmp_path / name).mkdir()
+        other = await World.start(sqlite_url(folder))
+        await other.people()
+        await other.adopt()
+        await other.store.stop()
+    assert compiled == []
