@@ -158,9 +158,9 @@ async def test_a_decisions_facts_are_loaded_once_while_reads_are_batched(world, 
 async def test_a_second_store_compiles_no_statement_again(tmp_path, monkeypatch):
     compiled, compile_statement = [], Prepared._compile
     monkeypatch.setattr(Prepared, "_compile", lambda *given: compiled.append(given) or compile_statement(*given))
-    for name in ("first", "second"):
+    for store in ("first", "second"):
         compiled.clear()
-        (folder := tmp_path / name).mkdir()
+        (folder := tmp_path / store).mkdir()
         other = await World.start(sqlite_url(folder))
         await other.people()
         await other.adopt()
