@@ -7,13 +7,13 @@ import re
 import subprocess
 import sys
 import zoneinfo
-from functools import cache
 from pathlib import Path
 
 import yaml
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot import handlers
+from tests.syntax import parse, walk
 
 ROOT = Path(__file__).parent.parent
 SOURCES = sorted([*ROOT.glob("bot/**/*.py"), *ROOT.glob("storage/**/*.py")])
@@ -25,11 +25,6 @@ def _name(path: Path) -> str:
     return str(path.relative_to(ROOT))
 
 
-@cache
-def _tree(path: Path) -> ast.Module:
-    return ast.parse(path.read_text(encoding="utf-8"))
-
-
 def _more_than(most: int, counts: dict[str, int]) -> str:
     """A line for each that has more."""
     return "".join(f"\n{name}: {count}, at most {most}" for name, count in counts.items() if count > most)
@@ -38,7 +33,7 @@ def _more_than(most: int, counts: dict[str, int]) -> str:
 def test_every_package_has_a_docstring():
     inits = sorted({path.with_name("__init__.py") for path in SOURCES})
     assert inits
-    missing = [_name(path) for path in inits if not (path.exists() and ast.get_docstring(_tree(path)))]
+    missing = [_name(path) for path in inits if not (path.exists() and ast.get_docstring(parse(path)))]
     assert not missing, "Add a docstring that says what belongs in each of these packages."
 
 
@@ -50,7 +45,7 @@ def test_importing_the_rules_loads_neither_slack_nor_sql():
 
 def test_the_rules_import_no_clock_no_chance_and_no_log():
     for path in ROOT.glob("bot/rules/**/*.py"):
-        for node in ast.walk(_tree(path)):
+        for node in walk(parse(path)):
             names = (
                 [a.name for a in node.names]
                 if isinstance(node, ast.Import)
@@ -68,7 +63,7 @@ def test_time_zones_are_those_of_the_package_that_is_pinned():
 
 def test_the_rules_use_no_float():
     for path in ROOT.glob("bot/rules/**/*.py"):
-        for node in ast.walk(_tree(path)):
+        for node in walk(parse(path)):
             assert not (isinstance(node, ast.Constant) and isinstance(node.value, float)), (
                 f"{_name(path)}:{node.lineno}"
             )
@@ -79,7 +74,7 @@ def test_no_function_has_grown_too_long():
     lines = {
         f"{_name(path)}: {node.name}": (node.end_lineno or 0) - node.lineno + 1
         for path in SOURCES
-        for node in ast.walk(_tree(path))
+        for node in walk(parse(path))
         if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)
     }
     long = _more_than(MAX_FUNCTION_LINES, lines)
@@ -92,7 +87,7 @@ def test_only_the_clock_asks_what_time_it_is():
     for path in SOURCES:
         if _name(path) in allowed or _name(path).startswith(("bot/slack_simulator/", "storage/")):
             continue
-        for node in ast.walk(_tree(path)):
+        for node in walk(parse(path)):
             if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute) and node.func.attr in asking:
                 owner = node.func.value
                 assert not (isinstance(owner, ast.Name) and owner.id in {"datetime", "date", "time"}), (
@@ -133,7 +128,7 @@ def test_the_manifest_asks_for_exactly_the_scopes_of_the_methods_in_use():
     for path in SOURCES:
         if _name(path).startswith("bot/slack_simulator/"):
             continue
-        for node in ast.walk(_tree(path)):
+        for node in walk(parse(path)):
             if isinstance(node, ast.Attribute) and isinstance(node.value, ast.Name | ast.Attribute):
                 owner = node.value.id if isinstance(node.value, ast.Name) else node.value.attr
                 if owner == "client":
@@ -153,7 +148,7 @@ def test_the_manifest_asks_for_exactly_the_scopes_of_the_methods_in_use():
 
 def _first_call(function, name: str) -> int:
     """The line on which a function first calls something of that name; 0: nowhere."""
-    calls = (node for node in ast.walk(function) if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute))
+    calls = (node for node in walk(function) if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute))
     return min((node.lineno for node in calls if node.func.attr == name), default=0)
 
 
@@ -161,7 +156,7 @@ def test_whoever_locks_a_decision_asks_only_then_what_time_it_is():
     """Asked before, the time is from before the wait: what came after the deadline would count."""
     seen = 0
     for path in (ROOT / "bot/services").rglob("*.py"):
-        for function in ast.walk(_tree(path)):
+        for function in walk(parse(path)):
             if isinstance(function, ast.FunctionDef) and (locked := _first_call(function, "lock_decision")):
                 seen += 1
                 asked = _first_call(function, "now")

@@ -18,6 +18,7 @@ import bot
 from bot.rules.schema.basics import Office
 from bot.text import words
 from bot.text.catalogue import languages
+from tests.syntax import parse, walk
 
 ROOT = Path(bot.__file__).parent.parent
 NEVER_RENDERED = {
@@ -67,9 +68,9 @@ def read_sources():
 def list_key_patterns():
     strings = (
         "".join(part.value if isinstance(part, ast.Constant) else "{}" for part in node.values)
-        for source in read_sources().values()
+        for path, source in read_sources().items()
         if 'f"' in source
-        for node in ast.walk(ast.parse(source))
+        for node in walk(parse(path))
         if isinstance(node, ast.JoinedStr)
     )
     return {string for string in strings if re.fullmatch(r"[a-z][a-z-]*-\{\}[a-z.-]*", string)}

@@ -10,6 +10,7 @@ from bot.services.reminders.notification_policy import TABLE
 from bot.services.reminders.reasons import KINDS
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from tests.authority import MESSAGES, written
+from tests.syntax import parse, walk
 from tests.views import every
 from tests.views.bodies import test_bodies
 from tests.views.meetings import test_around_meetings, test_meetings
@@ -20,8 +21,8 @@ DRAWN = {*RENDER, *AT_MEETINGS, *RENDER_DAILY}
 
 def _owed():
     """Each kind that a service owes by its name, with where: `tx.post(kind, ...)`, or through a function that posts it."""
-    trees = {path: ast.parse(path.read_text(encoding="utf-8")) for path in (ROOT / "bot/services").rglob("*.py")}
-    functions = [node for tree in trees.values() for node in ast.walk(tree) if isinstance(node, ast.FunctionDef)]
+    trees = {path: parse(path) for path in (ROOT / "bot/services").rglob("*.py")}
+    functions = [node for tree in trees.values() for node in walk(tree) if isinstance(node, ast.FunctionDef)]
     place = {"post": 0}
     while more := {
         function.name: names.index("kind")
@@ -32,7 +33,7 @@ def _owed():
         place |= more
     for path, tree in trees.items():
         for call in _calls(tree, place):
-            for part in ast.walk(call.args[place[_name(call)]]):
+            for part in walk(call.args[place[_name(call)]]):
                 if isinstance(part, ast.Constant) and isinstance(part.value, str):
                     yield part.value, f"{path.relative_to(ROOT)}:{part.lineno}"
 
@@ -42,7 +43,7 @@ def _name(call):
 
 
 def _calls(tree, place):
-    calls = (node for node in ast.walk(tree) if isinstance(node, ast.Call) and _name(node) in place)
+    calls = (node for node in walk(tree) if isinstance(node, ast.Call) and _name(node) in place)
     return [call for call in calls if len(call.args) > place[_name(call)]]
 
 

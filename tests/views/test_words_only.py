@@ -14,6 +14,7 @@ from fluent.syntax import ast as ftl
 from bot.exports import for_export
 from bot.text import words
 from bot.text.catalogue import languages, source
+from tests.syntax import parse, walk
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -26,27 +27,27 @@ SEVERAL_WORDS = re.compile(r"[A-Za-z]{2,}[,.:;]? [A-Za-z]{2,}")
 def _docstrings(tree: ast.AST) -> set[int]:
     return {
         id(node.value)
-        for node in ast.walk(tree)
+        for node in walk(tree)
         if isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant) and isinstance(node.value.value, str)
     }
 
 
 def _annotations(tree: ast.AST) -> set[int]:
     """Strings inside `Callable["A | None", ...]` or `cast("A", ...)`: types, not words."""
-    inside = [node for node in ast.walk(tree) if isinstance(node, ast.Subscript)]
-    calls = (node for node in ast.walk(tree) if isinstance(node, ast.Call))
+    inside = [node for node in walk(tree) if isinstance(node, ast.Subscript)]
+    calls = (node for node in walk(tree) if isinstance(node, ast.Call))
     inside += [call.args[0] for call in calls if getattr(call.func, "id", "") == "cast"]
-    return {id(part) for node in inside for part in ast.walk(node) if isinstance(part, ast.Constant)}
+    return {id(part) for node in inside for part in walk(node) if isinstance(part, ast.Constant)}
 
 
 def test_views_hold_no_words_of_their_own():
     found = []
     for path in VIEWS:
-        tree = ast.parse(path.read_text(encoding="utf-8"))
+        tree = parse(path)
         skipped = _docstrings(tree) | _annotations(tree)
         found += [
             f"{path.relative_to(ROOT)}:{node.lineno}: {node.value!r}"
-            for node in ast.walk(tree)
+            for node in walk(tree)
             if isinstance(node, ast.Constant) and isinstance(node.value, str) and id(node) not in skipped
             if SEVERAL_WORDS.search(node.value)
         ]
@@ -55,7 +56,7 @@ def test_views_hold_no_words_of_their_own():
 
 def _said(path: Path) -> Iterator[tuple[str, int]]:
     """The sentences that a file asks for by their whole name, with their lines."""
-    for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
+    for node in walk(parse(path)):
         if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute) and node.func.attr == "say":
             for key in node.args[:1]:
                 if isinstance(key, ast.Constant):
