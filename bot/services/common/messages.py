@@ -202,9 +202,10 @@ def refresh_result(tx: Transaction, decision: Decision) -> None:
 def _refresh_summaries(tx: Transaction, decision: Decision) -> None:
     """Refresh the panel and closing summary of the meeting that took a decision, and of any that ratified it."""
     with tx.batch_redraws(""):
-        for source in filter(None, (tx.tabled(decision.id), tx.ratification(decision.id))):
-            tx.redraw(key=f"meeting-panel:{source.meeting}")
-            tx.redraw(key=f"meeting-over:{source.meeting}")
+        for source in (tx.tabled(decision.id), tx.ratification(decision.id)):
+            if source is not None:
+                tx.redraw(key=f"meeting-panel:{source.meeting}")
+                tx.redraw(key=f"meeting-over:{source.meeting}")
 
 
 def _post_to_channel(
