@@ -76,7 +76,7 @@ _PUBLIC_FIELDS = {
     """,
     "PutBrief": """
         decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few rescinds terms
-        rule_answers
+        rule_answers later_outcome
     """,
     "Answered": "answer meeting vote finding people",
     "ConflictBrief": """

@@ -107,10 +107,17 @@ class PutBrief:
     rule_answers: tuple[RuleAnswer, ...] = ()
     terms: Terms | None = None
     """Those under which it was put."""
+    later_outcome: Outcome | None = None
+    """The outcome now, if the announced one was still waiting for something, such as a signature."""
 
     @property
     def is_open(self) -> bool:
         return self.decision.state is DecisionState.OPEN
+
+    @property
+    def current_outcome(self) -> Outcome | None:
+        """The outcome that messages and screens give. The minutes give `outcome`, which is as it was announced."""
+        return self.later_outcome or self.outcome
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -294,6 +301,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         voted=_count_votes(tx, decision),
         quorum=quorum_on(tx, meeting, decision) if running else None,
         outcome=outcome,
+        later_outcome=outcome_now(tx, load_facts(tx, decision)) if outcome and outcome.waiting_for else None,
         proxies=_find_counted_proxies(tx, decision, outcome),
         by_show_of_hands=by_show_of_hands,
         hands=_list_hands(tx, decision, tabled, outcome) if by_show_of_hands else (),

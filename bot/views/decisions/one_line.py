@@ -1,4 +1,4 @@
-"""Summarise a meeting's decision in one line, for the meeting panel, the agenda and the minutes."""
+"""Summarise a meeting's decision in one line, for the meeting panel, the agenda and the closing form."""
 
 from __future__ import annotations
 
@@ -14,13 +14,14 @@ TITLE = 150
 
 
 def put_line(put: PutBrief, words: Words, *, has_dispersed: bool = False) -> str:
-    """Describe a motion put under an agenda item, with its result or its turnout so far."""
+    """Describe a motion put under an agenda item, with its current result or its turnout so far."""
     named = words.say("named", ref=put.decision.ref, title=own(put.decision.title, TITLE))
     if put.is_open and has_dispersed:
         return words.say("item-being-recorded", decision=named)
     if put.is_open:
         return words.say("item-vote-open", decision=named, voted=put.voted)
-    ended = ended_as(put.outcome, put.dispute, words) if put.outcome is not None else words.say("result-withdrawn")
+    outcome = put.current_outcome
+    ended = ended_as(outcome, put.dispute, words) if outcome is not None else words.say("result-withdrawn")
     how = words.say("item-agreed" if put.agreed else "item-voted")
     line = words.say("item-decided", decision=named, result=ended, how=how)
     return f"{line} {way_out(put.dispute, words)}".strip()

@@ -116,6 +116,7 @@ def describe_outcome(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     if one.answer is None or one.item.state != "done":
         return state_of_item(one.item, brief, words)
     status = name_ratification(one, one.answer, one.dispute, words)
+    status = words.say("paper-short-declined", title=status) if one.is_declined else status
     return status[:1].lower() + status[1:]
 
 

@@ -150,6 +150,6 @@ def render_summary(brief: MeetingBrief, words: Words, headline: str, *rows: Bloc
     """Summarise a meeting. A write-up names every motion if they fit, because they have no cards in the channel."""
     motions = [put.decision for item in brief.items for put in item.put]
     is_in_full = len(motions) <= MAX_NAMED and any(was_entered_late(brief.meeting, motion) for motion in motions)
-    summary = in_short(brief, words, is_abridged=not is_in_full)
+    summary = in_short(brief, words, is_abridged=not is_in_full, is_current=True)
     text = [words.say("colon", label=headline, said=heading(brief, words)), *lines_of(summary)]
     return Message(top_text(text), [*render_message(brief, words, headline).blocks, block_of(summary), *rows])

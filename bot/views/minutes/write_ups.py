@@ -60,7 +60,7 @@ def _render_row(
     motion, label = put.decision, words.say("title-object")
     title = words.called(own(motion.title, SHORT_TITLE if is_short else MAX_TITLE))
     cost = words.money(motion.amount_pence) if motion.amount_pence else ""
-    result = ended_as(put.outcome, put.dispute, words) if put.outcome is not None else ""
+    result = ended_as(put.current_outcome, put.dispute, words) if put.current_outcome is not None else ""
     is_withdrawn = put.outcome is None and not put.is_open
     facts = "" if is_short else join_facts(cost, words.say("result-withdrawn") if is_withdrawn else result, motion.ref)
     lines = [_describe(brief, entry, words) for entry in entries if entry.choice or entry.how != "voted"]

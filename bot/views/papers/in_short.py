@@ -8,6 +8,7 @@ from bot.papers import Bullets, Para
 from bot.rules.facts.findings import Result, Waiting
 from bot.services.read_models.minutes_editions import without_later_disputes
 from bot.text import own
+from bot.text.words import is_signature_declined
 from bot.views.meetings.items import item_title
 from bot.views.meetings.result_status import classify_dispute, classify_ratification
 from bot.views.papers.minute_actions import select_actions
@@ -36,15 +37,16 @@ PUT_OFF = frozenset({Result.DEFERRED, Result.REFERRED, Result.NO_CONSENSUS})
 UNDECIDED = frozenset({Result.INQUORATE, Result.UNDETERMINED, Result.DISPUTED})
 
 
-def in_short(brief: MeetingBrief, words: Words, *, is_abridged: bool = False) -> list[Part]:
+def in_short(brief: MeetingBrief, words: Words, *, is_abridged: bool = False, is_current: bool = False) -> list[Part]:
     """Summarise Part I's decisions and actions, and say how many confidential items that leaves out.
 
-    With `is_abridged`, each line names only its first few items, to fit in a message.
+    With `is_abridged`, each line names only its first few items, to fit in a message. With `is_current`, each result is
+    as it stands now, instead of as the minutes record it.
     """
     unanswered = {item.item.id for item in brief.items if is_unanswered(item, brief)}
     actions = select_actions(brief.actions, brief, part_two=False)
-    items = sort_as_taken(without_later_disputes(brief).part_one, brief)
-    titles = _group_titles(items, words, unanswered, {"reopened": "replaced"})
+    items = sort_as_taken((brief if is_current else without_later_disputes(brief)).part_one, brief)
+    titles = _group_titles(items, words, unanswered, {"reopened": "replaced"}, is_current=is_current)
     lines = _make_lines(titles, len(actions), words, is_abridged=is_abridged)
     if not brief.part_two:
         return [Bullets(items=lines) if lines else Para(runs=runs(words.say("paper-short-none"), words))]
@@ -62,14 +64,19 @@ def list_outcomes(
 
 
 def _group_titles(
-    items: Iterable[tuple[int, ItemBrief]], words: Words, unanswered: Container[str], listed_as: Mapping[str, str]
+    items: Iterable[tuple[int, ItemBrief]],
+    words: Words,
+    unanswered: Container[str],
+    listed_as: Mapping[str, str],
+    *,
+    is_current: bool = False,
 ) -> dict[str, list[str]]:
     """Return the titles for each type of outcome. `listed_as` gives some of them another label."""
     titles: dict[str, list[str]] = {}
     for number, item in items:
-        outcomes = list(_list_item_outcomes(item, words))
+        outcomes = list(_list_item_outcomes(item, words, is_current=is_current))
         if not outcomes and item.about is not None and item.item.id in unanswered:
-            outcomes.append(("undecided", _format_title(item.about, item.spending, words)))
+            outcomes.append(("undecided", _name_subject(item, words, is_current=is_current)))
         for outcome, title in outcomes:
             line = words.say("paper-short-item", title=title, number=number)
             titles.setdefault(listed_as.get(outcome, outcome), []).append(line)
@@ -95,23 +102,17 @@ def _abridge(titles: list[str], words: Words) -> list[str]:
     return [*titles[: MAX_TITLES - 1], words.say("paper-more", count=len(titles) - MAX_TITLES + 1)]
 
 
-def _list_item_outcomes(entry: ItemBrief, words: Words) -> Iterator[tuple[str, str]]:
+def _list_item_outcomes(entry: ItemBrief, words: Words, *, is_current: bool) -> Iterator[tuple[str, str]]:
     for put in entry.put:
-        if put.outcome is not None:
-            yield (
-                classify_dispute(put.dispute) or _classify_result(put.outcome),
-                _format_title(put.decision, put.spending, words),
-            )
+        if (outcome := put.current_outcome if is_current else put.outcome) is not None:
+            is_declined = is_signature_declined(outcome) if is_current else _was_declined(put.spending)
+            title = _format_title(put.decision, words, is_declined=is_declined)
+            yield classify_dispute(put.dispute) or _classify_result(outcome), title
     if entry.answer is not None and entry.about is not None:
-        yield (
-            classify_ratification(entry, entry.answer, entry.dispute),
-            _format_title(entry.about, entry.spending, words),
-        )
+        status = classify_ratification(entry, entry.answer, entry.dispute)
+        yield status, _name_subject(entry, words, is_current=is_current)
     if entry.unconfirmed_entry is not None:
-        yield (
-            "unconfirmed",
-            _format_title(entry.about, entry.spending, words) if entry.about else item_title(entry, words),
-        )
+        yield "unconfirmed", _name_subject(entry, words, is_current=is_current)
     if not entry.put and entry.item.state.value in ("deferred", "referred"):
         yield entry.item.state.value, item_title(entry, words)
 
@@ -129,7 +130,19 @@ def _classify_result(outcome: Outcome) -> str:
     return "undecided" if result in UNDECIDED or waits else "lost"
 
 
-def _format_title(decision: Decision, status: SpendingStatus | None, words: Words) -> str:
+def _name_subject(entry: ItemBrief, words: Words, *, is_current: bool) -> str:
+    """Name the earlier decision that an item is about, or else the item."""
+    if entry.about is None:
+        return item_title(entry, words)
+    is_declined = entry.is_declined if is_current else _was_declined(entry.spending)
+    return _format_title(entry.about, words, is_declined=is_declined)
+
+
+def _was_declined(status: SpendingStatus | None) -> bool:
+    return status is not None and status.declined
+
+
+def _format_title(decision: Decision, words: Words, *, is_declined: bool) -> str:
     title = own(words.called(decision.title), TITLE)
     title = f"{title}, {words.money(decision.amount_pence)}" if decision.amount_pence else title
-    return words.say("paper-short-declined", title=title) if status is not None and status.declined else title
+    return words.say("paper-short-declined", title=title) if is_declined else title

@@ -1,0 +1,113 @@
+"""A meeting's messages follow what happens to a motion afterwards, while its minutes keep the announced result."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
+from bot.services.decisions.signature import Sign, sign
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
+from bot.text import words
+from bot.views.messages import render
+from bot.views.papers.in_short import in_short
+from tests.services.deciding import TALKS
+from tests.services.decisions.test_rescinding import rescind
+from tests.services.decisions.test_spending import carry
+from tests.services.meeting_world import HELD, LEAD, attended, called, gathered, look
+from tests.services.meetings.test_following import ratifies
+from tests.services.meetings.test_write_up_messages import RECEIPT, deliver, find, text
+from tests.services.minutes.stored_world import begin_next_meeting
+from tests.services.running.own_terms import at, where
+from tests.services.secrecy.months import accepted
+from tests.services.world import PEOPLE, SECRETARY, SIGNATORY
+from tests.services.write_up_world import LATER, MEMBERS, SPENDING, enter_motion, finish_meeting
+
+EN, GP = words("en"), PEOPLE["gp"]
+VETO = {"veto": True, "within_days": 10}
+
+
+async def write_up_spending(world, **terms):
+    """Close a meeting whose spending is carried, and send its messages."""
+    await where(world, **terms)
+    meeting = await gathered(world, MEMBERS)
+    world.now = HELD + LATER
+    decision = await enter_motion(world, meeting, title="Flu clinics", **SPENDING)
+    await finish_meeting(world, meeting)
+    posts, _ = await deliver(world)
+    assert "Carried, not yet final: Flu clinics, £6,000 (item" in text(find(posts, "meeting-over", TALKS))
+    return meeting, decision
+
+
+async def approve_minutes(world, meeting):
+    accepted(await world.do(send_and_store, SendMinutes, SECRETARY, meeting=meeting))
+    await begin_next_meeting(world)
+    accepted(await world.do(approve_and_store, ApproveMinutes, LEAD, meeting=meeting))
+    await deliver(world)
+
+
+async def answer_request(world, decision, *, signed):
+    accepted(
+        await world.do(sign, Sign, SIGNATORY, decision=decision, signed=signed, reason="" if signed else "Too dear")
+    )
+
+
+async def check_messages(world, meeting, summary, result):
+    """Check the edited summary and receipt, and the meeting's panel."""
+    _, edits = await deliver(world)
+    assert f"{summary} (item" in text(find(edits, "meeting-over", TALKS))
+    assert f"£6,000 · {result} · " in text(find(edits, RECEIPT, GP))
+    assert f": {result} (" in text(render("meeting-panel", await look(world, meeting), {}, (EN,)))
+
+
+@pytest.mark.parametrize("is_approved", [False, True])
+async def test_messages_follow_a_refusal_and_then_a_signature(world, is_approved):
+    meeting, decision = await write_up_spending(world)
+    if is_approved:
+        await approve_minutes(world, meeting)
+    await answer_request(world, decision, signed=False)
+    declined = "Carried, not yet final: Flu clinics, £6,000, signature declined"
+    await check_messages(world, meeting, declined, "Signature declined")
+    await answer_request(world, decision, signed=True)
+    await check_messages(world, meeting, "Carried: Flu clinics, £6,000", "Carried")
+    assert "Carried, not yet final:" in str(in_short(await look(world, meeting), EN))
+
+
+@pytest.mark.parametrize(("is_vetoed", "result"), [(True, "Vetoed"), (False, "Carried")])
+async def test_messages_follow_a_veto_or_the_end_of_its_period(world, is_vetoed, result):
+    meeting, decision = await write_up_spending(world, signature=VETO)
+    if is_vetoed:
+        await answer_request(world, decision, signed=False)
+    else:
+        await at(world, world.now + timedelta(days=11))
+    await check_messages(world, meeting, f"{result}: Flu clinics, £6,000", result)
+
+
+async def test_the_summary_shows_a_motion_that_was_rescinded_after_the_minutes_were_approved(world):
+    meeting, decision = await write_up_spending(world)
+    await answer_request(world, decision, signed=True)
+    await approve_minutes(world, meeting)
+    await rescind(world, decision)
+    _, edits = await deliver(world)
+    assert "Later rescinded: Flu clinics" in text(find(edits, "meeting-over", TALKS))
+    assert "Later rescinded:" not in str(in_short(await look(world, meeting), EN))
+
+
+async def test_messages_show_a_late_refusal_to_sign_what_the_meeting_ratified(world):
+    await where(world)
+    meeting = await called(world)
+    decision = await carry(world, 6000, title="Flu clinics")
+    world.now = HELD
+    accepted(await world.do(begin, Begin, LEAD, meeting=meeting))
+    await attended(world, meeting, MEMBERS)
+    accepted(await ratifies(world, decision))
+    await finish_meeting(world, meeting)
+    await approve_minutes(world, meeting)
+    await answer_request(world, decision, signed=False)
+    _, edits = await deliver(world)
+    assert "Flu clinics, £6,000, signature declined (item" in text(find(edits, "meeting-over", TALKS))
+    brief = await look(world, meeting)
+    assert "ratified, signature declined" in text(render("meeting-panel", brief, {}, (EN,)))
+    assert "signature declined" not in str(in_short(brief, EN))
