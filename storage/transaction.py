@@ -180,6 +180,10 @@ class Transaction(
         """Queue a re-render of every sent message that says how a decision stands (see `SHOWS_STATUS`)."""
         outbox.redraw_status(self._link, self.team, self.now(), decision)
 
+    def redraw_all_to(self, to: str, decision: str) -> None:
+        """Queue a re-render of every message about a decision that one channel or person has been sent."""
+        outbox.redraw_all_to(self._link, self.team, self.now(), decision, to)
+
     def status_messages(self, decision: str, kind: str) -> list[outbox.StatusMessage]:
         """Return a decision's messages of one of the kinds in `SHOWS_STATUS`, whether or not they have been sent."""
         return outbox.list_status_messages(self._link, self.team, decision, kind)

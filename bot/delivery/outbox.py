@@ -35,6 +35,7 @@ from bot.services.reminders.reasons import occasion
 from bot.tenant import TEAM
 from bot.text import tongues
 from bot.views.bodies.erasing import render_cleared
+from bot.views.decisions.withheld import render_withheld
 from bot.views.messages import render
 from storage.facts import Act, OutboxMessage
 from storage.proof.erasing import AFTER_ERASURE
@@ -246,7 +247,9 @@ class Delivery:
                 about = await self._carry_over_digest(parcel, about)
             languages = tuple(words.at(self.clock.now()).for_zones(audience.zones) for words in tongues(language))
             data = {name: value for name, value in parcel.data.items() if name != AFTER_ERASURE}
-            message = render(parcel.kind, about, data, languages, again=bool(parcel.sent_ts))
+            is_in_channel = parcel.sent_ts and parcel.to[0] in "CG"
+            withheld = render_withheld(parcel.kind, about, languages) if is_in_channel else None
+            message = withheld or render(parcel.kind, about, data, languages, again=bool(parcel.sent_ts))
             is_erased = parcel.sent_ts and AFTER_ERASURE in parcel.data
             message = render_cleared(languages) if message is None and is_erased else message
         except Exception as error:

@@ -162,6 +162,11 @@ _REDRAW = Prepared(update(TABLE).where(*_requests_about_decision).values(REDRAW_
 _REDRAW_TO = Prepared(
     update(TABLE).where(*_requests_about_decision, TABLE.c.to == bindparam("by_to")).values(REDRAW_VALUES)
 )
+_REDRAW_ALL_TO = Prepared(
+    update(TABLE)
+    .where(*_sent_or_waiting, TABLE.c.to == bindparam("by_to"), TABLE.c.decision == bindparam("by_decision"))
+    .values(REDRAW_VALUES)
+)
 _numbers_by_key = select(TABLE.c.number).where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"))
 _numbers_by_recipient = select(TABLE.c.number).where(*_requests_about_decision, among(TABLE.c.to, "by_people"))
 _REDRAW_SEVERAL = Prepared(
@@ -212,6 +217,11 @@ def list_status_messages(link: DbConnection, team: str, decision: str, kind: str
 
 def redraw_status(link: DbConnection, team: str, now: datetime, decision: str) -> None:
     link.change(_REDRAW_STATUS, by_team=team, by_decision=decision, now=now)
+    link.posted = True
+
+
+def redraw_all_to(link: DbConnection, team: str, now: datetime, decision: str, to: str) -> None:
+    link.change(_REDRAW_ALL_TO, by_team=team, by_decision=decision, by_to=to, now=now)
     link.posted = True
 
 

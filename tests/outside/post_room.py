@@ -22,6 +22,8 @@ NIA, SITE, SENDER = PEOPLE["dental"], "https://quorate.example", "quorate@counci
 @dataclass
 class FakeSlack:
     posted: list[tuple[str, str]] = field(default_factory=list)
+    edited: dict[str, str] = field(default_factory=dict)
+    """The latest text of each edited message, by its timestamp."""
     changed: asyncio.Event = field(default_factory=asyncio.Event)
 
     async def chat_postMessage(self, *, channel, text, **_):  # noqa: N802  as the SDK calls it
@@ -29,8 +31,14 @@ class FakeSlack:
         self.changed.set()
         return {"channel": channel, "ts": f"{len(self.posted)}.0"}
 
-    async def chat_update(self, *, channel, **_):
+    async def chat_update(self, *, channel, ts, text, **_):
         assert channel[0] in "CU"
+        self.edited[ts] = text
+
+    def list_texts(self, channel):
+        """Return a conversation's messages as they are now."""
+        numbered = enumerate(self.posted, 1)
+        return [self.edited.get(f"{number}.0", text) for number, (to, text) in numbered if to == channel]
 
 
 @dataclass

@@ -9,7 +9,7 @@ from bot.services.agenda.agreement import note_edit
 from bot.services.agenda.items import is_automatic, lies_ahead
 from bot.services.agenda.order import is_listed, place_item
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import refresh_card, refresh_result, send_confidential_copies
+from bot.services.common.messages import get_body, refresh_card, refresh_result, send_confidential_copies
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase, Role
@@ -108,6 +108,7 @@ def _mark_decisions(tx: Transaction, item: AgendaItem, reason: str | None) -> No
             continue
         tx.update_decision(decision.id, confidential=reason)
         decision = replace(decision, confidential=reason)
+        tx.redraw_all_to(get_body(tx, decision).channel, decision.id)
         refresh_card(tx, decision)
         if decision.state is DecisionState.CLOSED:
             refresh_result(tx, decision)

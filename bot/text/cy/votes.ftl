@@ -14,6 +14,7 @@ card-call-vote-by = Gall unrhyw aelod alw pleidlais cyn { $moment }
 discussion-until = Pleidleisio’n agor: { $moment }
 card-cut = … Testun llawn yn Manylion
 card-confidential-title = Pleidlais gyfrinachol
+card-now-confidential = Roedd y neges hon yn ymwneud â mater sydd bellach yn gyfrinachol.
 card-confidential = Cyfrinachol: { $reason }. I’r aelodau yn unig.
 card-withheld = Cyfrinachol: { $reason }. Mae’r aelodau wedi cael y manylion yn breifat.
 card-voted = { $unit ->

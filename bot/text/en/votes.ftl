@@ -14,6 +14,7 @@ card-call-vote-by = Any member can call a vote until { $moment }
 discussion-until = Voting opens { $moment }
 card-cut = … Full text in Details
 card-confidential-title = Confidential vote
+card-now-confidential = This message was about a matter that is now confidential.
 card-confidential = Confidential: { $reason }. For members only.
 card-withheld = Confidential: { $reason }. Members have the details privately.
 card-voted = { $unit ->
