@@ -188,7 +188,7 @@ def refresh_result(tx: Transaction, decision: Decision) -> None:
     A motion that was written up has no result in the channel until something changes after its summary.
     """
     tx.redraw_status(decision.id)
-    _refresh_summaries(tx, decision)
+    refresh_summaries(tx, decision)
     if find_held_batch(tx, decision) is not None:
         return
     refresh_batch(tx, decision)
@@ -199,7 +199,7 @@ def refresh_result(tx: Transaction, decision: Decision) -> None:
     _post_to_channel(tx, "result", decision, decision.id, share=True)
 
 
-def _refresh_summaries(tx: Transaction, decision: Decision) -> None:
+def refresh_summaries(tx: Transaction, decision: Decision) -> None:
     """Refresh the panel and closing summary of the meeting that took a decision, and of any that ratified it."""
     with tx.batch_redraws(""):
         for source in (tx.tabled(decision.id), tx.ratification(decision.id)):

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.services.agenda.coming import update_agendas
-from bot.services.common.messages import announce, notify, refresh_card, send_confidential_copies
+from bot.services.common.messages import announce, notify, refresh_card, refresh_summaries, send_confidential_copies
 from bot.services.corrections.confirmers import list_confirmers, list_held
 from bot.services.corrections.options import list_attendance
 from bot.services.corrections.timeline import list_history
@@ -101,6 +101,7 @@ def refresh(tx: Transaction, decision: Decision) -> None:
         for person in {entry.person for entry in list_history(tx, tabled.meeting)}:
             tx.redraw(key=f"counted:{decision.id}:{tabled.meeting}:{person}")
     refresh_card(tx, decision)
+    refresh_summaries(tx, decision)
     send_confidential_copies(tx, decision)
     redraw_earlier(tx, decision)
     ask_committed(tx, decision)  # A corrected ratification leaves no mark on the decision for `redraw_earlier` to see.

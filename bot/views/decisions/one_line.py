@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Result
 from bot.text import Words, own
+from bot.text.words import is_signature_declined
 from bot.views.decisions.hindrances import ended_as, way_out
 
 if TYPE_CHECKING:
@@ -24,4 +26,12 @@ def put_line(put: PutBrief, words: Words, *, has_dispersed: bool = False) -> str
     ended = ended_as(outcome, put.dispute, words) if outcome is not None else words.say("result-withdrawn")
     how = words.say("item-agreed" if put.agreed else "item-voted")
     line = words.say("item-decided", decision=named, result=ended, how=how)
+    if _was_stopped_later(put):  # "Vetoed (by a vote)" would say that the meeting did it.
+        line = words.say("full-stop", sentence=words.say("colon", label=named, said=ended))
     return f"{line} {way_out(put.dispute, words)}".strip()
+
+
+def _was_stopped_later(put: PutBrief) -> bool:
+    outcome = put.current_outcome
+    is_refused = outcome is not None and (outcome.result is Result.VETOED or is_signature_declined(outcome))
+    return is_refused or (put.dispute is not None and put.dispute.rescinded)

@@ -11,7 +11,7 @@ from bot.views.components.earlier import marked
 from bot.views.decisions.conflicts import interests
 from bot.views.decisions.one_line import put_line
 from bot.views.decisions.wording import reason_kept
-from bot.views.meetings.result_status import name_ratification
+from bot.views.meetings.result_status import name_current_ratification
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
@@ -95,8 +95,11 @@ def with_guests(said: str, one: ItemBrief, brief: MeetingBrief, words: Words) ->
     return words.say("item-and", first=said, second=words.say("item-invited", names=names))
 
 
-def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
-    """Return an item's title with its amount, any reason for confidentiality, its request and its status."""
+def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words, *, with_result: bool = True) -> str:
+    """Return an item's title with its amount, any reason for confidentiality, its request and its status.
+
+    A message that is not edited when a result changes must turn off `with_result`.
+    """
     title = item_title(one, words)
     if one.about is not None and one.about.amount_pence:
         title = words.say("item-sum", title=title, amount=words.money(one.about.amount_pence))
@@ -107,7 +110,8 @@ def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     now = brief.sitting.item == one.item.id and brief.sitting.state == "sitting"
     if not now and one.item.state == "accepted":
         return title
-    status = words.say("item-state-now") if now else describe_outcome(one, brief, words)
+    status = describe_outcome(one, brief, words) if with_result else state_of_item(one.item, brief, words)
+    status = words.say("item-state-now") if now else status
     return words.say("item-line", title=stress(title) if now else title, state=status)
 
 
@@ -115,8 +119,7 @@ def describe_outcome(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Describe an item's outcome in a few words. For a ratification, say how it stands now."""
     if one.answer is None or one.item.state != "done":
         return state_of_item(one.item, brief, words)
-    status = name_ratification(one, one.answer, one.dispute, words)
-    status = words.say("paper-short-declined", title=status) if one.is_declined else status
+    status = name_current_ratification(one, one.answer, words)
     return status[:1].lower() + status[1:]
 
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from storage.facts.record_corrections import Hold
+
 if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief
     from bot.services.record.disputes import Dispute
@@ -17,6 +19,8 @@ _NAMES = {
     "reopened": "minute-log-reopened",
     "rescinded": "minute-log-rescinded",
     "refused": "ended-not-ratified",
+    "unconfirmed": "result-undetermined-heading-confirmation",
+    "undecided": "result-not-confirmed",
 }
 
 
@@ -39,3 +43,17 @@ def classify_ratification(item: ItemBrief, answer: Ratification, dispute: Disput
 def name_ratification(item: ItemBrief, answer: Ratification, dispute: Dispute | None, words: Words) -> str:
     """Name the status of a meeting's ratification in a few words, starting with a capital."""
     return words.say(_NAMES[classify_ratification(item, answer, dispute)])
+
+
+def classify_current_ratification(item: ItemBrief, answer: Ratification) -> str:
+    """Classify a ratification as it stands now. A correction can also leave it unconfirmed, or undecided."""
+    status, hold = classify_ratification(item, answer, item.dispute), item.about.hold if item.about else None
+    if hold is None or status not in ("ratified", "unsigned", "refused"):
+        return status
+    return "undecided" if hold is Hold.REFUSED else "unconfirmed"
+
+
+def name_current_ratification(item: ItemBrief, answer: Ratification, words: Words) -> str:
+    """Name how a ratification stands now, and say if the signatory has declined."""
+    name = words.say(_NAMES[classify_current_ratification(item, answer)])
+    return words.say("paper-short-declined", title=name) if item.is_declined else name

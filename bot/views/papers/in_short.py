@@ -10,7 +10,7 @@ from bot.services.read_models.minutes_editions import without_later_disputes
 from bot.text import own
 from bot.text.words import is_signature_declined
 from bot.views.meetings.items import item_title
-from bot.views.meetings.result_status import classify_dispute, classify_ratification
+from bot.views.meetings.result_status import classify_current_ratification, classify_dispute, classify_ratification
 from bot.views.papers.minute_actions import select_actions
 from bot.views.papers.minute_order import sort_as_taken
 from bot.views.papers.minute_results import is_unanswered
@@ -110,6 +110,7 @@ def _list_item_outcomes(entry: ItemBrief, words: Words, *, is_current: bool) -> 
             yield classify_dispute(put.dispute) or _classify_result(outcome), title
     if entry.answer is not None and entry.about is not None:
         status = classify_ratification(entry, entry.answer, entry.dispute)
+        status = classify_current_ratification(entry, entry.answer) if is_current else status
         yield status, _name_subject(entry, words, is_current=is_current)
     if entry.unconfirmed_entry is not None:
         yield "unconfirmed", _name_subject(entry, words, is_current=is_current)

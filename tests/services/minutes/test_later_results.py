@@ -13,6 +13,9 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.text import words
 from bot.views.messages import render
 from bot.views.papers.in_short import in_short
+from storage.facts.record_corrections import HowDecided, ResultChange
+from tests.services.corrections.correcting import TEN, confirm, correct, hold_meeting, never_there
+from tests.services.corrections.test_next_meeting import start_next
 from tests.services.deciding import TALKS
 from tests.services.decisions.test_rescinding import rescind
 from tests.services.decisions.test_spending import carry
@@ -54,12 +57,17 @@ async def answer_request(world, decision, *, signed):
     )
 
 
+async def read_message(world, meeting, kind):
+    return text(render(kind, await look(world, meeting), {}, (EN,)))
+
+
 async def check_messages(world, meeting, summary, result):
     """Check the edited summary and receipt, and the meeting's panel."""
     _, edits = await deliver(world)
     assert f"{summary} (item" in text(find(edits, "meeting-over", TALKS))
     assert f"£6,000 · {result} · " in text(find(edits, RECEIPT, GP))
-    assert f": {result} (" in text(render("meeting-panel", await look(world, meeting), {}, (EN,)))
+    ending = ": Carried (by a vote)." if result == "Carried" else f": {result}."
+    assert ending in await read_message(world, meeting, "meeting-panel")
 
 
 @pytest.mark.parametrize("is_approved", [False, True])
@@ -95,7 +103,7 @@ async def test_the_summary_shows_a_motion_that_was_rescinded_after_the_minutes_w
     assert "Later rescinded:" not in str(in_short(await look(world, meeting), EN))
 
 
-async def test_messages_show_a_late_refusal_to_sign_what_the_meeting_ratified(world):
+async def ratify_unsigned_spending(world):
     await where(world)
     meeting = await called(world)
     decision = await carry(world, 6000, title="Flu clinics")
@@ -104,10 +112,45 @@ async def test_messages_show_a_late_refusal_to_sign_what_the_meeting_ratified(wo
     await attended(world, meeting, MEMBERS)
     accepted(await ratifies(world, decision))
     await finish_meeting(world, meeting)
+    await deliver(world)
+    return meeting, decision
+
+
+async def test_messages_show_a_late_refusal_to_sign_what_the_meeting_ratified(world):
+    meeting, decision = await ratify_unsigned_spending(world)
     await approve_minutes(world, meeting)
     await answer_request(world, decision, signed=False)
     _, edits = await deliver(world)
     assert "Flu clinics, £6,000, signature declined (item" in text(find(edits, "meeting-over", TALKS))
-    brief = await look(world, meeting)
-    assert "ratified, signature declined" in text(render("meeting-panel", brief, {}, (EN,)))
-    assert "signature declined" not in str(in_short(brief, EN))
+    assert "£6,000 – ratified, signature declined" in await read_message(world, meeting, "meeting-panel")
+    assert "£6,000 – completed" in await read_message(world, meeting, "agenda"), "It is not edited, so has no result."
+    assert "signature declined" not in str(in_short(await look(world, meeting), EN))
+
+
+async def test_a_ratification_is_to_be_confirmed_while_its_correction_waits(world):
+    meeting, decision = await ratify_unsigned_spending(world)
+    await answer_request(world, decision, signed=True)
+    assert await correct(world, meeting, ResultChange(decision=decision, how=HowDecided.REFUSED))
+    _, edits = await deliver(world)
+    assert "To be confirmed: Flu clinics, £6,000 (item" in text(find(edits, "meeting-over", TALKS))
+    assert "£6,000 – to be confirmed" in await read_message(world, meeting, "meeting-panel")
+    accepted(await confirm(world, meeting))
+    _, edits = await deliver(world)
+    assert "Not ratified: Flu clinics, £6,000 (item" in text(find(edits, "meeting-over", TALKS))
+
+
+async def test_a_later_meetings_summary_shows_that_what_it_ratified_relied_on_a_corrected_result(world):
+    meeting, motion = await hold_meeting(world)
+    proposal = SPENDING | {"amount": "5000", "title": "Less", "text": "That we spend less."}
+    later = await world.opened(after=motion, date="2026-12-18", **proposal)
+    await world.votes(later, ("lead", *TEN))
+    await world.close(later, HELD + timedelta(days=20))
+    following = await start_next(world, meeting)
+    accepted(await ratifies(world, later))
+    await finish_meeting(world, following)
+    assert await correct(world, meeting, never_there("medicines"))
+    await deliver(world)
+    accepted(await confirm(world, meeting))
+    _, edits = await deliver(world)
+    summaries = [text(shown) for kind, _, shown in edits if kind == "meeting-over"]
+    assert any("To be confirmed: Less, £5,000 (item" in summary for summary in summaries)
