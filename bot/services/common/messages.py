@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity, Channel
+from bot.services.common.agenda_posts import redraw_agenda_posts
 from bot.services.common.cover import is_current, is_in_force, list_accepted_cover
 from bot.services.common.outside_copies import copy_outside, list_outside
 from bot.services.common.write_ups import find_held_batch, is_written_up, refresh_batch
@@ -200,12 +201,18 @@ def refresh_result(tx: Transaction, decision: Decision) -> None:
 
 
 def refresh_summaries(tx: Transaction, decision: Decision) -> None:
-    """Refresh the panel and closing summary of the meeting that took a decision, and of any that ratified it."""
+    """Refresh the panel and closing summary of the meeting that took a decision, and of any that ratified it.
+
+    An agenda gives the outcome only of a ratification.
+    """
+    ratification = tx.ratification(decision.id)
     with tx.batch_redraws(""):
-        for source in (tx.tabled(decision.id), tx.ratification(decision.id)):
+        for source in (tx.tabled(decision.id), ratification):
             if source is not None:
                 tx.redraw(key=f"meeting-panel:{source.meeting}")
                 tx.redraw(key=f"meeting-over:{source.meeting}")
+        if ratification is not None and (sitting := tx.sitting(ratification.meeting)) is not None:
+            redraw_agenda_posts(tx, sitting, (*list_members(tx, decision.body), *list_deputies(tx, decision)))
 
 
 def _post_to_channel(

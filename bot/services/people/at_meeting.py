@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import named_until
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.common.agenda_posts import list_agenda_posts, redraw_agenda_posts
 from bot.services.common.cover import is_in_force, lasts, list_accepted_cover, list_meeting_cover, list_register
 from bot.services.common.outside_copies import copy_outside
 from bot.services.common.permissions import PERMISSIONS, check_role, not_met
@@ -218,7 +219,7 @@ def post_agenda(
     whether they did.
     """
     about = f"{house.meeting.id}:{at.isoformat()}"
-    posts = " ".join(dict.fromkeys((*_list_agenda_posts(house), at.isoformat())))
+    posts = " ".join(dict.fromkeys((*list_agenda_posts(house.sitting), at.isoformat())))
     redraw_papers_offer(tx, house)
     change(tx, house, agenda_posts=posts, agenda_edited_at=None)
     data = {"update": True} if is_update else {"with_papers": True} if with_papers else {}
@@ -232,11 +233,7 @@ def post_agenda(
 def redraw_agenda(tx: Transaction, house: MeetingFacts) -> None:
     """Render every posting of the agenda again, so that none still shows an item that is now confidential."""
     redraw_papers_offer(tx, house)
-    for posted_at in _list_agenda_posts(house):
-        key = f"agenda:{house.meeting.id}:{posted_at}"
-        tx.redraw(key=key)
-        for person in (*members(house), *list_meeting_deputies(tx, house)):
-            tx.redraw(key=f"{key}:{person}")
+    redraw_agenda_posts(tx, house.sitting, (*members(house), *list_meeting_deputies(tx, house)))
 
 
 def refresh_outcomes(tx: Transaction, meeting: MeetingFacts) -> None:
@@ -259,14 +256,7 @@ def redraw_papers_offer(tx: Transaction, meeting: MeetingFacts) -> None:
 
 
 def find_first_agenda_post(meeting: MeetingFacts) -> datetime | None:
-    return min(map(datetime.fromisoformat, _list_agenda_posts(meeting)), default=None)
-
-
-def _list_agenda_posts(meeting: MeetingFacts) -> list[str]:
-    """Return when the agenda was posted. Before revision 0070, only its agreement and its papers were recorded."""
-    sitting = meeting.sitting
-    recorded = (at.isoformat() for at in (sitting.agenda_agreed_at, sitting.papers_sent_at) if at)
-    return list(dict.fromkeys((*(sitting.agenda_posts or "").split(), *recorded)))
+    return min(map(datetime.fromisoformat, list_agenda_posts(meeting.sitting)), default=None)
 
 
 def announce_at(tx: Transaction, kind: str, house: MeetingFacts, about: str = "", **data: object) -> None:

@@ -80,7 +80,7 @@ def agenda_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     if one.confidential == "":
         number = next((number for number, entry in brief.agenda if entry is one), 0)
         return words.say("agenda-confidential-number", number=number)
-    line = item_stands(one, brief, words, with_result=False)
+    line = item_stands(one, brief, words)
     line = join_facts(line, *list_arrangements(one, brief, words), *count_uploads(one, words))
     if one.item.words:
         line = words.say("dash", first=line, second=_summarise(one, words).removesuffix("."))

@@ -95,11 +95,8 @@ def with_guests(said: str, one: ItemBrief, brief: MeetingBrief, words: Words) ->
     return words.say("item-and", first=said, second=words.say("item-invited", names=names))
 
 
-def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words, *, with_result: bool = True) -> str:
-    """Return an item's title with its amount, any reason for confidentiality, its request and its status.
-
-    A message that is not edited when a result changes must turn off `with_result`.
-    """
+def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """Return an item's title with its amount, any reason for confidentiality, its request and its status."""
     title = item_title(one, words)
     if one.about is not None and one.about.amount_pence:
         title = words.say("item-sum", title=title, amount=words.money(one.about.amount_pence))
@@ -110,8 +107,7 @@ def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words, *, with_resul
     now = brief.sitting.item == one.item.id and brief.sitting.state == "sitting"
     if not now and one.item.state == "accepted":
         return title
-    status = describe_outcome(one, brief, words) if with_result else state_of_item(one.item, brief, words)
-    status = words.say("item-state-now") if now else status
+    status = words.say("item-state-now") if now else describe_outcome(one, brief, words)
     return words.say("item-line", title=stress(title) if now else title, state=status)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
+from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import plainly, words
 from bot.views.corrections.wording import describe_effects
@@ -18,7 +19,7 @@ from tests.services.meeting_world import look
 from tests.services.meetings.test_ratification_interests import records
 from tests.services.meetings.test_ratification_roll import carry, convene
 from tests.services.secrecy.months import accepted
-from tests.services.world import CHANNEL, PEOPLE, SEATS
+from tests.services.world import CHANNEL, PEOPLE, SEATS, SIGNATORY
 from tests.views.reading import read
 
 GP, DENTAL = PEOPLE["gp"], PEOPLE["dental"]
@@ -51,6 +52,15 @@ async def test_the_agenda_and_receipts_follow_a_ratification_that_a_correction_r
     brief = await world.brief(decision, LEAD)
     explanation = "\n".join(read(render_sections(brief, brief.outcome, words())))
     assert "11 of 12 members were present. 8 for, 3 against (9 needed)." in explanation
+
+
+async def test_the_agenda_follows_the_signature_of_what_was_ratified(world):
+    _, decision = await hold_ratification(world)
+    inbox = Inbox(world, "agenda")
+    assert "– ratified, awaiting signature\n" in (await inbox.texts(CHANNEL))[0]
+    for signed, status in ((False, "ratified, signature declined"), (True, "ratified")):
+        accepted(await world.do(sign, Sign, SIGNATORY, decision=decision, signed=signed, reason="The cost."))
+        assert f"– {status}\n" in (await inbox.texts(CHANNEL))[0]
 
 
 async def test_a_notice_to_stop_gives_the_result_once_the_refusal_is_corrected(world):

@@ -123,7 +123,6 @@ async def test_messages_show_a_late_refusal_to_sign_what_the_meeting_ratified(wo
     _, edits = await deliver(world)
     assert "Flu clinics, £6,000, signature declined (item" in text(find(edits, "meeting-over", TALKS))
     assert "£6,000 – ratified, signature declined" in await read_message(world, meeting, "meeting-panel")
-    assert "£6,000 – completed" in await read_message(world, meeting, "agenda"), "It is not edited, so has no result."
     assert "signature declined" not in str(in_short(await look(world, meeting), EN))
 
 
