@@ -103,10 +103,10 @@ async def test_the_summary_shows_a_motion_that_was_rescinded_after_the_minutes_w
     assert "Later rescinded:" not in str(in_short(await look(world, meeting), EN))
 
 
-async def ratify_unsigned_spending(world):
+async def ratify_unsigned_spending(world, **proposal):
     await where(world)
     meeting = await called(world)
-    decision = await carry(world, 6000, title="Flu clinics")
+    decision = await carry(world, 6000, title="Flu clinics", **proposal)
     world.now = HELD
     accepted(await world.do(begin, Begin, LEAD, meeting=meeting))
     await attended(world, meeting, MEMBERS)
@@ -124,6 +124,15 @@ async def test_messages_show_a_late_refusal_to_sign_what_the_meeting_ratified(wo
     assert "Flu clinics, £6,000, signature declined (item" in text(find(edits, "meeting-over", TALKS))
     assert "£6,000 – ratified, signature declined" in await read_message(world, meeting, "meeting-panel")
     assert "signature declined" not in str(in_short(await look(world, meeting), EN))
+
+
+async def test_the_channel_sees_the_status_of_a_confidential_ratification(world):
+    meeting, decision = await ratify_unsigned_spending(world, confidential="Commercial")
+    assert "– ratified, awaiting signature" in await read_message(world, meeting, "meeting-panel")
+    await answer_request(world, decision, signed=False)
+    panel = await read_message(world, meeting, "meeting-panel")
+    assert "(confidential: Commercial) – ratified, signature declined" in panel
+    assert "£6,000" not in panel
 
 
 async def test_a_ratification_is_to_be_confirmed_while_its_correction_waits(world):
