@@ -108,7 +108,8 @@ def _mark_decisions(tx: Transaction, item: AgendaItem, reason: str | None) -> No
             continue
         tx.update_decision(decision.id, confidential=reason)
         decision = replace(decision, confidential=reason)
-        tx.redraw_all_to(get_body(tx, decision).channel, decision.id)
+        if reason is not None:
+            tx.redraw_all_to(get_body(tx, decision).channel, decision.id)
         refresh_card(tx, decision)
         if decision.state is DecisionState.CLOSED:
             refresh_result(tx, decision)

@@ -16,7 +16,7 @@ from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SIGNATORY
 from tests.services.write_up_world import MEMBERS, SPENDING, enter_motion
 
-PLACEHOLDER = "This message was about a matter that is now confidential."
+PLACEHOLDER = "This message was removed when its subject was made confidential."
 
 
 @pytest.fixture
@@ -26,7 +26,7 @@ async def room(tmp_path, monkeypatch):
         yield room
 
 
-async def test_earlier_notices_are_replaced_until_the_item_is_open_again(room):
+async def test_earlier_notices_are_replaced_and_the_result_stays(room):
     world = room.world
 
     async def act(service, command, person, **facts):
@@ -40,7 +40,7 @@ async def test_earlier_notices_are_replaced_until_the_item_is_open_again(room):
     decision = await enter_motion(world, meeting, title="Zebra", **SPENDING)
     await act(object_to_vote, ObjectToVote, PEOPLE["gp"], decision=decision)
     await act(withdraw_objection, WithdrawObjection, PEOPLE["gp"], decision=decision)
-    before = await act(sign, Sign, SIGNATORY, decision=decision, signed=False, reason="Zebras are dear.")
+    await act(sign, Sign, SIGNATORY, decision=decision, signed=False, reason="Zebras are dear.")
 
     hidden = await act(keep_confidential, KeepConfidential, LEAD, item=item, reason="Staffing")
     assert [text for text in hidden if "Zebra" in text] == []
@@ -48,5 +48,5 @@ async def test_earlier_notices_are_replaced_until_the_item_is_open_again(room):
     assert any(text.startswith("Signature declined") and "talks-2026-1" in text for text in hidden)
 
     shown = await act(keep_confidential, KeepConfidential, LEAD, item=item, reason="")
-    assert PLACEHOLDER not in shown
-    assert ["Zebra" in text for text in shown] == ["Zebra" in text for text in before]
+    assert any(text.startswith("Signature declined") and "Zebra" in text for text in shown)
+    assert shown.count(PLACEHOLDER) == 2, "Old news is not written again from today’s facts."
