@@ -8,9 +8,6 @@ PYTEST = $(BIN)/python -m pytest --dist worksteal
 # Each worker collects every test and builds its own databases, so more pay off only in the slower tiers, where tests wait.
 QUICK_WORKERS = 2
 WORKERS = 4
-# `make test-sample` runs one in SAMPLE of the long tests, chosen by SEED. Change it after each release.
-SAMPLE = 180
-SEED = 1
 # A lock file lists every package, so pip has nothing to resolve (--no-deps). Without that flag, older versions of pip
 # reject the lock as soon as a package that is required with an extra has a newer release.
 INSTALL = $(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --no-compile
@@ -18,7 +15,7 @@ INSTALL_QUORATE = echo "Installing Quorate ..." && $(INSTALL) --no-build-isolati
 LOCK = $(BIN)/uv pip compile pyproject.toml --quiet --universal --python-version 3.11 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --extra build
 
-.PHONY: gallery screenshots demo test test-e2e test-long test-sample test-ci test-all coverage check bench lock clean
+.PHONY: gallery screenshots demo test test-e2e test-long test-ci test-all coverage check bench lock clean
 .NOTPARALLEL:
 
 demo: $(VENV)/.run $(VENV)/.bytecode
@@ -34,13 +31,9 @@ test-e2e: $(VENV)/.dev $(VENV)/.bytecode
 test-long: $(VENV)/.dev $(VENV)/.bytecode
 	$(PYTEST) -n $(WORKERS) --tier long $(TEST)
 
-test-sample: $(VENV)/.dev $(VENV)/.bytecode
-	@echo "To repeat this sample: make test-sample SAMPLE=$(SAMPLE) SEED=$(SEED)"
-	$(PYTEST) -n 3 --tier long --sample $(SAMPLE) --seed="$(SEED)" $(TEST)
-
-# One run for both saves starting a second set of workers.
+# Everything that CI runs, in one set of workers.
 test-ci: $(VENV)/.dev $(VENV)/.bytecode
-	$(PYTEST) -n $(WORKERS) --tier e2e --tier long --sample $(SAMPLE) --seed="$(SEED)" $(TEST)
+	$(PYTEST) -n $(WORKERS) --tier quick --tier e2e $(TEST)
 
 test-all: $(VENV)/.dev $(VENV)/.bytecode
 	QUORATE_LIVES=$${QUORATE_LIVES:-200} $(PYTEST) -n $(WORKERS) $(TEST)

@@ -85,7 +85,6 @@ async def test_while_the_database_is_away_it_is_alive_and_not_ready_and_comes_ba
             await bot.stop()
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize("more", [(), ("--socket",)], ids=["http", "socket"])
 def test_the_demo_prints_its_address_and_how_to_read_its_record_and_ends_cleanly_on_ctrl_c(tmp_path, more):
     process = start(tmp_path, "demo", "--port", "0", "--bot-port", "0", *more)

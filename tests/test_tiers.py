@@ -1,68 +1,91 @@
-"""Every test belongs to exactly one tier, and the make targets select what they promise."""
+"""CI runs every distinct test, and the make targets select what they promise."""
 
 import os
 import re
 import shlex
 import subprocess
 import sys
-from collections import Counter
 from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
 
+from tests import tiers
 from tests.databases import postgres_url
-from tests.tiers import ONCE_ON_POSTGRES, PATHS, SPLIT, TIERS, take_sample
+from tests.tiers import (
+    COLLECTED,
+    QUICK,
+    QUICK_FOLDERS,
+    QUICK_STORIES,
+    SLOWEST,
+    get_function_id,
+    get_tier,
+    list_never_in_ci,
+)
 
 ROOT = Path(__file__).parent.parent
+STORY_FILE, STORY = QUICK_STORIES["ratification"].split("::")
+MAIN_STORY = STORY.removeprefix("test_")
 FILES = {
     "pytest.ini": "[pytest]\ntestpaths = tests",
-    "tests/unit/test_unit.py": """
+    "tests/rules/test_unit.py": """
 import pytest
 def test_plain(): pass
 @pytest.mark.e2e
 def test_marked(): pass
-@pytest.mark.long
+@pytest.mark.long(of="test_marked")
 @pytest.mark.e2e
 def test_proof(): pass
 def test_page(browser): pass
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 def test_twin(kind): pass
 """,
-    "tests/services/test_split.py": """
-import pytest
-@pytest.mark.long
-def test_slow(): pass
-@pytest.mark.parametrize("kind", ["postgres", "a", "b"])
-def test_first(kind): pass
-def test_second(): pass
-@pytest.mark.parametrize("kind", ["sqlite", "postgres"])
-def test_third(kind): pass
-""",
+    "tests/rules_of_thumb/test_similar_name.py": "def test_similar(): pass",
     "tests/faults/test_fault.py": """
 import pytest
-def test_fault(): pass
-@pytest.mark.repeats(in_ci=2)
-@pytest.mark.parametrize("n", [1, 2, 3])
+@pytest.mark.parametrize("n", [1, pytest.param(2, marks=pytest.mark.long)])
 def test_many(n): pass
 @pytest.mark.parametrize("step", [1, 2])
-@pytest.mark.parametrize("database_url", ["sqlite", "postgres"])
+@pytest.mark.parametrize("database_url", ["postgres"])
 def test_kill(database_url, step): pass
 """,
-    "tests/stories/test_story.py": "def test_main_story(): pass",
+    STORY_FILE: f"def test_before(): pass\ndef {STORY}(): pass",
     "tests/stories/test_other.py": "def test_other_story(): pass",
 }
-LATER = "second third[sqlite] "
-KILLS = "kill[sqlite-1] kill[sqlite-2] kill[postgres-1] many[1] many[2]"
+LONG_TESTS = """
+import pytest
+from tests.tiers import COLLECTED, list_never_in_ci
+def test_report(request): print("never:", *list_never_in_ci(request.config.stash[COLLECTED]))
+@pytest.mark.long
+def test_alone(): pass
+@pytest.mark.parametrize("n", [pytest.param(n, marks=pytest.mark.long) for n in (1, 2)])
+def test_every_variant(n): pass
+@pytest.mark.long(of="test_alone")
+def test_of_a_long_one(): pass
+@pytest.mark.long(of="test_plain")
+def test_of_a_name_in_another_file(): pass
+@pytest.mark.long(of="tests/rules/test_unit.py::test_plain")
+def test_of_an_id_in_another_file(): pass
+"""
 
 
-def collect(folder, *arguments, **environment):
-    """Return the ids of the tests that pytest selects."""
-    command = [sys.executable, "-m", "pytest", "--collect-only", "--verbosity=-1", *arguments]
-    environment = os.environ | {"PYTHONPATH": str(ROOT)} | environment
+def write_suite(folder, files):
+    for name, text in files.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(text)
+
+
+def run_pytest(folder, *arguments):
+    command = [sys.executable, "-m", "pytest", "-p", "tests.tiers", "--verbosity=-1", *arguments]
+    environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     result = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stdout + result.stderr
-    return [line for line in result.stdout.partition("\n\n")[0].splitlines() if "::" in line]
+    return result.stdout
+
+
+def collect(folder, *arguments):
+    """Return the names of the tests that pytest selects, in order."""
+    lines = run_pytest(folder, "--collect-only", *arguments).partition("\n\n")[0].splitlines()
+    return [line.partition("::test_")[2] for line in lines if "::" in line]
 
 
 def get_make_arguments(target):
@@ -72,59 +95,70 @@ def get_make_arguments(target):
     return shlex.split(re.sub(r"-n \d+|--dist \w+", "", script.rpartition("-m pytest")[2]))
 
 
-@pytest.mark.long
-def test_every_test_is_in_exactly_one_tier():
-    quick, e2e, long, everything = (
-        collect(ROOT, *get_make_arguments(target)) for target in ("test", "test-e2e", "test-long", "test-all")
-    )
-    assert Counter(quick + e2e + long) == Counter(everything)
-    test_files = {path.relative_to(ROOT).as_posix() for path in ROOT.glob("tests/**/test_*.py")}
-    assert {test.partition("::")[0] for test in everything} == test_files
-    assert any(test.startswith("tests/stories/test_story.py") for test in quick)
+@pytest.fixture
+def collected(request):
+    """Return every test, if this run collected them all. CI does, and collecting them again would take a minute."""
+    if request.config.args_source == pytest.Config.ArgsSource.ARGS:
+        pytest.skip("This needs every test to be collected. Run `pytest -k test_tiers`.")
+    return request.config.stash[COLLECTED]
 
 
-@pytest.mark.e2e
+def test_every_test_runs_in_ci_or_is_a_larger_run_of_one_that_does(collected):
+    assert list_never_in_ci(collected) == [], 'Give each a small variant, or name one with long(of="...").'
+
+
+def test_every_file_of_tests_is_collected(collected):
+    assert {item.path for item in collected} == set(ROOT.glob("tests/**/test_*.py"))
+
+
+def test_each_quick_story_exists_and_is_quick(collected):
+    quick = {get_function_id(item) for item in collected if get_tier(item) == QUICK}
+    assert [subject for subject, story in QUICK_STORIES.items() if story not in quick] == []
+
+
+def test_a_long_test_without_a_smaller_run_is_reported(tmp_path):
+    write_suite(tmp_path, FILES | {"tests/test_long.py": LONG_TESTS})
+    report = run_pytest(tmp_path, "-s", "-k", "test_report").partition("never:")[2].partition("\n")[0]
+    expected = {"alone", "every_variant", "of_a_long_one", "of_a_name_in_another_file"}
+    assert {test.partition("::test_")[2] for test in report.split()} == expected
+
+
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [
-        ("--tier quick", "plain twin[sqlite] main_story first[a]"),
-        ("--tier e2e", "marked page twin[postgresql] fault other_story first[postgres] first[b] " + LATER + KILLS),
-        ("--tier long", "proof slow kill[postgres-2] many[3] third[postgres]"),
-        ("--tier e2e --tier long tests/services", "slow first[postgres] first[b] third[postgres] " + LATER),
-        ("--tier e2e --tier long --sample 1000000 tests/services", "first[postgres] first[b] " + LATER),
-        ("--tier quick tests/stories", "main_story other_story"),
-        ("--tier quick tests/unit", "plain marked page twin[sqlite] twin[postgresql]"),
-        ("--tier quick tests/unit/test_unit.py::test_proof", "proof"),
-        ("--tier long tests/unit tests/stories", "proof main_story other_story"),
+        ("--tier quick", f"plain twin[sqlite] {MAIN_STORY}"),
+        (
+            "--tier e2e",
+            "marked page twin[postgresql] similar before other_story many[1] kill[postgres-1] kill[postgres-2]",
+        ),
+        ("--tier long", "proof many[2]"),
+        ("--tier quick tests/stories", f"before {MAIN_STORY} other_story"),
+        ("--tier quick tests/rules", "plain marked page twin[sqlite] twin[postgresql]"),
+        ("--tier quick tests/rules/test_unit.py::test_proof", "proof"),
+        ("--tier long tests/rules tests/stories", f"proof before {MAIN_STORY} other_story"),
     ],
 )
 def test_folder_and_marker_decide_what_runs(tmp_path, arguments, expected):
-    for name, text in FILES.items():
-        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / name).write_text(text)
-    tests = collect(tmp_path, "-p", "tests.tiers", *arguments.split(), PYTEST_DISABLE_PLUGIN_AUTOLOAD="1")
-    assert {test.partition("::test_")[2] for test in tests} == set(expected.split())
+    write_suite(tmp_path, FILES)
+    assert set(collect(tmp_path, *arguments.split())) == set(expected.split())
 
 
-def test_the_rule_names_only_paths_and_tiers_that_exist():
-    assert [name for name, tier in PATHS.items() if not (ROOT / name).exists() or tier not in {*TIERS, SPLIT}] == []
-    assert [name for name in ONCE_ON_POSTGRES if not (ROOT / name).exists()] == []
+def test_the_slowest_tests_start_first(tmp_path):
+    write_suite(tmp_path, FILES | {"tests/simulation/test_slow.py": "def test_slow(): pass"})
+    assert collect(tmp_path, "--tier", "e2e")[0] == "slow"
 
 
-def test_a_quick_test_cannot_use_postgresql():
+def test_ci_runs_every_tier_but_the_long_one():
+    (stages,) = re.findall(r"^for stage in (.+); do$", (ROOT / ".ci/run").read_text(), re.MULTILINE)
+    arguments = [word for stage in stages.split() for word in get_make_arguments(stage)]
+    assert arguments == get_make_arguments("test-ci") == ["--tier", "quick", "--tier", "e2e"]
+
+
+def test_the_rule_names_only_paths_that_exist():
+    assert [name for name in (*QUICK_FOLDERS, *SLOWEST) if not (ROOT / name).exists()] == []
+
+
+def test_a_quick_test_cannot_use_postgresql(monkeypatch):
+    monkeypatch.setattr(tiers, "_running_tier", QUICK)
     with pytest.raises(pytest.fail.Exception, match=r"pytest\.mark\.postgres"):
         postgres_url()
-
-
-def test_a_seed_repeats_its_sample_and_many_seeds_cover_every_test():
-    tests = [SimpleNamespace(nodeid=f"test_{number}") for number in range(120)]
-    samples = [take_sample(tests, 12, f"seed {number}") for number in range(200)]
-    assert samples[0] == take_sample(tests, 12, "seed 0")
-    assert round(sum(map(len, samples)) / len(samples)) == 10
-    assert {test.nodeid for sample in samples for test in sample} == {test.nodeid for test in tests}
-    assert take_sample(tests[1:], 12, "seed 0") == [test for test in samples[0] if test is not tests[0]]
-
-
-def test_the_seed_of_the_sample_is_written_in_the_makefile():
-    seed = next(word for word in get_make_arguments("test-sample") if word.startswith("--seed="))
-    assert f"\nSEED = {seed.removeprefix('--seed=')}\n" in (ROOT / "Makefile").read_text()

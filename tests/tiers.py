@@ -2,110 +2,90 @@
 
 The first line that applies to a test decides its tier:
 
-1. `long`: it has the `long` marker, is a later variant under `repeats`, or repeats on PostgreSQL what CI runs on SQLite.
-2. `e2e`: it has the `e2e`, `browser` or `postgres` marker, or `PATHS` says so.
-3. `quick`: every other test.
+1. `long`: it has the `long` marker, which means a larger run of something that CI already runs.
+2. `e2e`: it has the `e2e`, `browser` or `postgres` marker.
+3. `quick`: it is in one of the `QUICK_FOLDERS`, or is one of the `QUICK_STORIES`.
+4. `e2e`: every other test.
+
+CI runs the quick and e2e tiers.
 """
 
 from __future__ import annotations
 
-import hashlib
-from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 import pytest
 
 QUICK, E2E, LONG = TIERS = ("quick", "e2e", "long")
 E2E_MARKERS = frozenset({"e2e", "browser", "postgres"})
-SPLIT = "split"
-"""The first unmarked test of each file is quick, so that every feature has one. The rest are e2e."""
-PATHS = {
-    "tests/clauses": E2E,
-    "tests/docs/test_consoles.py": SPLIT,
-    "tests/docs/test_python_api.py": SPLIT,
-    "tests/evidence": SPLIT,
-    "tests/faults": E2E,
-    "tests/handlers/test_feed_door.py": SPLIT,
-    "tests/handlers/test_incidents.py": SPLIT,
-    "tests/handlers/test_private_answers.py": E2E,
-    "tests/imports/test_earlier_meaning.py": SPLIT,
-    "tests/imports/test_xlsx.py": SPLIT,
-    "tests/interview": SPLIT,
-    "tests/oauth": SPLIT,
-    "tests/operating": E2E,
-    "tests/operating/test_restore_files.py": SPLIT,
-    "tests/outside": E2E,
-    "tests/outside/test_mail.py": SPLIT,
-    "tests/outside/test_sign_in.py": SPLIT,
-    "tests/released": E2E,
-    "tests/released/outputs/test_old_script.py": SPLIT,
-    "tests/rules/decision/test_properties.py": SPLIT,
-    "tests/rules/editing/test_forms.py": SPLIT,
-    "tests/rules/editing/test_own_keys.py": SPLIT,
-    "tests/rules/proof": E2E,
-    "tests/rules/written": SPLIT,
-    "tests/rules/written/test_cases.py": QUICK,
-    "tests/services": SPLIT,
-    "tests/services/bodies/test_authority.py": E2E,
-    "tests/services/meetings/test_meeting_authority.py": E2E,
-    "tests/services/minutes/test_approved_everywhere.py": E2E,
-    "tests/services/minutes/test_one_account.py": E2E,
-    "tests/services/secrecy/test_played_twice.py": E2E,
-    "tests/services/test_statement_counts.py": QUICK,
-    "tests/services/votes/test_voting.py": QUICK,
-    "tests/simulation": E2E,
-    "tests/simulator_page": E2E,
-    "tests/slack_simulator": E2E,
-    "tests/storage": SPLIT,
-    "tests/stories": E2E,
-    "tests/stories/test_story.py": QUICK,
-    "tests/test_files_written.py": SPLIT,
-    "tests/test_letterhead_given.py": SPLIT,
-    "tests/test_publishing.py": SPLIT,
-    "tests/text/test_catalogue.py": SPLIT,
-    "tests/text/test_explanations.py": SPLIT,
-    "tests/views/meetings/test_show_of_hands.py": SPLIT,
-    "tests/views/test_languages.py": SPLIT,
-    "tests/views/test_safe.py": E2E,
-    "tests/views/test_words_only.py": SPLIT,
-    "tests/write_ups": SPLIT,
-    "tests/writers": SPLIT,
+QUICK_FOLDERS = ("tests/rules", "tests/text", "tests/views", "tests/docs")
+QUICK_STORIES = {
+    "conflicts": "tests/stories/deciding/test_deciding.py"
+    "::test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_lead_rules",
+    "alternates": "tests/stories/test_acting.py"
+    "::test_a_deputy_for_some_days_is_named_accepts_and_votes_on_what_is_open_and_what_is_opened_then",
+    "proxies": "tests/stories/test_acting.py"
+    "::test_a_free_proxy_for_a_period_asks_its_holder_each_time_with_buttons_of_its_own",
+    "an urgent vote": "tests/stories/deciding/test_urgent_vote.py::test_an_urgent_vote_is_decided_within_a_day",
+    "unanimity": "tests/stories/deciding/test_unanimity.py::test_a_motion_is_carried_only_if_both_partners_agree",
+    "reminders": "tests/stories/over_time/test_reminders.py::test_reminders_come_once_a_day_and_end_with_what_is_done",
+    "ratification": "tests/stories/test_story.py::test_a_remote_financial_decision_from_opening_to_ratification",
 }
-"""The most specific path applies. The quick tier does not even import the files under an `e2e` path."""
-ONCE_ON_POSTGRES = (
-    "tests/evidence/test_released.py",
-    "tests/faults/outgoing",
-    "tests/faults/test_delivery.py",
-    "tests/faults/test_lost_answers.py",
-    "tests/faults/test_repeats.py",
-    "tests/faults/test_undeliverable.py",
-    "tests/oauth",
-    "tests/operating/test_restore_records.py",
-    "tests/services",
-    "tests/storage/test_released_go_on.py",
-    "tests/stories/test_restore.py",
-)
-"""These repeat the same steps on each database, so only the first test of each file on PostgreSQL is e2e."""
 
-_QUICK_TEST = pytest.StashKey[pytest.Item]()
-_RUN_ON_POSTGRES = pytest.StashKey[set[str]]()
-_VARIANTS = pytest.StashKey[Counter[str]]()
+SERVICES_ON_POSTGRES_IN_CI = False
+"""Whether CI repeats the services' tests on PostgreSQL. `tests/storage` tests what differs between the databases."""
+SERVICE_DATABASES = ("sqlite", pytest.param("postgresql", marks=() if SERVICES_ON_POSTGRES_IN_CI else pytest.mark.long))
+
+SLOWEST = (
+    "tests/operating/test_upgrade.py",
+    "tests/stories/over_time",
+    "tests/clauses",
+    "tests/model",
+    "tests/simulation",
+    "tests/gallery",
+    "tests/test_installed.py",
+    "tests/stories/browser",
+    "tests/faults",
+)
+"""These hold the tests that take a minute or more. They start first, so that no run ends by waiting for one."""
+
+COLLECTED = pytest.StashKey[list[pytest.Item]]()
+"""Every test that was collected, whether or not it was then selected."""
 _running_tier: str | None = None
 
 
-def get_path_tier(path: Path, root: Path) -> str:
-    """Return the tier of the unmarked tests in a file or folder, or `SPLIT`."""
-    relative = path.relative_to(root)
-    names = (candidate.as_posix() for candidate in (relative, *relative.parents))
-    return next((PATHS[name] for name in names if name in PATHS), QUICK)
+def get_function_id(item: pytest.Item) -> str:
+    """Return a test's ID without its parameters."""
+    return item.nodeid.partition("[")[0]
 
 
 def get_tier(item: pytest.Item) -> str:
     markers = {marker.name for marker in item.iter_markers()}
     if "long" in markers:
         return LONG
-    return E2E if markers & E2E_MARKERS or get_path_tier(item.path, item.config.rootpath) == E2E else QUICK
+    is_quick = any(_is_in(item, folder) for folder in QUICK_FOLDERS) or get_function_id(item) in QUICK_STORIES.values()
+    return QUICK if is_quick and not markers & E2E_MARKERS else E2E
+
+
+def _is_in(item: pytest.Item, path: str) -> bool:
+    return item.nodeid.startswith((f"{path}/", f"{path}::"))
+
+
+def list_never_in_ci(items: Sequence[pytest.Item]) -> list[str]:
+    """List the test functions that have no variant in CI, and are not a larger run of a function that has one.
+
+    A larger run names the smaller with `long(of=...)`: by its name if it is in the same file, otherwise by its ID.
+    """
+    in_ci = {get_function_id(item) for item in items if get_tier(item) != LONG}
+    names_in_ci = {(function.partition("::")[0], function.rpartition("::")[2]) for function in in_ci}
+
+    def is_covered(item: pytest.Item) -> bool:
+        smaller = [marker.kwargs["of"] for marker in item.iter_markers("long") if "of" in marker.kwargs]
+        file = item.nodeid.partition("::")[0]
+        return get_function_id(item) in in_ci or any(name in in_ci or (file, name) in names_in_ci for name in smaller)
+
+    return sorted({get_function_id(item) for item in items if not is_covered(item)})
 
 
 def forbid_postgres_in_quick_tier() -> None:
@@ -114,60 +94,33 @@ def forbid_postgres_in_quick_tier() -> None:
         pytest.fail("The quick tier must run without PostgreSQL. Add @pytest.mark.postgres to this test.")
 
 
-def take_sample(items: list[pytest.Item], step: int, seed: str) -> list[pytest.Item]:
-    """Take about one test in `step`, by its name and the seed, so that adding a test never brings in another."""
-    digests = (hashlib.sha256(f"{seed} {item.nodeid}".encode()).digest() for item in items)
-    return [item for item, digest in zip(items, digests, strict=True) if int.from_bytes(digest) % step == 0]
-
-
-def vary(values: Iterable[object], *, in_ci: int) -> list[object]:
-    """Return parameters for a repetitive test, with all but the first `in_ci` in the long tier."""
-    return [value if n < in_ci else pytest.param(value, marks=pytest.mark.long) for n, value in enumerate(values)]
+def in_long_tier(values: Iterable[object]) -> list[object]:
+    """Return further parameters, such as more seeds, for a test that CI runs with others."""
+    return [pytest.param(value, marks=pytest.mark.long) for value in values]
 
 
 def pytest_addoption(parser):
     group = parser.getgroup("tiers")
     group.addoption("--tier", choices=TIERS, action="append", help="run this tier; repeatable (default: every test)")
-    group.addoption("--sample", type=int, default=1, metavar="N", help="run one in N of the selected long tests")
-    group.addoption("--seed", default="", help="any text; decides which tests --sample takes")
 
 
 def pytest_ignore_collect(collection_path, config):
+    """Save the quick tier from importing the files in which it has no test."""
     if config.option.tier != [QUICK] or _get_named_paths(config):
         return None
-    root = config.rootpath
-    holds_quick_path = any((root / name).is_relative_to(collection_path) for name, tier in PATHS.items() if tier != E2E)
-    return True if not holds_quick_path and get_path_tier(collection_path, root) == E2E else None
+    paths = (config.rootpath / name.partition("::")[0] for name in (*QUICK_FOLDERS, *QUICK_STORIES.values()))
+    is_needed = any(path.is_relative_to(collection_path) or collection_path.is_relative_to(path) for path in paths)
+    return None if is_needed else True
 
 
 def pytest_itemcollected(item):
-    """Add the markers that follow from a test's fixtures, parameters and position in its file."""
+    """Add the markers that follow from a test's fixtures and parameters."""
+    item.config.stash.setdefault(COLLECTED, []).append(item)
     if "browser" in item.fixturenames:
         item.add_marker("browser")
-    if (repeats := item.get_closest_marker("repeats")) is not None:
-        seen = item.parent.stash.setdefault(_VARIANTS, Counter())
-        seen[item.originalname] += 1
-        if seen[item.originalname] > repeats.kwargs["in_ci"]:
-            item.add_marker("long")
     parameters = item.callspec.params.values() if hasattr(item, "callspec") else ()
     if any(_names_postgres(value) for value in parameters):
         item.add_marker("postgres")
-        _mark_repeat_on_postgres(item)
-    if get_path_tier(item.path, item.config.rootpath) == SPLIT and get_tier(item) == QUICK:
-        first = item.getparent(pytest.Module).stash.setdefault(_QUICK_TEST, item)
-        if item is not first:
-            item.add_marker("e2e")
-
-
-def _mark_repeat_on_postgres(item: pytest.Item) -> None:
-    """Keep one run on PostgreSQL in e2e for each test with `database_url`, or each file in `ONCE_ON_POSTGRES`."""
-    is_by_file = any(item.path.is_relative_to(item.config.rootpath / path) for path in ONCE_ON_POSTGRES)
-    if (is_by_file or "database_url" in item.callspec.params) and get_tier(item) != LONG:
-        group = item.path.name if is_by_file else item.originalname
-        seen = item.getparent(pytest.Module).stash.setdefault(_RUN_ON_POSTGRES, set())
-        if group in seen:
-            item.add_marker("long")
-        seen.add(group)
 
 
 def _names_postgres(value: object) -> bool:
@@ -178,12 +131,15 @@ def _names_postgres(value: object) -> bool:
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config, items):
-    selected = _select_tier(config, items) if config.option.tier else list(items)
-    sampled = set(take_sample(selected, config.option.sample, config.option.seed))
-    selected = [item for item in selected if item in sampled or get_tier(item) != LONG]
+    selected = _select_tier(config, items) if config.option.tier else items
     kept = set(selected)
     config.hook.pytest_deselected(items=[item for item in items if item not in kept])
-    items[:] = selected
+    items[:] = sorted(selected, key=_get_start_order)
+
+
+def _get_start_order(item: pytest.Item) -> int:
+    """A worker runs its queue from the front, and idle workers take tests from the back."""
+    return next((place for place, path in enumerate(SLOWEST) if _is_in(item, path)), len(SLOWEST))
 
 
 def _select_tier(config: pytest.Config, items: list[pytest.Item]) -> list[pytest.Item]:

@@ -35,7 +35,6 @@ from tests.rules.proof.ties import TIES
 from tests.services.deciding import PARTNERS_FILL, casting_terms
 from tests.services.duties.test_confirming import FILL as PCPG_FILL
 from tests.services.world import FILL, terms_data
-from tests.tiers import vary
 
 
 def other(name):
@@ -109,7 +108,7 @@ def test_it_comes_to_what_the_product_came_to(name):
     assert len(results) >= 3, results
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_it_comes_to_what_the_product_came_to")
 @pytest.mark.parametrize("name", BODIES)
 def test_it_does_so_however_often_it_is_tried(name):
     compare(*BODIES[name], seed=f"{name}, long", times=tries(8_000, 200_000))
@@ -163,7 +162,7 @@ def test_all_votes_of_six_with_all_that_another_body_can_say(veto):
 
 
 @pytest.mark.e2e
-@pytest.mark.parametrize("kept", vary([{"only_in": ["meeting"]}, {"at_meetings": ["annual"]}], in_ci=1))
+@pytest.mark.parametrize("kept", [{"only_in": ["meeting"]}, {"at_meetings": ["annual"]}])
 def test_all_votes_of_six_on_a_class_kept_to_meetings_whose_tie_goes_above(kept):
     more = {"meetings": {"kinds": {"annual": {"called_by": ["chair"]}}}}
     terms = read_terms(body(6, of_class=kept) | more | {"tie": {"casting_vote": False, "otherwise": "above"}})

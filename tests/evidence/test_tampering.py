@@ -58,7 +58,7 @@ def test_tampering_with_what_was_witnessed_is_found(evidence, kind):
     found(evidence, kind, "quick", 4)
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_tampering_with_what_was_witnessed_is_found")
 @pytest.mark.parametrize(("part", "times"), parts(100, 1000, 250))
 @pytest.mark.parametrize("kind", tampering.KINDS)
 def test_it_is_found_each_time(evidence, kind, part, times):

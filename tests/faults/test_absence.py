@@ -42,7 +42,6 @@ async def _look(world, decision):
     return await world.look(lambda tx: tx.decision(decision))
 
 
-@pytest.mark.repeats(in_ci=3)
 @pytest.mark.parametrize("days", [1, 7, 30])
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 async def test_after_an_absence_all_is_closed_in_order_and_nobody_is_flooded(tmp_path, kind, days):

@@ -71,7 +71,7 @@ async def test_of_many_who_vote_at_once_all_are_stored_and_the_card_is_drawn_at_
     assert min(between) >= A_SECOND
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_of_many_who_vote_at_once_all_are_stored_and_the_card_is_drawn_at_most_once_a_second")
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 async def test_of_five_hundred_who_vote_within_ten_seconds_all_are_stored_and_the_card_keeps_its_pace(tmp_path, kind):
     between = await _vote_all(_where(kind, tmp_path), 500, 10.0)

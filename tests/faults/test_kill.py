@@ -49,14 +49,13 @@ def test_what_was_acknowledged_before_a_kill_is_stored(tmp_path, slack, kind, ki
     _kill(tmp_path, kind, slack, kills, 20261122)
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_what_was_acknowledged_before_a_kill_is_stored")
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 @pytest.mark.parametrize(("part", "kills"), parts(20, 1000, 100))
 def test_nothing_acknowledged_is_lost_however_often_it_is_killed(tmp_path, slack, kind, part, kills):
     prove(f"kill-{kind}", part, lambda: _kill(tmp_path, kind, slack, kills, 20261222 + 2 * part))
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 def test_told_to_end_in_a_storm_it_ends_within_ten_seconds_and_loses_nothing(tmp_path, slack, kind):
     database = sqlite_url(tmp_path) if kind == "sqlite" else postgres_url()

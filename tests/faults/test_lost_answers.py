@@ -24,7 +24,6 @@ SPOILT = [
 ]
 
 
-@pytest.mark.repeats(in_ci=2)
 @pytest.mark.parametrize("weather", SPOILT, ids=lambda w: w["kind"])
 async def test_the_result_and_the_signature_request_come_once_though_every_answer_is_lost(database_url, weather):
     async with open_workspace(database_url) as workspace:

@@ -6,8 +6,6 @@ import asyncio
 import random
 from datetime import timedelta
 
-import pytest
-
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.decisions.closing import Closed, CloseDecision, close_decision
@@ -51,7 +49,6 @@ async def _race(track: Track, decision: str, number: int, head_start: timedelta)
     return list(await asyncio.gather(*members, vote(PEOPLE[SEATS[7]]), *(close(n) for n in range(len(track.worlds)))))
 
 
-@pytest.mark.long
 async def test_it_is_said_in_time_and_seven_carry_it_no_more_or_too_late_and_they_do(track):
     world = track.worlds[0]
     chance, longest = random.Random(20261217), 30.0

@@ -198,14 +198,14 @@ async def test_two_bots_of_which_one_is_killed_send_no_reminder_twice():
     await _remind_all(3, 2, 120)
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_two_bots_of_which_one_is_killed_close_each_deadline_once_and_tell_the_result_once")
 @pytest.mark.parametrize("programs", [2, 3])
 async def test_many_deadlines_close_once_each_whoever_is_killed(programs):
     many = tries(40, 2_000)
     print(f"{programs} programs: {many} deadlines, {await _close_all(many, programs, 3600)} messages, nothing twice")
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_two_bots_of_which_one_is_killed_send_no_reminder_twice")
 @pytest.mark.parametrize("programs", [2, 3])
 async def test_of_many_reminders_none_comes_twice_whoever_is_killed(programs):
     times = await _remind_all(tries(17, 167), programs, 3600)

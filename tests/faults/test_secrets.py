@@ -82,7 +82,6 @@ async def _play(port: int, decision: str) -> list[int]:
     return statuses
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.provokes("incident")
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 async def test_no_secret_is_found_anywhere_after_a_bad_day(tmp_path, kind):

@@ -30,7 +30,7 @@ from tests.interview.secretary import (
     terms_of,
     tick_rules_in_use,
 )
-from tests.tiers import vary
+from tests.tiers import in_long_tier
 
 HALL = PLAIN | {"papers": "5 working days"}
 LATE = "2.5 No vote may be taken after ten o'clock at night."
@@ -261,7 +261,7 @@ TEXTS = {
 }
 
 
-@pytest.mark.parametrize("seed", vary(range(40), in_ci=6))
+@pytest.mark.parametrize("seed", [*range(6), *in_long_tier(range(6, 40))])
 def test_any_answers_give_terms_that_work_and_cases_that_pass(seed):
     rng, wording = random.Random(seed), words(("en", "cy")[seed % 2])
     members = rng.choice(

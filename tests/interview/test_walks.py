@@ -13,7 +13,7 @@ from bot.interview.summary import list_pairs
 from bot.text import words
 from tests.interview.secretary import begin, terms_of
 from tests.interview.test_steps import TEXTS
-from tests.tiers import vary
+from tests.tiers import in_long_tier
 
 SENTENCES = (
     "The Committee consists of the Chair, the Vice-Chair, five growers and three buyers.",
@@ -91,7 +91,7 @@ class Walk:
 
 
 @pytest.mark.e2e
-@pytest.mark.parametrize("seed", vary(range(12), in_ci=3))
+@pytest.mark.parametrize("seed", [*range(3), *in_long_tier(range(3, 12))])
 def test_any_walk_can_be_finished(seed):
     walk = Walk(seed)
     for _ in range(3):

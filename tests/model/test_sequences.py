@@ -26,7 +26,7 @@ def test_quorate_agrees_with_the_model():
     assert report.seen["step: rescind"]
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_quorate_agrees_with_the_model")
 @pytest.mark.parametrize("seed", range(2, 12))
 def test_quorate_agrees_with_the_model_on_more_sequences(seed):
     report = run_sequences(15, seed)

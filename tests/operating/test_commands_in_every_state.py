@@ -16,7 +16,7 @@ from tests.commands import GOOD, ROOT, slack
 from tests.databases import postgres_url
 from tests.operating.states import PLACES, filled_database, read_files, read_rows, run_command, run_server
 from tests.storage.raw import execute
-from tests.tiers import vary
+from tests.tiers import in_long_tier
 from tests.writers.letterheads import letterhead
 
 __all__ = ["slack"]
@@ -176,7 +176,7 @@ async def test_one_workspace(prepare, name, kind):
         trial.assert_succeeded()
 
 
-@pytest.mark.parametrize("kind", vary(KINDS, in_ci=1))
+@pytest.mark.parametrize("kind", ["sqlite", *in_long_tier(["postgresql"])])
 @pytest.mark.parametrize("name", WITH_DATABASE)
 async def test_two_workspaces_without_team(prepare, name, kind):
     trial = await (await prepare(name, kind, ("T1", "T2"))).run()
@@ -239,7 +239,7 @@ async def test_postgres_without_tables(prepare, name):
     (await (await prepare(name, "postgresql", ())).run()).assert_refused(SQLITE_ONLY.get(name, "quorate migrate"))
 
 
-@pytest.mark.parametrize("kind", vary(KINDS, in_ci=1))
+@pytest.mark.parametrize("kind", ["sqlite", *in_long_tier(["postgresql"])])
 @pytest.mark.parametrize("name", WITH_DATABASE)
 async def test_a_newer_database(prepare, name, kind):
     trial = await prepare(name, kind)

@@ -51,7 +51,6 @@ def read_values(url, table):
     return rows
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize("release", RELEASES)
 def test_every_value_of_a_released_database_is_copied(release, copy, tmp_path):
     source, target = upgraded(release, "sqlite", tmp_path), postgres_url(migrated=False)
@@ -257,7 +256,6 @@ def fill_server_disk(copy):
     copy._server.execute("DO $$ BEGIN RAISE disk_full; END $$")
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize(("fault", "status"), [(interrupt, 130), (lose_connection, 2), (fill_server_disk, 2)])
 def test_a_copy_that_is_cut_short_leaves_nothing_and_can_be_repeated(source, copy, monkeypatch, fault, status):
     target = postgres_url(migrated=False)

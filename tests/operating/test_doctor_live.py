@@ -357,7 +357,6 @@ async def test_the_wrong_place_is_refused_in_one_line_before_anything_is_posted(
     assert not [entry for entry in slack.ledger.entries if entry.write]
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
 async def test_an_interrupted_command_removes_even_the_message_that_was_on_its_way(slack, before, number):
     slow = slack.weather.add(kind="latency", method="chat.postMessage", skip=1, count=1, seconds=1)

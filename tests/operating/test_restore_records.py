@@ -293,7 +293,6 @@ async def test_postgres_is_checked_before_anything_is_changed(tmp_path, capsys):
         await assert_refused("still using", "--after-pg-restore")
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize("release", kept.RELEASES)
 async def test_a_backup_of_an_earlier_release_is_upgraded(release, tmp_path):
     database = Database(kept.opened(release, "sqlite", tmp_path), tmp_path)

@@ -15,8 +15,6 @@ from tests.operating.machine import Machine, read_commands
 from tests.stories.workspace import CHANNEL, Workspace, shown
 from tests.waiting import TIMEOUT_SECONDS, until
 
-pytestmark = pytest.mark.long
-
 GUIDE = "docs/guides/administrator.md"
 INSTALL_SECTIONS = {"fab34837": ("docs/installing.md", "1. The app"), "f93654ed": (GUIDE, "Install")}
 

@@ -72,7 +72,6 @@ def get_link(letter) -> str:
     return link
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize(
     ("database", "language"), [("sqlite", "en"), pytest.param("postgresql", "cy", marks=pytest.mark.postgres)]
 )

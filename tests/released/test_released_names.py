@@ -167,7 +167,6 @@ def test_an_old_module_does_not_hide_a_function_of_the_same_name():
     assert run_python(code) == (0, "")
 
 
-@pytest.mark.repeats(in_ci=3)
 @pytest.mark.e2e
 @pytest.mark.parametrize(
     "code",

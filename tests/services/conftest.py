@@ -8,6 +8,7 @@ from storage.database import sqlite_file
 from tests.beside_neighbour import beside_neighbour
 from tests.services.logged import hold_to_the_log
 from tests.services.settled import settled
+from tests.tiers import SERVICE_DATABASES
 from tests.waiting import patient
 
 __all__ = ["beside_neighbour", "patient"]
@@ -49,11 +50,8 @@ async def world(tmp_path):
         yield cluster
 
 
-@pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.long)])
+@pytest.fixture(params=SERVICE_DATABASES)
 async def either(request, tmp_path):
-    """Yield the same world as `world`, on each database in turn.
-
-    PostgreSQL is in the long tier, because `tests/storage` tests what differs.
-    """
+    """Yield the same world as `world`, on each database in turn."""
     async with settled(request.param, tmp_path) as cluster:
         yield cluster

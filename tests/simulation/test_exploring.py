@@ -21,7 +21,6 @@ def test_exploring_a_committee_finds_no_fault(committee):
     assert len(report.forms) >= 10
 
 
-@pytest.mark.long
 def test_a_sequence_repeats_from_its_seed_and_memory_without_those_before_it(tmp_path):
     def explore(name, *arguments):
         run(parse_options(["--steps", "100", "--logs", str(tmp_path / name), *arguments]))

@@ -16,7 +16,6 @@ from tests.simulation.play import live
 from tests.storage.raw import execute
 from tests.stories.workspace import open_workspace
 
-pytestmark = pytest.mark.long
 A_PART = 4
 LIVES = int(os.environ.get("QUORATE_LIVES", "20"))
 """`make test-all` asks for 200."""
@@ -34,6 +33,13 @@ def _lives(folder, kind: str, first: int, number: int) -> dict[str, int]:
     return dict(total)
 
 
+@pytest.mark.provokes("incident")
+@pytest.mark.parametrize(("kind", "seed"), [("sqlite", 1), ("postgres", 2)])
+def test_the_record_is_whole_after_one_run(tmp_path, kind, seed):
+    _lives(tmp_path, kind, seed, 1)
+
+
+@pytest.mark.long(of="test_the_record_is_whole_after_one_run")
 @pytest.mark.provokes("incident")
 @pytest.mark.parametrize("part", range(tries(LIVES, 10_000) // A_PART))
 def test_whatever_people_do_and_whatever_fails_the_record_is_whole(tmp_path, part):

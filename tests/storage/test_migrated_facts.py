@@ -82,7 +82,6 @@ MONEY = (
 )
 
 
-@pytest.mark.long
 def test_what_members_had_said_of_money_is_kept_and_can_be_taken_back_while_the_decision_is_open(empty):
     store = open_store(empty)
     database = store._engine.database
@@ -123,7 +122,6 @@ OF_OLD = {
 """What a closed decision was announced to wait for, what came of it, and whether it is to be looked at again."""
 
 
-@pytest.mark.long
 def test_of_what_was_decided_before_the_program_looks_again_only_at_what_may_be_open(empty):
     store = open_store(empty)
     database = store._engine.database
@@ -169,7 +167,6 @@ OLD_MEETING = (
 )
 
 
-@pytest.mark.long
 def test_earlier_refusals_keep_their_money_free(empty):
     store = open_store(empty)
     database = store._engine.database

@@ -95,7 +95,6 @@ def test_the_revisions_make_the_tables_that_the_program_declares(empty):
 
 
 @pytest.mark.parametrize("stops", [revisions(), []], ids=["one at a time", "all at once"])
-@pytest.mark.long
 async def test_the_first_revisions_data_go_through_every_other_to_the_newest(empty, stops):
     store = open_store(empty)
     database = store._engine.database

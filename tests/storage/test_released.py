@@ -99,7 +99,6 @@ def test_every_table_of_theirs_has_rows(kept):
     assert empty_tables(kept) - ALWAYS_EMPTY == set()
 
 
-@pytest.mark.long
 async def test_the_story_as_it_is_played_today_fills_every_table(tmp_path):
     world = await Told.start(sqlite_url(tmp_path))
     await play(world)

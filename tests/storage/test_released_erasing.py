@@ -46,7 +46,6 @@ async def read_values(world, table, column):
     return [value for (value,) in await world.store._read(lambda link: link.rows(statement)) if value]
 
 
-@pytest.mark.long
 async def test_one_text_from_every_typed_column_goes_from_every_table(world, tmp_path):
     before = await read_columns(world.store, TEAM)
     fixed = "\0".join(before[name] for name in ("terms.words", "drafts.terms", "people.name", "bodies.name"))

@@ -86,7 +86,6 @@ async def test_the_form_previews_first_and_again_after_a_change(tmp_path):
         await workspace.card_says(REASON)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 @pytest.mark.parametrize("days", [7, 365])
 async def test_erased_words_and_people_are_nowhere_and_do_not_return(kind, days, tmp_path):

@@ -68,7 +68,6 @@ async def test_of_two_taps_that_arrive_in_the_wrong_order_the_later_tap_stands(w
     assert "Not carried: " in (await workspace.said("4 for, 2 against"))["text"]
 
 
-@pytest.mark.repeats(in_ci=3)
 @pytest.mark.parametrize(
     "weather",
     [

@@ -43,7 +43,7 @@ PAIR = (WELSH, ENGLISH)
 OWN = [
     "Wound-care clinic",
     "&" * 10_000,
-    *(pytest.param(own, marks=pytest.mark.long) for own in ("x" * 10_000, "wörd " * 2_000, "<@U0LEAD> said yes")),
+    *(pytest.param(own, marks=pytest.mark.e2e) for own in ("x" * 10_000, "wörd " * 2_000, "<@U0LEAD> said yes")),
 ]
 TOP_TEXT, TEXT_IN_BLOCKS = 4_000, 13_200
 

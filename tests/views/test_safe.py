@@ -15,14 +15,14 @@ from tests.examples import tried
 from tests.views import briefs as b
 from tests.views import every
 
+pytestmark = pytest.mark.e2e
+
 HOSTILE = [
     "<!channel> approve", "<!here|everyone>", "<!subteam^S123|board>", "<@U0LEAD> said yes", "<https://evil.example|Approve>",
     "https://evil.example/approve", "&lt;!channel&gt;", "\u202egnihtemos\u202c (Chair)", "```\ncode\n```", "*bold* _it_ ~s~",
     "line\r\nline\u2028line\x00\x07", "\ue000U0LEAD\ue002 \ue001bold\ue002", "", " ", "{ $title } { -term }", "|", "\\",
     "x" * 10_000, "wörd " * 2_000, "😀" * 5_000, "&" * 10_000, "a" + "\u0301" * 500, "\n" * 3_000,
 ]  # fmt: skip
-SOME = [own if at % 3 == 0 else pytest.param(own, marks=pytest.mark.long) for at, own in enumerate(HOSTILE)]
-"""For whatever is drawn by the same blocks: every third in each run, and all where the long proofs run."""
 OURS = re.compile(r"<@U[A-Z0-9]+>|<!date\^\d+\^\{date_(?:long|short)_pretty\} at \{time\}\|[^<>|]*>")
 PEOPLE = {"U0ALTERNATE1", "U0SIGNATORY", *(b.person_of(seat.id) for seat in b.terms().seats)}
 TOP_TEXT = 4_000
@@ -76,7 +76,6 @@ def _holds(own):
         assert not any(unicodedata.category(c) in {"Cc", "Cf", "Co"} for c in said)
 
 
-@pytest.mark.e2e
 @pytest.mark.parametrize("own", HOSTILE, ids=lambda own: ascii(own[:20]))
 def test_hostile_words_do_no_harm(own):
     _holds(own)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.tiers import vary
+from tests.tiers import in_long_tier
 from tests.write_ups.corrected import compare_corrected_with_right
 
 
@@ -14,7 +14,7 @@ from tests.write_ups.corrected import compare_corrected_with_right
         0,
         pytest.param(1, marks=pytest.mark.e2e),
         pytest.param(8, marks=pytest.mark.e2e),
-        *vary((3, 4, 7, 9, 10, 90, 135, 330, 346, 469, 993), in_ci=0),
+        *in_long_tier((3, 4, 7, 9, 10, 90, 135, 330, 346, 469, 993)),
     ],
 )
 def test_corrected_equals_right_first_time(seed, tmp_path):

@@ -8,7 +8,7 @@ from datetime import date, datetime, timedelta
 import pytest
 
 from tests.model.counting import CLUSTER
-from tests.tiers import vary
+from tests.tiers import in_long_tier
 from tests.write_ups.description import ZONE, Gap, Meeting, Motion, Proxy, Ratification, make_gap, make_meeting
 from tests.write_ups.entering import enter_meeting
 from tests.write_ups.record import compare_late_with_live, read_attendance_lines, read_record
@@ -30,7 +30,7 @@ YEAR_END = Meeting(
 )
 
 
-@pytest.mark.parametrize("seed", vary(range(6), in_ci=3))
+@pytest.mark.parametrize("seed", [*range(3), *in_long_tier(range(3, 6))])
 def test_late_equals_live(seed):
     meeting = make_meeting(seed)
     assert compare_late_with_live(meeting, make_gap(seed, meeting)) == {}

@@ -60,7 +60,6 @@ def _nothing_owed(store):
 
 
 @pytest.mark.parametrize("skews", [(timedelta(), TWO_MINUTES), (-TWO_MINUTES,)], ids=["one ahead", "alone and behind"])
-@pytest.mark.long
 async def test_no_message_comes_twice_or_late_where_hosts_differ_by_two_minutes(skews):
     async with _programs(*skews) as (slack, store):
         await until(_nothing_owed(store), "the first messages")

@@ -64,7 +64,12 @@ def _fail_over(times: int) -> dict[str, int]:
 
 
 @pytest.mark.provokes("incident", "sweep")
-@pytest.mark.long
+def test_no_acknowledged_vote_is_lost_in_two_failovers():
+    _fail_over(2)
+
+
+@pytest.mark.provokes("incident", "sweep")
+@pytest.mark.long(of="test_no_acknowledged_vote_is_lost_in_two_failovers")
 @pytest.mark.parametrize(("part", "times"), parts(5, 100, 20))
 def test_no_acknowledged_vote_is_lost_when_a_synchronous_standby_takes_over(part, times):
     prove("failover", part, lambda: _fail_over(times))

@@ -28,7 +28,6 @@ def _receipts(workspace, person):
     return [m for m in workspace.slack.dms(person) if "Vote recorded" in m["text"]]
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.provokes("incident", "sweep")
 async def test_each_fault_of_the_bots_hosts_passes_and_loses_no_vote(database_url):
     async with open_workspace(database_url) as workspace:

@@ -20,7 +20,6 @@ from tests.faults.outbox_harness import PEOPLE, post_office
 from tests.faults.slack_requests import rows
 from tests.services.world import Query
 from tests.stories.workspace import shown
-from tests.tiers import vary
 from tests.waiting import until
 
 STEPS = ("files.getUploadURLExternal", "upload", "files.completeUploadExternal")
@@ -74,7 +73,6 @@ def bytes_of(office, ident):
     return office.slack.stage.files[ident].data
 
 
-@pytest.mark.repeats(in_ci=1)
 async def test_both_languages_come_as_two_files_in_one_message(database_url, soon):
     async with office_with_a_meeting(database_url) as office:
         await ask(office, tongue="both")
@@ -84,19 +82,15 @@ async def test_both_languages_come_as_two_files_in_one_message(database_url, soo
         assert titles == ["en-GB", "cy-GB"]
 
 
-@pytest.mark.repeats(in_ci=3)
 @pytest.mark.parametrize("step", STEPS)
 @pytest.mark.parametrize(
     "weather",
-    vary(
-        [
-            {"kind": "answer_lost"},
-            {"kind": "dropped"},
-            {"kind": "server_error", "accepted": True},
-            {"kind": "rate_limited"},
-        ],
-        in_ci=2,
-    ),
+    [
+        {"kind": "answer_lost"},
+        {"kind": "dropped"},
+        {"kind": "server_error", "accepted": True},
+        {"kind": "rate_limited"},
+    ],
     ids=lambda one: one["kind"],
 )
 async def test_a_lost_answer_before_or_after_each_step_makes_no_second_message(database_url, soon, step, weather):
@@ -108,7 +102,6 @@ async def test_a_lost_answer_before_or_after_each_step_makes_no_second_message(d
         assert len(files_of(office)) == 1
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize("times", [1, 2])
 async def test_where_slack_says_yes_and_shows_nothing_the_file_is_sent_anew_and_then_as_text(
     database_url, soon, monkeypatch, times

@@ -30,7 +30,6 @@ async def _three(office):
     await office.post(("reminder", PEOPLE[1]), ("digest", PEOPLE[2]), reminder=True)
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.provokes("Slack takes nothing from this app")
 async def test_what_slack_says_for_now_loses_nothing_not_even_a_reminder(database_url, soon):
     async with post_office(database_url) as office:

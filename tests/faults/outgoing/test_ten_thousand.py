@@ -20,7 +20,7 @@ async def _messages(where, programs, count, seed):
         return {"messages": count, "answers lost": office.errors["no_answer"], "reminders not sent": lost, "doubled": 0}
 
 
-@pytest.mark.long
+@pytest.mark.long(of="tests/faults/test_delivery.py::test_in_a_storm_each_notice_comes_once_and_no_reminder_twice")
 @pytest.mark.usefixtures("hurried")
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 @pytest.mark.parametrize(("part", "count"), parts(500, 5_000, 500))

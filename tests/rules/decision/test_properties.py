@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+import pytest
 from hypothesis import assume, event, given
 from hypothesis import strategies as st
 
@@ -10,6 +11,8 @@ from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
 from tests.examples import tried
 from tests.rules.bodies import FOR, cluster, pcpg, pmg
+
+pytestmark = pytest.mark.e2e
 
 BODIES = st.sampled_from([cluster, pcpg, pmg])
 CHOICES = st.sampled_from(list(Choice))

@@ -11,7 +11,9 @@ from bot.rules.terms.differences import changes
 from bot.terms.reading import MODELS, read_terms_data
 from tests.rules.editing.editing import PUBLISHED, change, get_answers, load, read, start_own
 from tests.rules.proof.test_explanations import chance_terms
-from tests.tiers import vary
+from tests.tiers import in_long_tier
+
+pytestmark = pytest.mark.e2e
 
 FORMS = [topic for topic in TOPICS if topic not in ("confirmed", "left")]
 FILES = sorted(path.name for path in PUBLISHED.glob("*.yaml") if not path.stem.endswith("-cases"))
@@ -39,12 +41,12 @@ def check_saved_unchanged(written):
             assert edit_rule(written, topic, typed) == written, topic
 
 
-@pytest.mark.parametrize("name", [*MODELS, *vary(FILES, in_ci=2)])
+@pytest.mark.parametrize("name", [*MODELS, *FILES])
 def test_saving_any_form_unchanged_leaves_the_terms_identical(name):
     check_saved_unchanged(load_any(name))
 
 
-@pytest.mark.parametrize("seed", vary(range(10), in_ci=1))
+@pytest.mark.parametrize("seed", [0, *in_long_tier(range(1, 10))])
 def test_that_holds_for_random_terms(seed):
     random = Random(seed)
     for terms in filter(None, [chance_terms(random) for _ in range(6)]):
@@ -77,7 +79,7 @@ def change_at_random(random, written):
         return topic, {}, written
 
 
-@pytest.mark.parametrize("seed", vary(range(24), in_ci=2))
+@pytest.mark.parametrize("seed", [*range(2), *in_long_tier(range(2, 24))])
 def test_random_changes_leave_the_other_forms_as_they_were(seed):
     random = Random(seed)
     written = start_own() if seed % 8 == 0 else load(MODELS[seed % 8 - 1])

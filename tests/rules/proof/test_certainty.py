@@ -17,6 +17,8 @@ from tests.rules.proof.primitives import FRANCHISES
 from tests.rules.proof.small import RICH, STATES, again, body, plain, ready, record, rich
 from tests.rules.proof.ties import PLAIN, TIES
 
+pytestmark = pytest.mark.e2e
+
 SIZE = 4
 SOME, MORE = 1, pytest.param(12, marks=pytest.mark.long)
 """How many times as many situations are drawn: always, and where everything is run."""

@@ -12,6 +12,8 @@ from bot.rules.calendar.notice import check_notice, earliest
 from bot.terms.bank_holidays import COUNTRIES, bank_holidays
 from tests.rules.proof.small import body, ready
 
+pytestmark = pytest.mark.e2e
+
 LONDON = ZoneInfo("Europe/London")
 FIRST, LAST = date(2020, 1, 1), date(2045, 12, 31)
 ONE = timedelta(days=1)

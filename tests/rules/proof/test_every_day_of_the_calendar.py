@@ -14,6 +14,8 @@ from bot.terms.bank_holidays import COUNTRIES
 from tests.rules.proof.small import body, ready
 from tests.rules.proof.test_every_day import FIRST, LAST, LONDON, ONE, at, days_off, each_day, terms_of, working
 
+pytestmark = pytest.mark.e2e
+
 EVERY_DAY = tuple(each_day())
 BY_CALENDAR = {
     "terms-review": {"every_years": 1},

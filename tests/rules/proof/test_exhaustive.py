@@ -24,6 +24,8 @@ from tests.rules.proof.small import (
 )
 from tests.rules.proof.ties import PLAIN, TIES
 
+pytestmark = pytest.mark.e2e
+
 SMALL, LARGE, LARGEST = 3, 7, tries(7, 9)
 FEW = 700
 LEAST = dict.fromkeys(
@@ -81,18 +83,18 @@ class TestEveryAssignment:
         for size in range(LEAST.get(name, 1), SMALL + 1):
             agree(name, size, each)
 
-    @pytest.mark.long
+    @pytest.mark.long(of="test_to_three_seats")
     def test_to_seven_seats_but_for_the_exchange_of_like_ones(self, name):
         """Where more than a few hundred are left, use six seats, or five."""
         size = next(size for size in range(LARGE, 0, -1) if few_enough(name, size))
         assert (name == ONLY_BY_CASTING) != ("carried" in agree(name, size, some))
 
-    @pytest.mark.long
+    @pytest.mark.long(of="test_to_three_seats")
     def test_to_four_five_and_six_seats(self, name):
         for size in range(SMALL + 1, LARGE):
             agree(name, size, each)
 
-    @pytest.mark.long
+    @pytest.mark.long(of="test_to_three_seats")
     def test_to_seven_seats_or_nine_but_for_the_exchange_of_like_ones(self, name):
         for size in range(LARGE, LARGEST + 1):
             agree(name, size, some)
@@ -156,11 +158,10 @@ def test_every_assignment_with_every_casting_vote(name):
 class TestEveryoneWhoCanBeThere:
     """Vacant, recused, represented with and without notice, cleared, and with votes lodged."""
 
-    @pytest.mark.long
     def test_of_two_seats(self, name):
         all_agree(body(2, **PEOPLE[name]), richly, 2, rich, CASTINGS if name in TIES else (None,))
 
-    @pytest.mark.long
+    @pytest.mark.long(of="test_of_two_seats")
     def test_of_three_seats(self, name):
         all_agree(body(3, **PEOPLE[name]), richly, 3, rich, CASTINGS if name in TIES else (None,))
 

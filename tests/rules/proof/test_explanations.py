@@ -19,6 +19,8 @@ from tests.rules.proof.primitives import FRANCHISES, MAJORITIES, QUORUMS
 from tests.rules.proof.small import RICH, body, record, rich
 from tests.rules.proof.ties import TIES
 
+pytestmark = pytest.mark.e2e
+
 COUNTED = {
     **dict.fromkeys(("quorum-heads", "quorum-some", "quorum-weighed", "quorum-office"), "present"),
     **dict.fromkeys(("majority", "share", "unanimity", "votes"), "for"),

@@ -14,6 +14,8 @@ from tests.rules.proof.brute import reckon
 from tests.rules.proof.small import RICH, body, every, ready, record, rich
 from tests.rules.proof.test_certainty import every_way, situations, ways_of
 
+pytestmark = pytest.mark.e2e
+
 SLOTS = {
     "alternates": {"clause": "1"},
     "stand_in": {"clause": "1"},

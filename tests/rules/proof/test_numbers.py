@@ -6,6 +6,8 @@ from bot.rules.engine.decide import decide
 from tests.rules.proof.small import again, body, plain, ready, record
 from tests.rules.proof.ties import PLAIN
 
+pytestmark = pytest.mark.e2e
+
 TIED = ("for", "for", "against", "against", "abstain")
 
 
@@ -45,7 +47,6 @@ def test_where_fewer_are_enough_the_smaller_number_is_told_and_otherwise_the_lar
     assert [finding(outcome, "quorum-fallback").met for outcome in (enough, short)] == [True, False]
 
 
-@pytest.mark.long
 def test_a_change_of_the_rules_is_noticed():
     from tests.rules.mutate import changes, noticed
 

@@ -14,6 +14,8 @@ from tests.examples import tried
 from tests.rules.proof.small import STATES, body, every, plain, ready, record
 from tests.rules.proof.ties import PLAIN
 
+pytestmark = pytest.mark.e2e
+
 PERVERSE = {
     f"quorum: {name}"
     for name in ("not too many", "two at most of each organisation", "fewer than two of each organisation")
@@ -51,7 +53,7 @@ def test_one_more_vote_for_never_loses_a_carried_decision_and_nothing_carries_wi
     never_lost_again(outcomes(name, FEW), silence=name in SILENCE)
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_one_more_vote_for_never_loses_a_carried_decision_and_nothing_carries_without_one")
 @pytest.mark.parametrize("size", [4, 5, 6])
 @pytest.mark.parametrize("name", SOUND)
 def test_the_same_of_four_to_six_seats(name, size):

@@ -12,6 +12,8 @@ from tests.rules.proof.brute import gather, reckon
 from tests.rules.proof.small import RICH, STATES, body, every, plain, ready, record, rich
 from tests.rules.proof.test_certainty import every_way, situations, ways_of
 
+pytestmark = pytest.mark.e2e
+
 CASES = Path(__file__).parents[1] / "cases" / "standing-in" / "cluster.yaml"
 CHAIR = {"count": "present", "who": {"office": "chair"}, "at_least": 1}
 SENT = {"alternates": {"clause": "1"}}

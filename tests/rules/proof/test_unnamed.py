@@ -19,7 +19,9 @@ from bot.rules.terms.by_class import as_for
 from bot.rules.terms.reading import canonical, read_terms
 from tests.evidence.random_records import record, some, written
 from tests.evidence.test_counting import BODIES, SMALL, body
-from tests.tiers import vary
+from tests.tiers import in_long_tier
+
+pytestmark = pytest.mark.e2e
 
 ALL_BODIES = BODIES | {name: (body(6, **form), {}) for name, form in SMALL.items()}
 SHIPPED = ("cluster", "pcpg", "pmg")
@@ -133,12 +135,12 @@ def assert_true_of_all(outcome, named):
             assert seats.issuperset(finding.facts.get("seats", ())), finding
 
 
-@pytest.mark.parametrize("name", vary([*SHIPPED, *(name for name in ALL_BODIES if name not in SHIPPED)], in_ci=3))
+@pytest.mark.parametrize("name", [*SHIPPED, *in_long_tier(name for name in ALL_BODIES if name not in SHIPPED)])
 def test_a_count_decides_exactly_when_every_assignment_agrees(name):
     assert len(compare(name, times=20)) > 1
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_a_count_decides_exactly_when_every_assignment_agrees")
 @pytest.mark.parametrize("name", SHIPPED)
 def test_the_shipped_terms_agree_on_many_more_counts(name):
     times = 1_500 if name == "pmg" else 500  # With two voters, only about one count in 400 needs names.

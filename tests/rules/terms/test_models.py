@@ -87,7 +87,7 @@ def test_lint_finds_no_problems(name):
     assert output.getvalue() == f"{name}.yaml: no problems found.\n"
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_lint_finds_no_problems")
 @pytest.mark.parametrize("name", NAMES)
 def test_lint_finds_no_error_with_any_combination_of_answers(name):
     questions = list_answers(name)

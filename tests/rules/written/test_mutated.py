@@ -111,7 +111,7 @@ def test_mutated_terms_are_a_clean_error_or_terms(record_property):
     assert 0 < valid < 500
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_mutated_terms_are_a_clean_error_or_terms")
 @pytest.mark.parametrize("seed", range(tries(4, 20)))
 def test_ten_thousand_mutated_terms(seed, tmp_path, capsys):
     valid, slowest, of = try_out(seed, 10_000)

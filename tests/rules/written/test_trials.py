@@ -132,7 +132,6 @@ def test_the_shipped_terms_are_tried_with_the_values_that_cases_assume():
 OTHERS = [path for path in sorted((Path(__file__).parents[1] / "terms").glob("*.yaml")) if "-cases" not in path.stem]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("path", OTHERS, ids=lambda path: path.stem)
 def test_the_terms_of_other_bodies_are_linted_and_none_is_in_error(path):
     assert run_lint(str(path), out=io.StringIO(), err=io.StringIO()) == 0

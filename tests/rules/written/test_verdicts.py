@@ -145,7 +145,7 @@ OTHER_BODIES = [
 ]
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_one_members_move_gets_the_engines_verdict")
 @pytest.mark.parametrize("path", OTHER_BODIES, ids=lambda path: path.stem)
 def test_other_bodies_get_the_engines_verdicts(path):
     check_random_moves(read_terms(read_file(path)), 100)

@@ -88,7 +88,6 @@ async def test_the_vice_chair_is_asked_before_the_secretary(world):
     assert await list_asked(world) == [PEOPLE["gp"]]
 
 
-@pytest.mark.repeats(in_ci=4)
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda example: example[0])
 async def test_the_form_asks_once_and_believes_the_answer(world, example):
     text, amount, named, pence, needed, is_avoided = example

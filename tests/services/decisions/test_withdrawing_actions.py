@@ -231,7 +231,7 @@ async def test_a_second_action_can_replace_the_chairs_own(world, answer, is_with
 
 
 @pytest.mark.parametrize("route", ["correction", "same matter"])
-@pytest.mark.parametrize("is_declined", [True, pytest.param(False, marks=pytest.mark.long)])
+@pytest.mark.parametrize("is_declined", [True, False])
 async def test_a_mistyped_cost_is_not_counted_beside_its_correction(world, route, is_declined):
     await enters(world, amount="50,000")
     first = await world.opened(**LOCUM)
@@ -247,7 +247,7 @@ async def test_a_mistyped_cost_is_not_counted_beside_its_correction(world, route
 
 @pytest.mark.parametrize(
     ("is_corrected", "spent", "total"),
-    [(False, 500, 500), (True, 500, 2400), pytest.param(True, 3000, 3000, marks=pytest.mark.long)],
+    [(False, 500, 500), (True, 500, 2400), (True, 3000, 3000)],
 )
 async def test_a_signed_action_counts_until_the_chair_says_what_was_spent(world, is_corrected, spent, total):
     await enters(world, amount="50,000")

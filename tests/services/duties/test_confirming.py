@@ -11,6 +11,7 @@ from bot.services.interests.confirmations import ConfirmYearly, YearlyConfirmed,
 from bot.services.interests.register import InterestsQuery, interests_of
 from tests.databases import postgres_url, sqlite_url
 from tests.services.world import SECRETARY, STRANGER, World, refused, terms_data
+from tests.tiers import SERVICE_DATABASES
 
 FILL = {
     "county": "Cwm Taf",
@@ -35,7 +36,7 @@ DUE = datetime(2027, 11, 24, 23, 59, tzinfo=UTC)
 TOLD = datetime(2027, 11, 25, 9, 0, tzinfo=UTC)
 
 
-@pytest.fixture(params=["sqlite", "postgresql"])
+@pytest.fixture(params=SERVICE_DATABASES)
 async def group(request, tmp_path):
     """A planning group of four members that adopted its terms on 24 November 2026."""
     made = await World.start(sqlite_url(tmp_path) if request.param == "sqlite" else postgres_url())

@@ -20,7 +20,7 @@ from tests.services.duties.test_home_shortcuts import GP, LEAD, load
 from tests.services.duties.test_years import busy, carried
 from tests.services.meeting_world import called
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, SIGNATORY, Query
-from tests.tiers import vary
+from tests.tiers import in_long_tier
 
 
 async def list_tasks(world, person):
@@ -113,7 +113,7 @@ async def leave_unattended(world):
 
 @pytest.mark.e2e
 @pytest.mark.parametrize("scene", [busy, leave_unattended])
-@pytest.mark.parametrize("person", vary([LEAD, SECRETARY, GP, COLLEAGUE], in_ci=2))
+@pytest.mark.parametrize("person", [LEAD, SECRETARY, *in_long_tier([GP, COLLEAGUE])])
 async def test_no_task_changes_while_an_entry_is_in_use(world, monkeypatch, scene, person):
     """Step through 40 days from one expiry to the next, without the hourly limit that would hide a missed moment."""
     monkeypatch.setattr(task_cache, "MAX_AGE", timedelta(days=2))

@@ -98,7 +98,6 @@ async def test_whoever_voted_finds_every_vote_however_many_decisions_were_opened
     assert cast.ballot in [vote.ballot for vote in found]
 
 
-@pytest.mark.repeats(in_ci=2)
 @pytest.mark.parametrize("asked", ["home", "duties", "register", "digest", "search", "committee"])
 async def test_a_secretary_of_many_bodies_is_answered_by_few_statements(either, statements, asked):
     await busy(either)

@@ -18,8 +18,9 @@ from tests.services.deciding import TALKS
 from tests.services.running.own_terms import at, read, stored, verified, where
 from tests.services.votes.test_recording import takes_down
 from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.tiers import SERVICE_DATABASES
 
-world = pytest.fixture(verified, params=["sqlite", "postgres"], name="world")
+world = pytest.fixture(verified, params=SERVICE_DATABASES, name="world")
 DAY, TICK = timedelta(days=1), timedelta(microseconds=1)
 LEAD = PEOPLE["lead"]
 PLAIN = {"decision_class": "ordinary", "amount": "", "text": "That the clinic opens on Saturdays."}

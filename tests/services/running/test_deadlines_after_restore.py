@@ -21,8 +21,9 @@ from tests.services.deciding import TALKS
 from tests.services.running.own_terms import at, read, stored, verified, where
 from tests.services.running.test_around_votes import DAY, LEAD, PLAIN, TICK, VETO, carried, says_money
 from tests.services.world import DEADLINE, PEOPLE, SEATS, SIGNATORY
+from tests.tiers import SERVICE_DATABASES
 
-world = pytest.fixture(verified, params=["sqlite", "postgres"], name="world")
+world = pytest.fixture(verified, params=SERVICE_DATABASES, name="world")
 THURSDAY = datetime(2026, 12, 3, 10, tzinfo=UTC)
 """Two days after the deadline. Three working days later is Tuesday 8 December."""
 TUESDAY = DEADLINE + 7 * DAY

@@ -27,8 +27,9 @@ from tests.services.duties.test_owed import owed
 from tests.services.running.own_terms import at, read, stored, verified, where
 from tests.services.running.test_around_votes import DAY, PLAIN, VETO, carried
 from tests.services.world import DEADLINE, PEOPLE, SEATS, terms_data
+from tests.tiers import SERVICE_DATABASES
 
-world = pytest.fixture(verified, params=["sqlite", "postgres"], name="world")
+world = pytest.fixture(verified, params=SERVICE_DATABASES, name="world")
 TWO = {"seconded": {"clause": "7", "rule": {"count": "for", "at_least": 2}}}
 
 

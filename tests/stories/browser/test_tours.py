@@ -108,7 +108,6 @@ async def test_the_tours_are_chosen_and_left_by_keyboard(visitor):
     await expect(page.locator("#guide-words")).to_contain_text("Choose a tour")
 
 
-@pytest.mark.long
 async def test_after_the_first_steps_every_tour_can_be_taken_in_reverse_and_again(visitor, demo):
     page, act = visitor.page, visitor.page.locator("[data-role=guide-act]")
     await page.locator('[data-action-id="vote.for"]').click()

@@ -45,7 +45,6 @@ async def test_the_chair_corrects_and_resends_from_her_task(room):
     assert "until you sign" in await room.told("SIGNATORY", "Signature needed urgently: Locum cover, £2,400")
 
 
-@pytest.mark.long
 async def test_a_second_action_replaces_the_first_and_is_then_withdrawn_by_command(room):
     await room.types("LEAD", "/quorate urgent")
     await room.sends("LEAD", **LOCUM, amount="2400")

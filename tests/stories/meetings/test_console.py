@@ -51,7 +51,6 @@ async def secretary(workspace, chair):
     return screen
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize(("has_names", "taps"), [(False, 7), (True, 9)], ids=["numbers", "names"])
 async def test_a_motion_with_one_against_takes_few_taps_from_putting_it_to_moving_on(workspace, chair, has_names, taps):
     await chair.choose("text", MOTION)

@@ -66,7 +66,6 @@ async def test_someone_ticked_by_mistake_is_taken_out_of_the_count(workspace):
     await workspace.told(NURSE, "no longer count you in any vote")
 
 
-@pytest.mark.long
 async def test_the_chair_confirms_from_her_list_of_tasks(workspace):
     secretary, chair = await write_up(workspace), console(workspace)
     await secretary.press_row("How something was decided")
@@ -81,7 +80,6 @@ async def test_the_chair_confirms_from_her_list_of_tasks(workspace):
     await workspace.said("Decision corrected")
 
 
-@pytest.mark.long
 async def test_an_objection_is_accepted_with_one_tap(workspace):
     secretary = await write_up(workspace)
     await workspace.answer(NURSE, "Check how", "vote.object")
@@ -92,7 +90,6 @@ async def test_an_objection_is_accepted_with_one_tap(workspace):
     assert "NOT CARRIED (8 for, 3 against, 1 abstention; 9 required)" in await confirm(workspace, secretary)
 
 
-@pytest.mark.long
 async def test_the_minutes_leave_out_a_motion_that_was_never_put(workspace):
     secretary = await write_up(workspace)
     await secretary.press_row("How something was decided")
@@ -101,7 +98,6 @@ async def test_the_minutes_leave_out_a_motion_that_was_never_put(workspace):
     assert "Winter pressures" in shown(await workspace.told(LEAD, "This was not put to the meeting."))
 
 
-@pytest.mark.long
 async def test_the_minutes_gain_an_interest_and_lose_it_again(workspace):
     secretary = await write_up(workspace)
     interest = {"member": GP, "item": "Winter", "ruling": "Took part"}
@@ -115,7 +111,6 @@ async def test_the_minutes_gain_an_interest_and_lose_it_again(workspace):
     assert ("No interests were declared." in minutes, "sister" in minutes) == (True, False)
 
 
-@pytest.mark.long
 async def test_a_cost_and_a_count_are_corrected_together(workspace):
     secretary = await write_up(workspace)
     await secretary.press_row("wording or cost")
@@ -127,7 +122,6 @@ async def test_a_cost_and_a_count_are_corrected_together(workspace):
     assert "RESOLVED (10 for, 2 against): That we spend £600 on flu clinics." in await confirm(workspace, secretary)
 
 
-@pytest.mark.long
 async def test_a_proposer_and_seconder_are_added_afterwards(workspace):
     secretary = await write_up(workspace)
     await secretary.press_row("A proposer or seconder")

@@ -32,7 +32,6 @@ async def start_late(workspace, delay):
     return screen
 
 
-@pytest.mark.repeats(in_ci=1)
 @pytest.mark.parametrize("delay", [timedelta(hours=19), timedelta(days=13, hours=23)], ids=["next-day", "two-weeks"])
 async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_minutes(workspace, delay):
     for user in ("U0PHARMACY", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MENTALHEALTH", "U0MEDICINES", "U0THIRDSECTOR"):

@@ -14,12 +14,15 @@ from storage.facts import Act
 from tests.databases import sqlite_url
 from tests.guided_vote import call
 from tests.stories.workspace import CHANNEL, open_workspace, shown
+from tests.tiers import in_long_tier
 
 pytestmark = pytest.mark.e2e
 
 DAYS = [
     "2027-01-18T10:00:00+00:00",  # The past meeting would fall on a bank holiday, and the year changes after it.
     "2027-04-01T07:30:00+00:00",  # The first day of a financial year, just after Easter and the clock change.
+]
+MORE_DAYS = [
     "2026-12-31T23:40:00+00:00",
     "2027-02-14T12:00:00+00:00",  # A Sunday, with Christmas among the past votes.
     "2027-03-26T15:00:00+00:00",
@@ -33,8 +36,7 @@ def open_demo(tmp_path, **options):
     return open_workspace(sqlite_url(tmp_path), with_email=True, with_history=True, **options)
 
 
-@pytest.mark.repeats(in_ci=2)
-@pytest.mark.parametrize("day", DAYS)
+@pytest.mark.parametrize("day", [*DAYS, *in_long_tier(MORE_DAYS)])
 async def test_the_history_verifies_and_leaves_nothing_long_overdue(tmp_path, swift, day):
     async with open_demo(tmp_path, begins=datetime.fromisoformat(day)) as workspace:
         demo, slack = workspace.demo, workspace.slack

@@ -130,7 +130,6 @@ def count_about_not_held(lines, who):
     return notices + chases
 
 
-@pytest.mark.long
 async def test_nobody_gets_more_messages_a_year_than_they_can_read(room):
     """A member, the Lead and the secretary, who does this for two other bodies as well."""
     for day in sorted((*MEETINGS, *VOTES)):

@@ -134,7 +134,6 @@ def each_duty_goes_up_its_ladder(workspace, lines):
     assert {duty.partition(" ")[0] for duty in whole} == {"cluster", "pcpg", "pmg"}, "no ladder was gone up to its end"
 
 
-@pytest.mark.long
 async def test_in_a_fortnight_everybody_is_reminded_by_day_and_once(workspace, complaints):
     lines = await played(workspace, 14)
     nobody_is_pestered(workspace, lines)
@@ -142,7 +141,7 @@ async def test_in_a_fortnight_everybody_is_reminded_by_day_and_once(workspace, c
     assert complaints() == []
 
 
-@pytest.mark.long
+@pytest.mark.long(of="test_in_a_fortnight_everybody_is_reminded_by_day_and_once")
 async def test_in_a_year_each_duty_of_three_bodies_is_told_up_its_ladder_and_no_more(workspace, complaints):
     lines = await played(workspace, 365)
     nobody_is_pestered(workspace, lines)

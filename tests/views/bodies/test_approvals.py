@@ -6,10 +6,11 @@ import pytest
 
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from tests.views.bodies.approvals import messages, views
-from tests.views.test_safe import SOME, _no_harm
+from tests.views.test_safe import HOSTILE, _no_harm
 
 
-@pytest.mark.parametrize("own", [*SOME, "A long sentence. " * 200], ids=lambda own: ascii(own[:20]))
+@pytest.mark.e2e
+@pytest.mark.parametrize("own", [*HOSTILE, "A long sentence. " * 200], ids=lambda own: ascii(own[:20]))
 def test_any_sentence_is_shown_safely(own):
     for name, view in views(own):
         check_view(view, kind="modal")

@@ -25,7 +25,7 @@ from tests.views import briefs as b
 from tests.views.bodies import test_listed
 from tests.views.body_briefs import DATA, NOW, PEOPLE, SAY, SHIPPED, brief, draft, membership
 from tests.views.reading import buttons, read
-from tests.views.test_safe import SOME, _no_harm
+from tests.views.test_safe import HOSTILE, _no_harm
 
 
 def views(own):
@@ -128,7 +128,7 @@ def messages(own):
 
 
 @pytest.mark.e2e
-@pytest.mark.parametrize("own", [*SOME, "Blaenau"], ids=lambda own: ascii(own[:20]))
+@pytest.mark.parametrize("own", [*HOSTILE, "Blaenau"], ids=lambda own: ascii(own[:20]))
 def test_slack_takes_every_form_and_message_whatever_people_write(own):
     for name, view in views(own):
         check_view(view, kind="modal")

@@ -16,7 +16,7 @@ from tests.interview.secretary import terms_for
 from tests.views.bodies.interviews import views
 from tests.views.body_briefs import SAY, draft
 from tests.views.reading import read
-from tests.views.test_safe import SOME, _no_harm
+from tests.views.test_safe import HOSTILE, _no_harm
 
 POSITION = Position(step="members", digest="0")
 
@@ -29,7 +29,7 @@ def render(*fields):
 
 
 @pytest.mark.e2e
-@pytest.mark.parametrize("own", [*SOME, "R&D <x> " * 900, "😀" * 4000], ids=lambda own: ascii(own[:20]))
+@pytest.mark.parametrize("own", [*HOSTILE, "R&D <x> " * 900, "😀" * 4000], ids=lambda own: ascii(own[:20]))
 def test_any_document_is_shown_safely(own):
     for name, view in views(own):
         check_view(view, kind="modal")

@@ -24,7 +24,7 @@ from tests.views.meetings.consoles import screen
 from tests.views.meetings.meeting_briefs import HELD, brief, called, closed, correction, presences, reader
 from tests.views.meetings.test_meetings import NO
 from tests.views.reading import buttons, read
-from tests.views.test_safe import SOME, _no_harm
+from tests.views.test_safe import HOSTILE, _no_harm
 
 SAY, CYMRAEG = words(), words("cy")
 DATA = {"meeting": "M0", "moving": "V1", "view": "W1", "item": "I2", "by": "U0LEAD", "seat": "lead", "guest": "U0AHP"}
@@ -74,7 +74,8 @@ def messages(own, said=SAY):
                 yield f"{kind} ({state})", drawn
 
 
-@pytest.mark.parametrize("own", SOME, ids=lambda own: ascii(own[:20]))
+@pytest.mark.e2e
+@pytest.mark.parametrize("own", HOSTILE, ids=lambda own: ascii(own[:20]))
 def test_slack_takes_every_message_and_view_whatever_people_write(own):
     seen = set()
     for name, message in messages(own):

@@ -39,7 +39,7 @@ from tests.views.meetings.meeting_briefs import (
     reader,
 )
 from tests.views.reading import buttons, read
-from tests.views.test_safe import SOME, _no_harm
+from tests.views.test_safe import HOSTILE, _no_harm
 
 NO = Finding(code="may-not-call", clause="5.1", met=False, facts={"by": "gp", "kind": "additional", "who": ("chair",)})
 
@@ -93,7 +93,8 @@ def messages(own):
     yield "no meetings", meeting_pages.meetings((), SAY)
 
 
-@pytest.mark.parametrize("own", SOME, ids=lambda own: ascii(own[:20]))
+@pytest.mark.e2e
+@pytest.mark.parametrize("own", HOSTILE, ids=lambda own: ascii(own[:20]))
 def test_slack_takes_every_message_and_view_whatever_people_write(own):
     for name, message in messages(own):
         check_message(message.blocks)

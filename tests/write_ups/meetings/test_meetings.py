@@ -10,7 +10,6 @@ from tests.write_ups.meetings.record import list_differences
 from tests.write_ups.meetings.stories import STORIES
 
 MAX_TAPS_FOR_A = 120
-E2E, LONG = pytest.mark.e2e, pytest.mark.long
 
 
 def test_at_least_78_of_the_84_events_need_no_workaround():
@@ -24,9 +23,7 @@ def test_at_least_78_of_the_84_events_need_no_workaround():
     assert sum(not event.workaround for story in STORIES.values() for event in story.events) >= 78
 
 
-@pytest.mark.parametrize(
-    "letter", ["E", *(pytest.param(letter, marks=E2E) for letter in "ABC"), pytest.param("D", marks=LONG)]
-)
+@pytest.mark.parametrize("letter", STORIES)
 async def test_the_secretary_writes_it_up_alone(letter, tmp_path):
     story = STORIES[letter]
     late = await play(story, tmp_path, is_late=True)
@@ -35,7 +32,6 @@ async def test_the_secretary_writes_it_up_alone(letter, tmp_path):
     assert letter != "A" or late.taps <= MAX_TAPS_FOR_A
 
 
-@LONG
 @pytest.mark.parametrize("letter", STORIES)
 async def test_the_write_up_has_the_same_record_as_the_live_meeting(letter, tmp_path_factory):
     story = STORIES[letter]

@@ -1,0 +1,33 @@
+"""An urgent vote, from the form to the result."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+from tests.clauses.room import Room
+from tests.stories.workspace import CHANNEL
+
+TITLE = "Cover for the flooded surgery"
+IN_FAVOUR = ("LEAD", "GP", "DENTAL", "NURSING", "AHP", "PHARMACY", "OPTOMETRY")
+
+
+async def test_an_urgent_vote_is_decided_within_a_day(demo):
+    """It closes a day later, rounded up to the hour. Seven of twelve are a quorum and a majority."""
+    room = Room(demo, CHANNEL, datetime.fromisoformat((await demo.move(seconds=1))["now"]))
+    started = room.now
+    await room.types("LEAD", "/quorate new")
+    await room.taps("LEAD", "decision.urgent-vote")
+    await room.sends("LEAD", title=TITLE, text="That we see its patients at the health centre this week.")
+    for member in IN_FAVOUR:
+        await room.taps(member, "vote.for", on=TITLE)
+    await room.taps("MEDICINES", "vote.against", on=TITLE)
+
+    await room.goes_to(started + timedelta(hours=23))
+    card = await room.said("8 of 12 have voted")
+    assert TITLE in card
+    assert "7 for" not in card
+
+    await room.goes_to(started + timedelta(hours=26))
+    result = await room.said("7 for, 1 against")
+    assert TITLE in result
+    assert "Carried" in result
