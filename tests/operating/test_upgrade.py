@@ -16,7 +16,13 @@ from tests.stories.workspace import CHANNEL, Workspace, shown
 from tests.waiting import TIMEOUT_SECONDS, until
 
 GUIDE = "docs/guides/administrator.md"
-INSTALL_SECTIONS = {"fab34837": ("docs/installing.md", "1. The app"), "f93654ed": (GUIDE, "Install")}
+INSTALL_SECTIONS = {
+    "fab34837": ("docs/installing.md", "1. The app"),
+    "f93654ed": (GUIDE, "Install"),
+    "54304bfc": (GUIDE, "Install"),
+}
+LEAVE_BUILD_FOLDER = {"fab34837", "f93654ed"}
+"""Installing these leaves their files in `build/`, and the upgrade must not install them again."""
 
 # The installed release writes its demo's committees and open vote. The messages are left for `quorate serve` to send.
 START_VOTE = """
@@ -71,7 +77,7 @@ async def test_a_release_upgraded_by_the_guide_finishes_its_open_vote(machine, s
     # Like `git pull`, this keeps ignored files. It also brings the changes that are not committed yet.
     await machine.run("git", "rm", "-rq", ".")
     copy_source(machine.source)
-    assert (machine.source / "build/lib/bot").is_dir()
+    assert (machine.source / "build/lib/bot").is_dir() == (commit in LEAVE_BUILD_FOLDER)
     await upgrade_during_vote(machine, slack)
 
 

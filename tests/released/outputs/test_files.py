@@ -1,4 +1,4 @@
-"""Exported tables and file names are those of 0.2.0, or of 0.1 with `QUORATE_COMPAT=0.1`."""
+"""Exported tables and file names are those of 0.2.0 and 0.3.0, or of 0.1 with `QUORATE_COMPAT=0.1`."""
 
 from __future__ import annotations
 
@@ -28,14 +28,14 @@ WARNINGS_KEPT = {
 
 
 def correct_released(row):
-    """Apply the two corrections of fact to a line that a release wrote."""
+    """Apply the two corrections of fact to a line that a release before 0.3.0 wrote."""
     member = next(
         (member for deputy, member in SENT_BY.items() if deputy in row and re.search("cluster-2026-[78]", row)), CHAIR
     )
     return row.replace(COUNTED_TWICE, "").replace(CHAIR, member)
 
 
-@pytest.fixture(params=["0.2.0", "0.1"])
+@pytest.fixture(params=["0.3.0", "0.2.0", "0.1"])
 def release(request, monkeypatch):
     if request.param == "0.1":
         monkeypatch.setenv("QUORATE_COMPAT", "0.1")
@@ -55,11 +55,12 @@ def reworded_screens(monkeypatch):
         cache.cache_clear()
 
 
-def remove_codes(line):
-    """Return a line of a sample without the keys that JSON has gained since the releases."""
+def remove_new_codes(line, released_codes):
+    """Return a line of a sample without the keys that JSON has gained since a release."""
     if not (match := re.fullmatch(r"(  (?:columns )?)(\{.*\})", line)):
         return line
-    kept = {key: value for key, value in json.loads(match[2]).items() if not CODE.fullmatch(key)}
+    row = json.loads(match[2])
+    kept = {key: value for key, value in row.items() if key in released_codes or not CODE.fullmatch(key)}
     return match[1] + json.dumps(kept, ensure_ascii=False)
 
 
@@ -69,7 +70,7 @@ def get_case(line):
 
 def assert_vocabulary(today, release):
     released = read_samples(release, "vocabulary")
-    if release == "0.2.0":
+    if release != "0.1":
         assert today == released
         return
     for section, title in WARNINGS_KEPT.items():
@@ -92,9 +93,12 @@ def test_rewording_the_screens_changes_nothing(briefs, release, reworded_screens
 
 
 def test_commands_write_the_files_of_the_release(database, tmp_path, release):
-    today = {line: list(map(remove_codes, lines)) for line, lines in record_files(tmp_path, database).items()}
     released = read_samples(release, "files")
-    assert today == {line: list(map(correct_released, rows)) for line, rows in released.items()}
+    if release != "0.3.0":
+        released = {line: list(map(correct_released, rows)) for line, rows in released.items()}
+    codes = set(CODE.findall(str(released)))
+    today = record_files(tmp_path, database)
+    assert {line: [remove_new_codes(row, codes) for row in rows] for line, rows in today.items()} == released
 
 
 def test_cases_that_0_1_could_not_tell_apart_get_its_values(briefs, monkeypatch):
