@@ -42,10 +42,11 @@ async def demo(tmp_path) -> Workspace:
             yield workspace
 
 
-@pytest.fixture
-def swift(monkeypatch):
-    """Lift the channel rate limit, for stories that are not about it."""
-    monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
+@pytest.fixture(autouse=True)
+def swift(request, monkeypatch):
+    """Lift the limits on how often a channel is posted to and a message updated, unless a story is marked `paced`."""
+    if not request.node.get_closest_marker("paced"):
+        monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
 
 
 @pytest.fixture

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
-
 from bot.services.agenda.agenda import AddItem, add_item
 from bot.services.bodies.appointments import Appoint, EndAppointment
 from bot.services.bodies.handovers import change_places
@@ -94,7 +92,6 @@ async def test_an_empty_reason_ends_confidentiality_only_once_that_is_confirmed(
     assert await read_reason() is None
 
 
-@pytest.mark.usefixtures("swift")
 async def test_the_web_page_has_the_same_check_and_back_keeps_what_was_typed(tmp_path):
     async with open_prepared_workspace(tmp_path, with_email=True) as workspace:
         phone = await sign_in_without_slack(workspace, SECRETARY)

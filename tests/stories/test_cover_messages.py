@@ -12,7 +12,6 @@ from tests.stories.workspace import CHANNEL, shown
 from tests.views.reading import read
 
 __all__ = ["away"]
-pytestmark = pytest.mark.usefixtures("swift")
 
 ASKED = {"deputy": DEPUTY, "proxy": HOLDER}
 REQUESTS = [("vote", "deputy"), ("vote", "proxy"), ("meeting", "deputy"), ("meeting", "proxy")]

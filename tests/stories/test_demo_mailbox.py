@@ -67,7 +67,7 @@ async def test_the_dentist_is_seated_by_email_and_stays_so_after_a_restart(tmp_p
         assert (dentist.name, dentist.kind, email) == ("Huw Bevan", PersonKind.OUTSIDE, HUW)
 
 
-async def test_the_guide_leads_to_the_dentists_email_and_on_once_he_has_voted(tmp_path, swift):
+async def test_the_guide_leads_to_the_dentists_email_and_on_once_he_has_voted(tmp_path):
     async with open_workspace(sqlite_url(tmp_path), with_email=True) as workspace, aiohttp.ClientSession() as session:
 
         async def reach(words):

@@ -7,7 +7,6 @@ import json
 
 import pytest
 
-from bot.delivery import outbox as delivery
 from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
 from storage.facts import Act
 from tests.databases import new_database
@@ -19,11 +18,6 @@ from tests.traces import find_traces
 
 SECRETARY, LEAVER, REASON = "U0SECRETARY", "U0DENTAL", "Asked for"
 WORDS, INTEREST = "wound-care clinic", "a yak farm"
-
-
-@pytest.fixture(autouse=True)
-def unpaced(monkeypatch):
-    monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
 
 
 def _is_editable(message):

@@ -6,7 +6,6 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from bot.delivery import outbox as delivery
 from bot.services.duties.home import JUST_VOTED
 from tests.clauses.cluster.held import NINE
 from tests.stories.deciding.talks import opens
@@ -17,8 +16,7 @@ LEAD, SECRETARY, MEMBER, SIGNATORY = "U0LEAD", "U0SECRETARY", "U0DENTAL", "U0SIG
 
 
 @pytest.fixture
-async def workspace(tmp_path, monkeypatch):
-    monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
+async def workspace(tmp_path):
     async with open_prepared_workspace(tmp_path) as opened:
         yield opened
 

@@ -17,7 +17,7 @@ PRESENT = ["lead", "gp", "pharmacy", "dental", "optometry", "nursing", "ahp", "m
 
 
 @pytest.fixture
-async def workspace(tmp_path, swift):
+async def workspace(tmp_path):
     async with open_prepared_workspace(tmp_path) as opened:
         (opened.decision,) = await opened.demo.bot.store.open_decisions()
         for voter in ("U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR", "U0MENTALHEALTH"):

@@ -61,7 +61,7 @@ class Story:
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
-async def story(request, tmp_path, swift):
+async def story(request, tmp_path):
     database = Database(new_database(request.param, tmp_path), tmp_path)
     async with open_workspace(database.url, begins=datetime.now(UTC)) as workspace, AsyncExitStack() as stack:
         story = Story(workspace, database, stack)

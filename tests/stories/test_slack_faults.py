@@ -12,6 +12,8 @@ import pytest
 from tests.databases import sqlite_url
 from tests.stories.workspace import CHANNEL, open_workspace
 
+pytestmark = pytest.mark.paced
+
 VOTERS = ("U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR", "U0MENTALHEALTH")
 
 

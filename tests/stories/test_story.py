@@ -8,7 +8,6 @@ import io
 import pytest
 
 from bot.cli import records
-from bot.delivery import rate_limit
 from tests.databases import postgres_url, sqlite_url
 from tests.stories.reminders import REQUEST
 from tests.stories.workspace import CHANNEL, open_workspace, shown
@@ -22,9 +21,7 @@ WAYS = [
 
 
 @pytest.fixture(params=WAYS)
-async def workspace(request, tmp_path, monkeypatch):
-    # The story takes weeks in seconds, so it would use up a minute's message updates and then wait for more.
-    monkeypatch.setattr(rate_limit, "MAX_UPDATES", 10**6)
+async def workspace(request, tmp_path):
     url = postgres_url() if request.param.startswith("postgres") else sqlite_url(tmp_path)
     async with open_workspace(url, socket=request.param.endswith("socket")) as open_one:
         open_one.database = url

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
-
 from bot.rules.facts.record import Capacity, Choice
 from tests.stories.forms import read_store
 from tests.stories.reminders import REQUEST, open_vote_from_digest, send_digest, send_reminder
@@ -12,7 +10,6 @@ from tests.stories.workspace import CHANNEL, open_prepared_workspace
 AGAINST = "vote.against"
 
 
-@pytest.mark.usefixtures("swift")
 async def test_the_card_home_a_request_the_command_a_digest_and_a_reminder_store_the_same_vote(tmp_path):
     async with open_prepared_workspace(tmp_path) as workspace:
         slack = workspace.slack

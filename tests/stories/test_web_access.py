@@ -20,7 +20,7 @@ LONG_CODE = re.compile(r"\w{4}-\w{4}-\w{4}")
 
 
 @pytest.fixture
-async def demo(tmp_path, swift):
+async def demo(tmp_path):
     async with open_workspace(sqlite_url(tmp_path), with_email=True) as workspace:
         yield workspace
 

@@ -6,7 +6,7 @@ import pytest
 
 from tests.stories.acts import MESSAGES, OPEN, Step, play
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 LEAD, SECRETARY = "Carys Llewellyn", "Mair Hopkin"
 PLAN = {"title": "Respiratory plan", "words": "https://example.org/plan", "asks": "For approval"}
 

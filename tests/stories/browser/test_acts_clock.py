@@ -8,7 +8,7 @@ import pytest
 
 from tests.stories.acts import MESSAGES, OPEN, Step, play
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 LEAD, GP, OPTICIAN, SECRETARY, PARTNER = (
     "Carys Llewellyn",
     "Dr Rhodri Pugh",

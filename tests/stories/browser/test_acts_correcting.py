@@ -10,7 +10,7 @@ from tests.stories.acts import MESSAGES, OPEN, Step, play
 from tests.stories.meetings import running
 from tests.stories.workspace import CHANNEL
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 LEAD, GP, SECRETARY = "Carys Llewellyn", "Dr Rhodri Pugh", "Mair Hopkin"
 REQUEST = ("Confirm corrections to the minutes",)
 OPEN_IT = Step(who=SECRETARY, at=MESSAGES, on=("Check and send the draft minutes",), taps="correct.open", keeps=True)

@@ -15,7 +15,7 @@ from tests.stories.deciding.test_rescinding import carry_the_clinic
 from tests.stories.meetings.recorded_tie import record_casting_vote, start_meeting
 from tests.stories.years import YEAR
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 LEAD, GP, DENTIST, SECRETARY, SIGNATORY = (
     "Carys Llewellyn",
     "Dr Rhodri Pugh",

@@ -9,7 +9,7 @@ import pytest
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.stories.meetings.test_late_show_of_hands import start_late
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 LEAD, DEPUTY, GP, SECRETARY = "Carys Llewellyn", "Bethan Rowlands", "Dr Rhodri Pugh", "Mair Hopkin"
 OPTICIAN, STAND_IN = "Siân Maddocks", "Dr Ffion Morris"
 MATTERS = "Winter pressures\nFlu clinics"

@@ -10,7 +10,7 @@ from playwright.async_api import expect
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.stories.years import YEAR
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 LEAD, PHARMACIST, OPTICIAN, STAND_IN, CARRIER, SECRETARY = (
     "Carys Llewellyn",
     "Anita Desai",

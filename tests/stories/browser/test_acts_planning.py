@@ -8,7 +8,7 @@ import pytest
 
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
 THERE = (VICE, PLANNER, "Robert Ashdown", "Carys Llewellyn", "Dewi Samuel", "Mostyn", "Eady")
 PUT = {"title": "One team", "text": "That we work as one team.", "consensus": "Agreed by consensus"}

@@ -12,7 +12,7 @@ from bot.services.bodies.adoption import Adopted
 from tests.services.residents import SEATS, TERMS
 from tests.stories.acts import MESSAGES, OPEN, Step, play
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 CHAIR, NORTH, SOUTH, EAST = "Carys Llewellyn", "Huw Bevan", "Siân Maddocks", "Margaret Osei"
 PEOPLE = ("LEAD", "GP", "PHARMACY", "DENTAL", "OPTOMETRY", "NURSING", "AHP", "THIRDSECTOR", "MEDICINES")
 

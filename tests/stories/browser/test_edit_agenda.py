@@ -9,7 +9,7 @@ import pytest
 from tests.stories.acts import OPEN, Step, play
 from tests.stories.browser.test_acts_meeting import LEAD, SECRETARY
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 
 
 def edit(taps, row="", **more):

@@ -6,7 +6,7 @@ import pytest
 
 from tests.stories.acts import OPEN, Step, play
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 LEAD = "Carys Llewellyn"
 LOCUM = {"title": "Locum cover", "text": "That we hire a locum.", "amount": "24000", "reason": "The GP is ill."}
 

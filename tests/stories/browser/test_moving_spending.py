@@ -6,7 +6,7 @@ import pytest
 
 from tests.stories.acts import OPEN, Step, play
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 SECRETARY = "Mair Hopkin"
 BUDGET = {"name": "Next year", "source": "The PCPG", "begins": "2027-04-01", "ends": "2028-03-31", "amount": "40,000"}
 VOTERS = (

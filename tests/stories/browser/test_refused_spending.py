@@ -7,7 +7,7 @@ from playwright.async_api import expect
 
 from tests.stories.acts import MESSAGES, Step, play
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 LEAD = "Carys Llewellyn"
 VOTERS = (
     *("U0LEAD", "U0GP", "U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MEDICINES"),

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.browser
 
 
 @pytest.fixture
-async def demo(tmp_path, swift):
+async def demo(tmp_path):
     async with open_workspace(sqlite_url(tmp_path), with_email=True, with_history=True) as workspace:
         yield workspace
 

@@ -6,7 +6,7 @@ import pytest
 
 from tests.stories.acts import MESSAGES, OPEN, Step, play
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("swift")]
+pytestmark = pytest.mark.browser
 SECRETARY, LEAD = "Mair Hopkin", "Carys Llewellyn"
 RULE = {"confirmed.words": "The landlord must agree.", "confirmed.applies": "Chair’s action"}
 DOCUMENT = {"part.1": "9. Consent\n9.1 Building work needs the prior consent of the landlord."}

@@ -6,7 +6,7 @@ from tests.clauses.pmg.not_agreed import CCG, COUNCIL
 from tests.clauses.room import Room
 
 
-async def test_voting_members_are_asked_if_the_chair_may_not_call_that_kind_of_meeting(swift, demo):
+async def test_voting_members_are_asked_if_the_chair_may_not_call_that_kind_of_meeting(demo):
     room = Room(demo, "C0PMG", datetime.fromisoformat((await demo.move(seconds=1))["now"]))
     await room.types(CCG, "/quorate meeting new")
     await room.sends(CCG, kind="extraordinary", date=room.day(4).isoformat(), time="10:00", matters="Day care costs")

@@ -5,9 +5,6 @@ from __future__ import annotations
 import re
 from datetime import timedelta
 
-import pytest
-
-from bot.delivery import rate_limit
 from tests.stories.meetings.running import GP, LEAD, console, workspace
 from tests.stories.meetings.test_late_show_of_hands import start_late
 from tests.stories.workspace import shown
@@ -15,12 +12,6 @@ from tests.stories.workspace import shown
 __all__ = ["workspace"]
 
 NURSE = "U0NURSING"
-
-
-@pytest.fixture(autouse=True)
-def lift_limit_on_updates(monkeypatch):
-    """A correction updates every receipt twice, which Slack's limit would spread over a minute."""
-    monkeypatch.setattr(rate_limit, "MAX_UPDATES", 1000)
 
 
 async def write_up(workspace):

@@ -37,7 +37,7 @@ def open_demo(tmp_path, **options):
 
 
 @pytest.mark.parametrize("day", [*DAYS, *in_long_tier(MORE_DAYS)])
-async def test_the_history_verifies_and_leaves_nothing_long_overdue(tmp_path, swift, day):
+async def test_the_history_verifies_and_leaves_nothing_long_overdue(tmp_path, day):
     async with open_demo(tmp_path, begins=datetime.fromisoformat(day)) as workspace:
         demo, slack = workspace.demo, workspace.slack
         await workspace.move(seconds=0, settle=True)
@@ -61,7 +61,7 @@ async def test_the_history_verifies_and_leaves_nothing_long_overdue(tmp_path, sw
         assert status == 0, out.getvalue()
 
 
-async def test_a_tour_says_so_when_the_visitor_does_something_else_and_can_then_be_taken_again(tmp_path, swift):
+async def test_a_tour_says_so_when_the_visitor_does_something_else_and_can_then_be_taken_again(tmp_path):
     async with open_demo(tmp_path) as workspace:
         slack = workspace.slack
 

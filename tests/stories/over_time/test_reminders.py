@@ -6,7 +6,6 @@ from datetime import date, datetime, timedelta
 
 import pytest
 
-from bot.delivery import outbox as delivery
 from tests.services.reminded import digests as planned
 from tests.stories.workspace import open_prepared_workspace
 
@@ -16,8 +15,7 @@ SATURDAY = 5
 
 
 @pytest.fixture
-async def workspace(tmp_path, monkeypatch):
-    monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
+async def workspace(tmp_path):
     async with open_prepared_workspace(tmp_path) as open_one:
         yield open_one
 

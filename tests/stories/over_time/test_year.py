@@ -14,7 +14,6 @@ import aiohttp
 import pytest
 import structlog
 
-from bot.delivery import outbox as delivery
 from tests.stories.workspace import open_prepared_workspace
 from tests.stories.years import START
 
@@ -34,8 +33,7 @@ WORKING = 11
 
 
 @pytest.fixture
-async def workspace(tmp_path, monkeypatch):
-    monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
+async def workspace(tmp_path):
     async with open_prepared_workspace(tmp_path) as open_one:
         open_one.begun = START.date()
         yield open_one
