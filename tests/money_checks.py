@@ -27,7 +27,7 @@ from bot.services.record.disputes import is_disputed
 from bot.services.record.outcomes import find_rescinded, get_closing_order, list_versions, outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.registers.asked import Asked
-from bot.services.registers.financial_log import financial_log
+from bot.services.registers.financial_log import FinancialLog, financial_log
 from bot.text.words import words
 from bot.views.decisions.result import result
 from bot.views.papers.financial_log import financial_log as render_log
@@ -110,12 +110,12 @@ def _is_declined(tx: Transaction, decision: Decision) -> bool:
     return signature is not None and not signature.signed
 
 
-def read_logs(tx: Transaction, body: Body, reader: str) -> list[Book]:
-    """Render the financial log of each year that has a decision or a budget, earliest first."""
+def read_logs(tx: Transaction, body: Body, reader: str) -> list[FinancialLog]:
+    """Build the financial log of each year that has a decision or a budget, earliest first."""
     days = [tx.now(), *(decision.opened_at for decision in list_closed(tx, body))]
     days += [budget.begins for budget in tx.budgets(body.id)]
     years = sorted({day.year - (day.month < 4) for day in days})
-    return [_render_log(tx, body, reader, date(year, 4, 1)) for year in years]
+    return [financial_log(tx, _ask(tx, body, reader, date(year, 4, 1))) for year in years]
 
 
 def _ask(tx: Transaction, body: Body, reader: str, since: date | None) -> Asked:
@@ -132,14 +132,22 @@ def read_rows(log: Book, sheet: str) -> list[dict]:
 
 def check_books(tx: Transaction, body: Body, reader: str) -> list[str]:
     """Report each sum that differs between two of the places in which this reader is shown it."""
-    logs = read_logs(tx, body, reader)
+    built = read_logs(tx, body, reader)
+    logs = [render_log(log, ENGLISH) for log in built]
     pairs = [*_pair_budgets(tx, body, reader, logs), *_pair_cards(tx, body, reader, logs)]
     rows = {
         sheet: [row["amount"] or 0 for log in logs for row in read_rows(log, sheet)] for sheet in ("log", "meetings")
     }
-    pairs.append(("the log and the meetings' returns", sum(rows["log"]), sum(rows["meetings"])))
+    pairs.append(("the log and the meetings' returns", sum(rows["log"]), sum(rows["meetings"]) + _sum_changes(built)))
     pairs += [pair for log in logs for pair in _pair_exports(log)]
     return [f"the books differ: {topic} ({first} and {second})" for topic, first, second in pairs if first != second]
+
+
+def _sum_changes(logs: list[FinancialLog]) -> int:
+    """Return what counts today under the decisions in the meetings' returns, less what those returns give for them."""
+    entries = [entry for log in logs for meeting in log.meetings for entry in meeting.lines]
+    today = {entry.line.decision.id: entry.now.pence for entry in entries if entry.now}
+    return sum(today.values()) - sum(entry.then.pence for entry in entries if entry.then)
 
 
 def _pair_budgets(tx: Transaction, body: Body, reader: str, logs: list[Book]) -> Iterator[Pair]:

@@ -134,10 +134,11 @@ def read_balances(tx, body: str) -> dict[str, int]:
 
 
 def read_financial_log(tx, body: str) -> list[LogLine]:
-    """List the lines of both years' logs."""
+    """List the lines of both years' logs, each in the year in which it counts."""
     committee = tx.body(body)
     facts = {"body": committee, "terms": tx.terms(committee.terms), "now": tx.now()}
-    return [line for budget in BUDGETS for line in financial_log(tx, Asked(**facts, since=budget.first)).lines]
+    lines = (line for budget in BUDGETS for line in financial_log(tx, Asked(**facts, since=budget.first)).lines)
+    return [line for line in lines if not line.is_other_year]
 
 
 def read_amounts_asked(tx, body: str) -> list[str]:

@@ -44,6 +44,7 @@ def compare_corrected_with_right(seed: int, folder: Path) -> tuple[list[str], di
     problems = _verify(entry, folder)
     corrected = read_record(entry)
     right = read_record(enter_meeting(truth, gap))
+    del corrected["confirmed returns"], right["confirmed returns"]  # A confirmed log keeps its slips.
     # A motion that could not be put has no entry at all, and one with a newly revealed tie decides nothing.
     undecided = {
         title for title, outcome in corrected["results"].items() if outcome.is_void or title not in right["results"]

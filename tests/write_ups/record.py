@@ -65,8 +65,16 @@ def read_record(entry: Entry) -> dict[str, Any]:
             year: [row[1:] for row in log_paper.financial_log(log, english).sheets[0].rows]
             for year, log in logs.items()
         },
-        "returns": {year: [(row.day, row.decisions, row.pence) for row in log.meetings] for year, log in logs.items()},
+        "returns": {year: list(map(_add_up_today, log.meetings)) for year, log in logs.items()},
+        "confirmed returns": {
+            year: [(row.day, row.decisions, row.pence) for row in log.meetings] for year, log in logs.items()
+        },
     }
+
+
+def _add_up_today(meeting):
+    counted = [entry.now.pence for entry in meeting.lines if entry.now and not entry.is_removed]
+    return meeting.day, len(counted), sum(counted)
 
 
 def read_attendance_lines(entry: Entry) -> list[str]:

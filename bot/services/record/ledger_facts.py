@@ -44,7 +44,7 @@ def _read_version(
     outcome, corrections = _find_count_result(tx, decision), tuple(_list_corrections(tx, decision))
     needs_signature = outcome is not None and Waiting.SIGNATURE in outcome.waiting_for
     signings = _list_signings(tx, decision) if needs_signature else ()
-    is_carried = outcome is not None and _is_carried(tx, decision, outcome, signings)
+    is_carried = outcome is not None and _is_carried(tx, decision, outcome, signings, until)
     if not (is_carried or corrections):
         return None
     cost = (with_cost(tx, decision).amount_pence or 0) if is_spending(tx, decision) else None
@@ -85,11 +85,14 @@ def _find_carried_at(tx: Transaction, decision: Decision, until: datetime | None
     return max([closed_at, *(min(at, until or at) for at in answers)])
 
 
-def _is_carried(tx: Transaction, decision: Decision, outcome: Outcome, signings: tuple[Signing, ...]) -> bool:
+def _is_carried(
+    tx: Transaction, decision: Decision, outcome: Outcome, signings: tuple[Signing, ...], until: datetime | None
+) -> bool:
     """Return whether it was carried. Some terms need a signature first, and in some a refusal to sign is a veto."""
     if outcome.result is Result.UNDETERMINED and outcome.waiting_for == {Waiting.SIGNATURE}:
         return bool(signings) and signings[-1].signed
-    rule = tx.terms_on(decision).signature if signings and not signings[-1].signed else None
+    given = [signing for signing in signings if until is None or signing.at <= until]
+    rule = tx.terms_on(decision).signature if given and not given[-1].signed else None
     return outcome.result is Result.CARRIED and not (rule is not None and rule.veto)
 
 

@@ -12,10 +12,10 @@ from bot.services.record.outcomes import get_closing_order, list_versions
 from bot.services.record.spending_reports import find_later_report, is_spending, with_cost
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Iterator, Sequence
     from datetime import datetime
 
-    from bot.rules.ledger import Account
+    from bot.rules.ledger import Account, Version
     from storage.facts import Decision
     from storage.transaction import Transaction
 
@@ -32,6 +32,15 @@ class Commitment:
     refused: bool
     replaced: bool = False
     state: State = State.IN_FORCE
+    own_budget: str = ""
+    """The decision's own budget. It differs from `budget` if money already spent counts against a replacement's."""
+    followed_by: frozenset[str] = frozenset()
+    """The later decisions of the same commitment."""
+
+    @property
+    def at_nothing(self) -> Commitment:
+        """The line as it is listed where nothing counts under it."""
+        return replace(self, pence=0, budget=self.own_budget)
 
     @property
     def counted(self) -> Decision:
@@ -88,28 +97,43 @@ def list_commitments(
 ) -> tuple[Commitment, ...]:
     """Return the lines for these decisions and their other versions, oldest first, now or as they were at `until`.
 
-    A decision that was replaced, or is no longer carried, has a line only if something still counts under it.
+    A decision that is no longer carried has a line only if something still counts under it.
     """
     decisions = tuple(decisions)
     read_decisions(tx, decisions)
-    proposals = {versions[0].id: versions for versions in (list_versions(tx, decision) for decision in decisions)}
-    commitments = []
-    for versions in proposals.values():
-        by_id = {version.id: version for version in versions}
-        commitments += [
-            Commitment(
-                decision=with_cost(tx, by_id[line.decision]),
-                budget=line.budget,
-                pence=line.pence,
-                state=line.state,
-                refused=line.state is State.NOT_RATIFIED,
-                replaced=line.state is State.REPLACED,
-            )
-            for account in build_ledger(read_versions(tx, versions, until), until)
-            for line in account.lines
-            if line.pence or line.state not in (State.REPLACED, State.FALLEN)
-        ]
+    commitments = (
+        commitment
+        for versions in list_proposals(tx, decisions)
+        for commitment in build_commitments(tx, versions, read_versions(tx, versions, until), until)
+    )
     return tuple(sorted(commitments, key=lambda commitment: get_closing_order(commitment.decision)))
+
+
+def list_proposals(tx: Transaction, decisions: Iterable[Decision]) -> list[tuple[Decision, ...]]:
+    """Return the versions of each proposal that one of these decisions belongs to."""
+    proposals = {versions[0].id: versions for versions in (list_versions(tx, decision) for decision in decisions)}
+    return list(proposals.values())
+
+
+def build_commitments(
+    tx: Transaction, decisions: Iterable[Decision], versions: Sequence[Version], until: datetime | None
+) -> Iterator[Commitment]:
+    """Yield the lines of one proposal, given its decisions and the ledger's facts about them."""
+    by_id = {decision.id: decision for decision in decisions}
+    budgets = {version.decision: version.budget for version in versions}
+    for account in build_ledger(versions, until):
+        for number, line in enumerate(account.lines):
+            if line.pence or line.state is not State.FALLEN:
+                yield Commitment(
+                    decision=with_cost(tx, by_id[line.decision]),
+                    budget=line.budget,
+                    pence=line.pence,
+                    state=line.state,
+                    refused=line.state is State.NOT_RATIFIED,
+                    replaced=line.state is State.REPLACED,
+                    own_budget=budgets[line.decision],
+                    followed_by=frozenset(later.decision for later in account.lines[number + 1 :]),
+                )
 
 
 def find_account(tx: Transaction, decision: Decision, until: datetime | None = None) -> Account | None:

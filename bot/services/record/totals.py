@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Result
+from bot.rules.ledger import State
 from bot.services.common.batch_reads import read_decisions
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_dates import date_decision
@@ -22,7 +23,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import list_commitments
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Iterator
     from datetime import date, datetime
 
     from bot.services.record.spending import Commitment
@@ -64,20 +65,24 @@ def count_for(
     if not hidden:
         return Spending(commitments=commitments)
     read_decisions(tx, hidden)
-    hidden_ids = {decision.id for decision in hidden}
-    carried = [decision for decision in hidden if _was_carried(tx, decision, until)]
-    # What counts under a decision that is no longer in force depends on the costs of its other versions.
-    related = {version.id for decision in carried for version in list_versions(tx, decision)}
-    visible = (
-        replace(commitment, pence=commitment.decision.amount_pence or 0)
-        if commitment.decision.id in related
-        else commitment
-        for commitment in commitments
-        if commitment.decision.id not in hidden_ids
-        and (commitment.state.is_in_force or commitment.decision.id not in related)
-    )
+    carried = [decision for decision in hidden if was_carried(tx, decision, until)]
     left_out = (decision_told(tx, decision, EVERYONE) for decision in carried)
-    return Spending(commitments=tuple(visible), left_out=tuple(left_out))
+    return Spending(commitments=tuple(hide_commitments(tx, commitments, hidden, carried)), left_out=tuple(left_out))
+
+
+def hide_commitments(
+    tx: Transaction, commitments: Iterable[Commitment], hidden: Iterable[Decision], carried: Iterable[Decision]
+) -> Iterator[Commitment]:
+    """Leave out the `hidden` decisions, and every amount that depends on the cost of those that are `carried`."""
+    hidden_ids = {decision.id for decision in hidden}
+    related = {version.id for decision in carried for version in list_versions(tx, decision)}
+    for commitment in (commitment for commitment in commitments if commitment.decision.id not in hidden_ids):
+        if commitment.decision.id not in related:
+            yield commitment
+        elif commitment.state.is_in_force:
+            yield replace(commitment, pence=commitment.decision.amount_pence or 0)
+        elif commitment.state in (State.REPLACED, State.RESCINDED):
+            yield commitment.at_nothing
 
 
 def list_hidden(tx: Transaction, body: str, reader: str) -> tuple[Decision, ...]:
@@ -108,7 +113,8 @@ def _find_open_days(tx: Transaction, decision: Decision) -> tuple[date, date]:
     return first, last
 
 
-def _was_carried(tx: Transaction, decision: Decision, until: datetime | None) -> bool:
+def was_carried(tx: Transaction, decision: Decision, until: datetime | None) -> bool:
+    """Return whether a decision had closed by `until`, and is carried or was until its ratification was refused."""
     if decision.closed_at is None or (until is not None and decision.closed_at > until):
         return False
     outcome = outcome_now(tx, load_facts(tx, decision))

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.services.people.confidence import item_told
-from bot.services.people.held_meetings import list_held
 from bot.services.people.meeting_dates import date_decision, read_dates
 from bot.services.record.budgets import BudgetBrief, list_spending_decisions, load_briefs
 from bot.services.record.chosen_budget import MoveBrief, describe_body_moves
@@ -18,15 +17,17 @@ from bot.services.record.spending_reports import is_spending
 from bot.services.record.totals import count_for
 from bot.services.registers.decisions import build_lines, decision_lines, reveals_confidential
 from bot.services.registers.financial_years import find_log_day
+from bot.services.registers.meeting_returns import list_returns
 from bot.services.registers.people import names_told
-from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
+    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
     from bot.services.record.spending import Commitment, SpendingStatus
+    from bot.services.record.totals import Spending
     from bot.services.registers.asked import Asked
     from bot.services.registers.decisions import DecisionLine
+    from bot.services.registers.meeting_returns import MeetingReturn
     from storage.facts import Budget, Decision, Sitting
     from storage.facts.earlier import EarlierDecision
     from storage.transaction import Transaction
@@ -45,10 +46,12 @@ class LogLine:
     """How much of its cost counts as committed."""
     refused: bool = False
     replaced: bool = False
-    """This is the part of a replaced decision that still counts."""
+    """A later decision replaced it. `pence` is then only what was spent above that decision's cost."""
     spending: SpendingStatus | None = None
     is_other_year: bool = False
-    """It is only in a meeting's return, because another year's budget pays."""
+    """It counts in another year's log. It is listed here, at £0, because it or its replacement was charged here."""
+    counts_elsewhere: int = 0
+    """How much counts under it in that other log."""
 
     @property
     def disputed(self) -> int:
@@ -57,8 +60,38 @@ class LogLine:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Figure:
+    """What a decision counted at one moment, in pence, and the name of the budget that paid."""
+
+    pence: int
+    cost: int | None
+    budget: str
+    is_in_force: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReturnLine:
+    """A decision in a meeting's return: as the meeting's log was confirmed, and today. None means not listed."""
+
+    line: DecisionLine
+    then: Figure | None
+    now: Figure | None
+    is_removed: bool = False
+    """The meeting's record no longer says that it dealt with the decision."""
+    is_other_year: bool = False
+    """Another year's budget pays."""
+
+    @property
+    def kept(self) -> int:
+        """How much of the confirmed amount still counts, in pence."""
+        return min(self.then.pence, self.now.pence) if self.then and self.now else 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingLog:
     """The spending reported to one meeting. `day` is None for spending that went to no meeting in the year.
+
+    If its log was confirmed, the figures are those of that moment, and `lines` has what has changed since.
 
     `added` is the note written in the meeting's log at its close, or None if no one confirmed a log.
     """
@@ -75,6 +108,9 @@ class MeetingLog:
     """How much of `pence` is for decisions that are disputed."""
     other_years: int = 0
     """How much of `pence` is listed in the logs of other years."""
+    lines: tuple[ReturnLine, ...] = ()
+    listed_earlier: tuple[str, ...] = ()
+    """The references of the spending that it dealt with, but that is in the figures of an earlier meeting."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -92,7 +128,7 @@ class FinancialLog:
     has_earlier: bool = False
     """There are such decisions, even if this reader may not see them."""
     has_confidential_return: bool = False
-    """A meeting's return counts confidential spending that is listed in another year."""
+    """A meeting's return counts confidential spending, which the log itself may not list."""
     moves: tuple[MoveBrief, ...] = ()
     """The moves into, out of and between the year's budgets, oldest first."""
 
@@ -111,15 +147,16 @@ def financial_log(tx: Transaction, asked: Asked) -> FinancialLog:
     first, last = asked.year
     asked = replace(asked, since=first, until=last)
     budgets = _list_budgets(tx, asked, first, last)
+    returns = list_returns(tx, asked)
     dated = {line.decision.id: line for line in decision_lines(tx, asked)}
-    costly = [decision for decision in map(tx.decision, dated) if decision and is_spending(tx, decision)]
+    ids = dict.fromkeys([*dated, *(name for meeting in returns for name in meeting.decisions)])
+    costly = [decision for decision in map(tx.decision, ids) if decision and is_spending(tx, decision)]
     costly += list_spending_decisions(tx, asked.body.id, (brief.budget for brief in budgets))
     spending = count_for(tx, asked.body.id, costly, asked.reader)
-    lines, elsewhere = _divide_by_year(tx, asked, spending.commitments, dated, budgets)
-    hidden = [dated[decision.id] for decision in spending.left_out if decision.id in dated]
-    returned = [*(entry for entry in lines if entry.line.decision.id in dated), *elsewhere]
-    meetings = _summarise_meetings(tx, asked, returned, hidden)
-    withheld = {line.decision.id for line in hidden}
+    decided = _load_lines(tx, asked, dated, spending.commitments, returns)
+    lines = tuple(_list_lines(tx, asked, spending.commitments, decided, budgets))
+    meetings = tuple(_summarise_meetings(tx, asked, returns, spending, decided, dated=dated))
+    withheld = {decision.id for decision in spending.left_out if decision.id in dated}
     withheld |= {row.id for brief in budgets for row in brief.left_out if _is_charged_in(tx, asked, row, brief.budget)}
     moves = tuple(move for move in describe_body_moves(tx, asked.body.id, asked.reader) if _affects(tx, asked, move))
     signed = (entry.line.signature.person for entry in lines if entry.line.signature is not None)
@@ -135,30 +172,48 @@ def financial_log(tx: Transaction, asked: Asked) -> FinancialLog:
         meetings=meetings,
         withheld=len(withheld),
         moves=moves,
-        has_confidential_return=reveals_confidential(entry.line for entry in elsewhere),
+        has_confidential_return=reveals_confidential(entry.line for meeting in meetings for entry in meeting.lines),
         names=names_told(tx, asked, [*signed, *(entry.by for entry in meetings), *(move.moved_by for move in moves)]),
     )
 
 
-def _divide_by_year(
+def _load_lines(
+    tx: Transaction,
+    asked: Asked,
+    dated: Mapping[str, DecisionLine],
+    commitments: Iterable[Commitment],
+    returns: Iterable[MeetingReturn],
+) -> dict[str, DecisionLine]:
+    """Add the lines of the decisions from other years that the log mentions to those of the year, by ID."""
+    wanted = {commitment.decision.id for commitment in commitments}
+    wanted.update(name for meeting in returns for name in meeting.confirmed or ())
+    others = [decision for decision in map(tx.decision, wanted - dated.keys()) if decision]
+    read_dates(tx, others)
+    return {**dated, **{line.decision.id: line for line in build_lines(tx, asked, others)}}
+
+
+def _list_lines(
     tx: Transaction,
     asked: Asked,
     commitments: Sequence[Commitment],
-    dated: Mapping[str, DecisionLine],
+    decided: Mapping[str, DecisionLine],
     budgets: Sequence[BudgetBrief],
-) -> tuple[tuple[LogLine, ...], list[LogLine]]:
-    """Return the year's lines, and what was decided in the year but belongs to another. `dated` has its decisions."""
-    read_dates(tx, (commitment.decision for commitment in commitments))
-    listed = [commitment for commitment in commitments if _is_in_year(tx, asked, commitment)]
-    others = map(tx.decision, {commitment.decision.id for commitment in listed} - dated.keys())
-    decided = {**dated, **{line.decision.id: line for line in build_lines(tx, asked, [*filter(None, others)])}}
-    lines = tuple(_build_line(tx, decided[commitment.decision.id], commitment, budgets) for commitment in listed)
-    elsewhere = [
-        LogLine(line=dated[commitment.decision.id], pence=commitment.pence, is_other_year=True)
-        for commitment in commitments
-        if commitment.decision.id in dated and not _is_in_year(tx, asked, commitment)
-    ]
-    return lines, elsewhere
+) -> Iterator[LogLine]:
+    """Yield the year's lines, oldest first.
+
+    An ended decision stays in its own year, and is also listed in its replacement's. Someone who pays from that log
+    must see that part of the cost may have been paid already.
+    """
+    charged = {commitment.decision.id for commitment in commitments if _is_in_year(tx, asked, commitment)}
+    for commitment in commitments:
+        line = decided[commitment.decision.id]
+        if commitment.decision.id in charged:
+            yield _build_line(tx, line, commitment, budgets)
+        elif not commitment.state.is_in_force and (
+            commitment.followed_by & charged or _is_in_year(tx, asked, commitment.at_nothing)
+        ):
+            entry = _build_line(tx, line, commitment.at_nothing, ())
+            yield replace(entry, is_other_year=True, counts_elsewhere=commitment.pence)
 
 
 def _is_in_year(tx: Transaction, asked: Asked, commitment: Commitment) -> bool:
@@ -221,69 +276,93 @@ def _build_line(tx: Transaction, line: DecisionLine, commitment: Commitment, bud
 
 
 def _summarise_meetings(
-    tx: Transaction, asked: Asked, lines: Iterable[LogLine], withheld: Iterable[DecisionLine]
-) -> tuple[MeetingLog, ...]:
+    tx: Transaction,
+    asked: Asked,
+    returns: Sequence[MeetingReturn],
+    spending: Spending,
+    decided: Mapping[str, DecisionLine],
+    *,
+    dated: Collection[str],
+) -> Iterator[MeetingLog]:
     """Total the spending for each meeting held in the year, with nil returns, then any that went to none."""
-    held = {meeting.id: meeting for meeting in list_held(tx, asked.body.id) if asked.holds(meeting.held_at)}
-    sittings = [sitting for sitting in tx.sittings(asked.body.id) if sitting.meeting in held]
-    sittings.sort(key=lambda sitting: held[sitting.meeting].held_at)
-    ids = [sitting.meeting for sitting in sittings]
-    tx.together("meetings", ids)
-    reported, hidden = (
-        _group_by_meeting(tx, ids, lines),
-        _group_by_meeting(tx, ids, (LogLine(line=line) for line in withheld)),
-    )
-    by = _find_confirmers(tx, asked) if sittings else {}
-    logs = [
-        MeetingLog(
-            day=asked.day(held[sitting.meeting].held_at),
-            decisions=len(reported.get(sitting.meeting, ())),
-            pence=sum(line.pence for line in reported.get(sitting.meeting, ())),
-            disputed=sum(line.disputed for line in reported.get(sitting.meeting, ())),
-            other_years=_sum_other_years(reported.get(sitting.meeting, ())),
-            by=by.get(sitting.meeting, "") if sitting.financial_log is not None else "",
-            on=asked.day(sitting.closed_at)
-            if sitting.closed_at is not None and sitting.financial_log is not None
-            else None,
-            added=sitting.financial_log and _read_note(tx, asked, sitting),
-            withheld=len(hidden.get(sitting.meeting, ())),
-        )
-        for sitting in sittings
+    current = {commitment.decision.id: commitment for commitment in spending.commitments}
+    hidden = {decision.id for decision in spending.left_out}
+    by = _find_confirmers(tx, asked) if returns else {}
+    listed: set[str] = set()
+    for meeting in returns:
+        now = {name: current[name] for name in meeting.decisions if name in current}
+        then = now if meeting.confirmed is None else meeting.confirmed
+        lines = [
+            _compare(tx, asked, decided[name], then.get(name), now.get(name), is_reported=name in meeting.reported)
+            for name in meeting.decisions
+            if name not in listed and (name in then or (name in now and name in meeting.reported))
+        ]
+        log = _add_up(asked.day(meeting.held_at), lines, len((hidden & meeting.reported | meeting.withheld) - listed))
+        log = replace(log, listed_earlier=tuple(decided[name].decision.ref for name in then if name in listed))
+        sitting = meeting.sitting
+        if sitting.financial_log is not None:
+            on = asked.day(sitting.closed_at) if sitting.closed_at else None
+            log = replace(log, by=by.get(sitting.meeting, ""), on=on, added=_read_note(tx, asked, sitting))
+        yield log
+        listed |= meeting.reported
+    unlisted = set(dated) - listed
+    rest = [
+        _compare(tx, asked, decided[name], commitment, commitment, is_reported=True)
+        for name, commitment in current.items()
+        if name in unlisted and (commitment.pence or not commitment.replaced)  # No meeting need hear of it now.
     ]
-    if "" in reported or "" in hidden:
-        rest = reported.get("", [])
-        pence, disputed = sum(line.pence for line in rest), sum(line.disputed for line in rest)
-        log = MeetingLog(day=None, decisions=len(rest), pence=pence, disputed=disputed)
-        logs.append(replace(log, withheld=len(hidden.get("", ())), other_years=_sum_other_years(rest)))
-    return tuple(logs)
+    if rest or hidden & unlisted:
+        yield _add_up(None, rest, len(hidden & unlisted))
 
 
-def _sum_other_years(lines: Iterable[LogLine]) -> int:
-    return sum(line.pence for line in lines if line.is_other_year)
+def _compare(
+    tx: Transaction,
+    asked: Asked,
+    line: DecisionLine,
+    then: Commitment | None,
+    now: Commitment | None,
+    *,
+    is_reported: bool,
+) -> ReturnLine:
+    return ReturnLine(
+        line=line,
+        then=_read_figure(tx, then) if then else None,
+        now=_read_figure(tx, now) if now else None,
+        is_removed=not is_reported,
+        is_other_year=now is not None and not _is_in_year(tx, asked, now),
+    )
+
+
+def _read_figure(tx: Transaction, commitment: Commitment) -> Figure:
+    budget = tx.budget(commitment.budget) if commitment.budget else None
+    return Figure(
+        pence=commitment.pence,
+        cost=commitment.decision.amount_pence,
+        budget=budget.name if budget else "",
+        is_in_force=commitment.state.is_in_force,
+    )
+
+
+def _add_up(day: date | None, lines: Sequence[ReturnLine], withheld: int) -> MeetingLog:
+    figures = [entry.then for entry in lines if entry.then is not None]
+    return MeetingLog(
+        day=day,
+        decisions=len(figures),
+        pence=sum(figure.pence for figure in figures),
+        disputed=sum(entry.kept for entry in lines if entry.line.is_disputed),
+        other_years=sum(entry.kept for entry in lines if entry.is_other_year),
+        withheld=withheld,
+        lines=tuple(lines),
+    )
 
 
 def _read_note(tx: Transaction, asked: Asked, sitting: Sitting) -> str:
     """Return the note in a meeting's log, or "" if it could mention an item that the reader may not read."""
+    if not sitting.financial_log:
+        return ""
     items = tx.items(sitting.meeting)
     open_ = asked.within and all(item_told(tx, item, asked.reader) is item for item in items)
-    return (sitting.financial_log or "") if open_ else ""
-
-
-def _group_by_meeting(tx: Transaction, meetings: list[str], lines: Iterable[LogLine]) -> dict[str, list[LogLine]]:
-    """Group log lines by the meeting that took, ratified or noted each decision, or under "" if none did."""
-    noted = {
-        item.decision: item.meeting
-        for meeting in reversed(meetings)
-        for item in tx.items(meeting)
-        if item.kind is ItemKind.NOTING and item.state in (ItemState.DONE, ItemState.ACCEPTED)
-    }
-    grouped: dict[str, list[LogLine]] = {}
-    for entry in lines:
-        line = entry.line
-        ident, answer = line.decision.id, line.ratification
-        ways = (line.meeting, answer.meeting if answer is not None else "", noted.get(ident, ""))
-        grouped.setdefault(next((meeting_id for meeting_id in ways if meeting_id in meetings), ""), []).append(entry)
-    return grouped
+    return sitting.financial_log if open_ else ""
 
 
 def _find_confirmers(tx: Transaction, asked: Asked) -> dict[str, str]:

@@ -50,6 +50,7 @@ def list_redated_spending(tx: Transaction, query: RedatedSpendingQuery) -> tuple
         if decision.opened_at <= upgraded_at and date_decision(tx, decision) != decision.closed_at
     }
     commitments = (claim for claim in list_commitments(tx, late.values()) if claim.decision.id in late)
+    commitments = (claim for claim in commitments if claim.pence or not claim.replaced)
     described = (_describe(tx, asked, replace(claim, decision=late[claim.decision.id])) for claim in commitments)
     return tuple(row for row in described if row.has_changed_year or row.has_changed_budget or row.stays_in)
 

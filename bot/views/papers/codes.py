@@ -115,4 +115,4 @@ def classify_note(meeting: MeetingLog) -> str | None:
         return "unconfirmed"
     if meeting.added:
         return "added"
-    return None if meeting.decisions or meeting.withheld else "nil"
+    return None if meeting.decisions or meeting.withheld or meeting.listed_earlier else "nil"

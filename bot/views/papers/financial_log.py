@@ -14,6 +14,7 @@ from bot.views.components.earlier import marked
 from bot.views.decisions.funding import add_status, describe_coverage, describe_disputed, describe_unbudgeted, facts_of
 from bot.views.papers import codes
 from bot.views.papers.books import NAME, add_casting_vote, book, days, how, sheet, status, title_of_line
+from bot.views.papers.log_changes import describe_changes
 
 if TYPE_CHECKING:
     from bot.papers import Book, Sheet
@@ -138,9 +139,16 @@ def _describe_status(entry: LogLine, words: Words) -> str:
     if for_export(words).release is Compatibility.V0_1 and not (entry.refused or entry.replaced):
         return text  # 0.1 listed this decision, with its status alone.
     if decision.amount_pence and entry.pence != decision.amount_pence:
-        key = "log-replaced-cost" if entry.replaced else "log-refused-cost"
-        text = words.say(key, status=text, amount=words.money(decision.amount_pence))
+        text = words.say(_choose_cost_key(entry), status=text, amount=words.money(decision.amount_pence))
     return add_status(text, replace(spending, declined=False), words) if spending and spending.needs_amount else text
+
+
+def _choose_cost_key(entry: LogLine) -> str:
+    if entry.counts_elsewhere:
+        return "log-cost-elsewhere"
+    if entry.replaced:
+        return "log-replaced-cost" if entry.pence else "log-replaced-nothing"
+    return "log-refused-cost"
 
 
 def _describe_method(entry: LogLine, words: Words) -> str:
@@ -208,4 +216,12 @@ def _describe_meeting(meeting: MeetingLog, words: Words) -> str | None:
     note = words.say(f"log-{code}", said=own_lines(meeting.added or "", ADDED)) if code else ""
     withheld = words.say("log-withheld", count=meeting.withheld) if meeting.withheld else ""
     other_years = words.say("log-other-years", amount=words.money(meeting.other_years)) if meeting.other_years else ""
-    return " ".join(filter(None, (*describe_disputed(meeting.disputed, words), other_years, withheld, note))) or None
+    earlier = words.listing(meeting.listed_earlier) if meeting.listed_earlier else ""
+    later = [sentence for entry in meeting.lines for sentence in describe_changes(entry, words)]
+    later += [words.say("log-listed-earlier", refs=earlier)] if earlier else []
+    parts = (*describe_disputed(meeting.disputed, words), other_years, withheld)
+    if later and note:
+        note = words.say("full-stop", sentence=note.removesuffix("."))
+    # Typed text comes last, so that nothing else can be taken for part of it.
+    parts += (*later, note) if meeting.added else (note, *later)
+    return " ".join(filter(None, parts)) or None

@@ -93,7 +93,7 @@ async def get_spent(world):
     (reported,) = await ask_register(world, budgets_told)
     totals = (
         sum(line.pence for line in log.lines),
-        sum(meeting.pence for meeting in log.meetings),
+        sum(entry.now.pence for meeting in log.meetings for entry in meeting.lines if entry.now),
         log.budgets[0].decided,
         reported.decided,
     )
@@ -256,10 +256,10 @@ async def test_only_the_latest_carried_version_counts_through_chains_and_branche
     assert (funding.left, funding.after) == (20_000_00, 4000_00)
     refused(await signs(world, first), "overtaken")
     fourth = await carry(world, 2000, after=first)
-    assert await list_log(world) == [(2000, 18_000)]
+    assert await list_log(world) == [(0, 20_000), (0, 20_000), (2000, 18_000)]
     refused(await signs(world, third), "overtaken")
     await signs(world, fourth, signed=False, reason="No cost code")
-    assert await list_log(world) == [(16_000, 4000), (0, 4000)]
+    assert await list_log(world) == [(0, 20_000), (16_000, 4000), (0, 4000)]
     assert (await world.brief(first)).funding.after == 5000_00
 
 
@@ -396,7 +396,7 @@ async def test_a_refused_replacement_holds_what_was_committed_and_revives_nothin
     assert "Any cost here includes money already committed" in shown
     assert "is on hold" not in shown
     await finish(world, third)
-    assert await list_log(world) == [(500, 19_500), (1500, 18_000)]
+    assert await list_log(world) == [(0, 20_000), (500, 19_500), (1500, 18_000)]
     brief = await world.brief(third)
     assert (brief.funding.left, brief.funding.after) == (20_000_00, 18_000_00)
     await carry(world, 3000, after=third)
@@ -524,7 +524,7 @@ async def test_signed_money_is_held_when_a_smaller_replacement_is_not_ratified(w
     assert (await world.brief(third)).funding.left == 20_000_00
     assert await get_spent(world) == 5000
     await answer(world, second, "300")
-    assert await list_log(world) == [(0, 20_000), (2000, 18_000)]
+    assert await list_log(world) == [(0, 20_000), (0, 20_000), (2000, 18_000)]
 
 
 async def test_reduced_spending_counts_in_full_until_the_chair_says_how_much_was_spent(world):

@@ -1,0 +1,44 @@
+"""Say what has happened to a decision since a meeting's financial log was confirmed."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.exports import for_export
+from bot.rules.facts.findings import Result
+from bot.text import own
+from bot.views.papers.books import NAME, describe_result, status
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from bot.services.registers.financial_log import Figure, ReturnLine
+    from bot.text import Words
+
+
+def describe_changes(entry: ReturnLine, words: Words) -> Iterator[str]:
+    """Yield a sentence for each difference between what was confirmed and what counts now."""
+    words = for_export(words)
+    ref, then, now = entry.line.decision.ref, entry.then, entry.now
+    counted = words.money(now.pence if now else 0)
+    if then is None:
+        yield words.say("log-change-added", ref=ref, now=counted)
+        return
+    if entry.is_removed:
+        yield words.say("log-change-removed", ref=ref)
+    if now is None or (then.pence, then.cost, then.is_in_force) != (now.pence, now.cost, now.is_in_force):
+        why = _explain(entry, then, words)
+        yield words.say("log-change-amount", ref=ref, why=why, was=words.money(then.pence), now=counted)
+    if now is not None and now.pence and then.budget != now.budget:
+        was, budget = (own(figure.budget, NAME) or words.say("log-change-no-budget") for figure in (then, now))
+        yield words.say("log-change-budget", ref=ref, was=was, now=budget)
+
+
+def _explain(entry: ReturnLine, then: Figure, words: Words) -> str:
+    line, now = entry.line, entry.now
+    if line.outcome is not None and line.outcome.result not in (Result.CARRIED, Result.UNDETERMINED):
+        return describe_result(line, words)
+    has_ended = line.outcome is None or bool(line.again) or (now is not None and not now.is_in_force)
+    if not has_ended and line.decision.amount_pence != then.cost:
+        return words.say("log-change-cost", amount=words.money(line.decision.amount_pence or 0))
+    return status(line, words)
