@@ -362,6 +362,8 @@ def at_meeting(terms: Terms, record: Any, kind: str, vote: Any) -> Any:
         "alternates": [details.get(seat, {"seat": seat, **plain}) for seat in acting],
         "presiding": vote.get("presiding") or None,
         "stands_in": vote.get("stands_in", False),
+        "had_quorum": vote.get("had_quorum", False),
+        "lapsed": vote.get("lapsed", {}),
         "ballots": [{**ballot, "cast_at": None} for ballot in ballots],
         "objections": None,
     }

@@ -268,6 +268,10 @@ class MeetingVote:
     Releases up to 0.2.0 took such a count for a consensus, and their answers lack this mark. The decision's edition
     cannot tell them apart, because a decision that opened before an upgrade can be ratified after it.
     """
+    had_quorum: bool = False
+    """The meeting had already been quorate, so a lower quorum to continue may apply."""
+    lapsed: tuple[tuple[str, str], ...] = ()
+    """Each (seat, clause) among the vacant seats whose holder had missed too many meetings or votes."""
 
     @property
     def barred(self) -> tuple[str, ...]:

@@ -100,6 +100,8 @@ def _build_record(decision_class: str, vote: MeetingVote) -> Record:
         channel=Channel.MEETING,
         vacant=frozenset(vote.vacant),
         doubled=frozenset(vote.doubled),
+        lapsed=dict(vote.lapsed),
+        had_quorum=vote.had_quorum,
         present=frozenset(vote.present).difference(vote.acting),
         alternates=tuple(details.get(seat, Alternate(seat=seat)) for seat in vote.acting),
         recused=frozenset(vote.recused).union(alternate.seat for alternate in vote.alternates if alternate.cleared),

@@ -138,14 +138,14 @@ def find_how(answer: Ratification | None) -> HowDecided:
 def _follow_roll(vote: MeetingVote, before: MeetingVote, after: MeetingVote) -> MeetingVote:
     """Change a stored vote only as the correction changed the roll, so that nothing else since then gets in."""
     order = list(dict.fromkeys((*after.present, *vote.present, *vote.recused, *after.recused)))
-    changes: dict[str, Any] = {"proxies": after.proxies}
+    changes: dict[str, Any] = {"proxies": after.proxies, "had_quorum": after.had_quorum}
     for name in ("present", "acting", "doubled", "vacant", "recused", "unruled"):
         stored, old, new = (set(getattr(source, name)) for source in (vote, before, after))
         if old != new:
             seats = (stored - (old - new)) | (new - old)
             ranked = sorted(seats, key=lambda seat: (order.index(seat) if seat in order else len(order), seat))
             changes[name] = tuple(ranked)
-    for name in ("presiding", "stands_in", "alternates"):
+    for name in ("presiding", "stands_in", "alternates", "lapsed"):
         if getattr(before, name) != getattr(after, name):
             changes[name] = getattr(after, name)
     return replace(vote, **changes)

@@ -9,11 +9,13 @@ from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.missed import NO_LAPSES
+from bot.rules.decision.money import find_current_class
 from bot.rules.decision.rights import split_alternates
 from bot.rules.facts.record import Alternate, Choice, MeetingVote
 from bot.services.matters.interests import list_interests
 from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.came import begun_for
 from bot.services.people.missed import lapsed_by
 from bot.services.people.seats import judged_as_of, seated_at, terms_on
 from bot.services.people.unconfirmed_alternates import only_attends, unsent
@@ -57,7 +59,8 @@ def asked_at(
     item = find_ratification_item(tx, decision, meeting)
     unconfirmed = _find_unconfirmed(tx, held, decision, recorded.acting if recorded else ())
     roll = take_roll(tx, held, item, list_interests(tx, decision.matter), unconfirmed=unconfirmed)
-    vote = _convert_roll(tx, roll)
+    judged = find_current_class(held.terms, tx.terms_on(decision).decision_class(decision.judged_as))
+    vote = _convert_roll(tx, roll, judged.id)
     vote = replace(vote, terms="" if held.body.terms == decision.terms else held.body.terms)
     excluded = {*vote.vacant, *vote.barred}
     people = {seat.id: held.there.get(seat.id) or held.holders.get(seat.id) for seat in held.terms.seats}
@@ -104,19 +107,21 @@ def load_as_held(tx: Transaction, meeting: Meeting, moment: datetime | None = No
     body = replace(facts.body, terms=terms_on(tx, meeting.body, at))
     terms, unconfirmed = tx.terms(body.terms), unsent(tx, meeting.id)
     present = tx.present_seats(meeting.id, until=moment or sitting.closed_at) if begun else {}
+    holders = seated_at(tx, meeting, terms, until)
     return replace(
         facts,
         body=body,
         terms=terms,
-        holders=seated_at(tx, meeting, terms, until),
+        holders=holders,
+        begun=begun_for(tx, terms, meeting.id, holders, moment or sitting.closed_at),
         there={seat: person for seat, person in present.items() if (seat, person) not in unconfirmed},
         lapses=lapsed_by(tx, meeting.body, terms, at) if begun else NO_LAPSES,
     )
 
 
-def _convert_roll(tx: Transaction, roll: MeetingRoll) -> MeetingVote:
+def _convert_roll(tx: Transaction, roll: MeetingRoll, decision_class: str) -> MeetingVote:
     """Convert a roll to the form in which a ratification stores it."""
-    meeting, record = roll.meeting, roll.to_record()
+    meeting, record = roll.meeting, roll.to_record(decision_class)
     voteless = {
         nomination.seat
         for nomination in roll.facts.nominations
@@ -141,6 +146,8 @@ def _convert_roll(tx: Transaction, roll: MeetingRoll) -> MeetingVote:
         unruled=in_order(record.unruled),
         presiding=record.presiding or "",
         stands_in=record.stands_in,
+        had_quorum=record.had_quorum,
+        lapsed=tuple(sorted(record.lapsed.items())),
         proxies=record.proxies,
         alternates=tuple(alternate for alternate in alternates if alternate != Alternate(seat=alternate.seat)),
     )

@@ -33,6 +33,10 @@ if TYPE_CHECKING:
 EVERYBODY = "everybody"
 """A placeholder in a list of seats, meaning everyone who did not send apologies."""
 THERE = frozenset({PresenceState.PRESENT, PresenceState.ACTING})
+_LATER_FIELDS = (
+    "unruled", "terms", "stands_in", "proxies", "alternates", "voted", "not_voting", "needs_majority", "had_quorum",
+    "lapsed",
+)  # fmt: skip
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -143,7 +147,8 @@ def on_record(vote: MeetingVote | None) -> dict[str, object] | None:
     if vote is None:
         return None
     data = {name: list(value) if isinstance(value, tuple) else value for name, value in asdict(vote).items()}
-    for late in ("unruled", "terms", "stands_in", "proxies", "alternates", "voted", "not_voting", "needs_majority"):
+    data["lapsed"] = dict(vote.lapsed)
+    for late in _LATER_FIELDS:
         if not data[late]:
             del data[late]  # Earlier releases logged answers without this field.
     return data

@@ -3,17 +3,21 @@
 from __future__ import annotations
 
 from copy import deepcopy
+from datetime import timedelta
 
 import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.meetings.ratification import Ratified, Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.databases import new_database
+from tests.services.corrections.correcting import confirm, correct, never_there
 from tests.services.deciding import adopt
-from tests.services.meeting_world import LEAD, SEVEN, add, close, gathered, matters, put
-from tests.services.world import FILL, MEETING, PEOPLE, World, terms_data
+from tests.services.meeting_world import LEAD, SEVEN, add, attended, close, gathered, matters, put
+from tests.services.world import FILL, MEETING, PEOPLE, SEATS, World, terms_data
+from tests.services.write_up_world import audit
 
 THREE = {"clause": "6", "words": "Three.", "rule": {"count": "present", "at_least": 3}}
 
@@ -49,6 +53,52 @@ async def test_once_it_had_its_quorum_a_meeting_goes_on_with_the_lead_and_two(wo
             await world.vote(answer.decision, seat)
         closed = await close(world, answer.decision)
         assert (closed.quorate, closed.votes_for) == (True, stay + 1)
+
+
+async def ratify_with(world, came, stay):
+    """Carry an ordinary vote. These members then join the Lead at the next meeting, and `stay` of them remain."""
+    decision = await world.opened(decision_class="ordinary", amount="", money="none")
+    await world.votes(decision, SEATS)
+    await world.close(decision)
+    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
+    world.now = MEETING
+    await world.do(begin, Begin, LEAD, meeting=meeting)
+    await attended(world, meeting, came)
+    world.now += timedelta(minutes=10)
+    await leave(world, meeting, came[stay:])
+    world.now += timedelta(minutes=10)
+    return meeting, await world.do(ratify, Ratify, LEAD, decision=decision, ratified=True, declared="Asked.")
+
+
+@pytest.mark.parametrize(("came", "stay", "ratifies"), [(6, 2, True), (6, 1, False), (4, 2, False)])
+async def test_the_quorum_to_go_on_is_enough_to_ratify(world, tmp_path, came, stay, ratifies):
+    await with_quorum(world, to_go_on=THREE)
+    _, answer = await ratify_with(world, SEVEN[:came], stay)
+    assert isinstance(answer, Ratified) is ratifies, answer
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_the_verifier_needs_the_earlier_quorum_for_such_a_ratification(world, tmp_path):
+    await with_quorum(world, to_go_on=THREE)
+    await ratify_with(world, SEVEN, 2)
+
+    def forget(log):
+        (entry,) = (entry for entry in log if entry["type"] == "slack:ratification:recorded")
+        del entry["data"]["vote"]["had_quorum"]
+
+    assert "said to have ratified it could not" in await audit(world, tmp_path, forget)
+
+
+async def test_a_correction_that_removes_the_first_quorum_undoes_the_ratification(world):
+    await with_quorum(world, to_go_on=THREE)
+    meeting, answer = await ratify_with(world, SEVEN, 2)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    if await correct(world, meeting, never_there(SEVEN[5])):
+        await confirm(world, meeting)
+    assert await world.look(lambda tx: tx.ratification(answer.decision)), "Six came, which is still a quorum."
+    assert await correct(world, meeting, never_there(SEVEN[4]))
+    await confirm(world, meeting)
+    assert await world.look(lambda tx: tx.ratification(answer.decision)) is None
 
 
 async def test_a_meeting_that_never_had_its_quorum_does_not(world):
