@@ -15,13 +15,17 @@ from bot.rules.terms.by_class import as_for
 from bot.services.agenda.next_attempts import attempt_now
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.unconfirmed_alternates import unsent
+from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.roll import assemble_roll, take_roll
 from bot.services.record.rules_input import build_record, load_facts
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from bot.rules.facts.findings import Fact
     from bot.rules.terms.parts import Terms
-    from storage.facts import AgendaItem, Decision
+    from bot.services.matters.interests import MatterInterest
+    from storage.facts import AgendaItem, Decision, ItemConflict, Meeting
     from storage.transaction import Transaction
 
 
@@ -78,6 +82,22 @@ def quorum_on_item(tx: Transaction, house: MeetingFacts, item: AgendaItem, decis
     kind = decision_class or next(iter(house.terms.classes))
     record = take_roll(tx, house, item).to_record(kind, attempt_now(tx, house, item, kind))
     return quorum_at(house.terms, house, decision_class=kind, record=record)
+
+
+def find_lost_quorum(
+    tx: Transaction, meeting: Meeting, item: AgendaItem, interests: Iterable[MatterInterest | ItemConflict]
+) -> Quorum | None:
+    """Return the quorum on an item when it ended, if it was missed and would have been met but for these interests."""
+    held = load_as_held(tx, meeting, item.settled_at)
+    kind = next(iter(held.terms.classes))
+    attempt = attempt_now(tx, held, item, kind)
+
+    def count(applied: Iterable[MatterInterest | ItemConflict]) -> Quorum:
+        record = take_roll(tx, held, item, applied).to_record(kind, attempt)
+        return quorum_at(held.terms, held, decision_class=kind, record=record)
+
+    quorum = count(interests)
+    return quorum if quorum.met is False and count(()).met else None
 
 
 def quorum_on(tx: Transaction, house: MeetingFacts, decision: Decision) -> Quorum:

@@ -11,7 +11,7 @@ from bot.services.agenda.items import is_withdrawn, not_in_notice
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import DECIDED
 from bot.services.matters.interests import get_interest_id, list_interests
-from bot.services.meetings.quorum import out_of_reach_now, quorum_on, quorum_on_item
+from bot.services.meetings.quorum import find_lost_quorum, out_of_reach_now, quorum_on, quorum_on_item
 from bot.services.people.room import is_agreed
 from bot.services.read_models.decision import Via
 from bot.services.read_models.seats import seat_briefs
@@ -30,7 +30,7 @@ from bot.services.record.spending import find_spending_status
 from bot.services.record.spending_reports import with_cost
 from bot.services.record.unnamed_counts import map_count_voters
 from bot.services.record.voteless import find_voteless_present
-from storage.facts import DecisionState, ItemKind, MinutesState, SittingState, StepKind
+from storage.facts import DecisionState, ItemKind, ItemState, MinutesState, SittingState, StepKind
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
@@ -148,6 +148,8 @@ class ItemBrief:
     """Seats that a ruling keeps from voting on it."""
     quorum: Quorum | None = None
     """The quorum without the recused seats or `unconfirmed`, during the meeting. None if there are none."""
+    lost_quorum: Quorum | None = None
+    """For a deferred item, the quorum that it missed only because of the rulings on interests."""
     unconfirmed: tuple[str, ...] = ()
     """The deputies present who do not count for a confidential item, because their address is not confirmed."""
     asks: str = ""
@@ -362,6 +364,8 @@ def _describe_recusals(tx: Transaction, meeting: MeetingFacts, item: AgendaItem)
         return fields
     roll = take_roll(tx, meeting, item, interests)
     fields["recused"] = tuple(sorted(roll.recused_members))
+    if item.state is ItemState.DEFERRED:
+        fields["lost_quorum"] = find_lost_quorum(tx, meeting.meeting, item, interests)
     if meeting.sitting.state is SittingState.SITTING and (roll.recused_members or roll.ruled_out):
         fields["quorum"] = quorum_on_item(tx, meeting, item)
         fields["needs_hand_over"] = roll.needs_hand_over

@@ -71,7 +71,24 @@ def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full:
     if item.answered is not None and _is_held_up(item, brief):
         sentence = words.say("answer-waits-short" if item.answered.waits else "answer-fell-short")
         parts += _make_paragraph([sentence], words)
-    return [*parts, *_describe_settlements(item, words), *_describe_ending(item, brief, words)]
+    return [
+        *parts,
+        *_describe_settlements(item, words),
+        *_explain_deferral(item, words),
+        *_describe_ending(item, brief, words),
+    ]
+
+
+def _explain_deferral(item: ItemBrief, words: Words) -> list[Part]:
+    """Say that interests cost an item its quorum. A motion that was put gives its own reason."""
+    quorum = item.lost_quorum
+    if quorum is None or any(put.outcome is not None for put in item.put):
+        return []
+    if quorum.needed is None or quorum.present >= quorum.needed:  # It lacked a particular member, not numbers.
+        return _make_paragraph([words.say("minute-lost-quorum")], words)
+    return _make_paragraph(
+        [words.say("minute-lost-quorum.counted", counted=quorum.present, needed=quorum.needed)], words
+    )
 
 
 def _describe_rule_answers(item: ItemBrief, terms: Terms, brief: MeetingBrief, words: Words) -> list[str]:

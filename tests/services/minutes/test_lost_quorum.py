@@ -1,0 +1,58 @@
+"""The minutes say when an item was deferred because interests left it without a quorum."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.record import Ruling
+from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.text import words
+from bot.views.papers.minutes import minutes
+from storage.facts import ItemState
+from tests.services.meeting_world import LEAD, SEVEN, gathered, look, matters
+from tests.services.secrecy.months import accepted
+from tests.services.world import PEOPLE
+
+REASON = "The meeting was not quorate for this item, because of the interests declared (5 could take part, 6 required)."
+
+
+async def defer(world, members, ruling=Ruling.WITHDRAW, state=ItemState.DEFERRED, afterwards=None):
+    """The Lead and some members meet, and Pharmacy has an interest in the first item. Six of twelve are a quorum."""
+    await world.adopt(meetings=())
+    meeting = await gathered(world, SEVEN[:members])
+    item = (await matters(world, meeting))[0].id
+    interest = {"item": item, "kind": "financial", "nature": "My shop would give the jabs"}
+    declared = await world.do(declare_on_item, DeclareOnItem, PEOPLE["pharmacy"], **interest)
+    accepted(await world.do(rule_on_item, RuleOnItem, LEAD, conflict=declared.conflict, ruling=ruling))
+    accepted(await world.do(settle_item, SettleItem, LEAD, item=item, outcome=state))
+    world.now += timedelta(minutes=10)
+    if afterwards:
+        accepted(await world.do(note_others, NoteOthers, LEAD, meeting=meeting, seats=afterwards))
+    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
+    return await look(world, meeting)
+
+
+@pytest.mark.parametrize("afterwards", [None, {"ahp": "present"}])
+async def test_the_reason_comes_before_the_deferral(world, afterwards):
+    brief = await defer(world, 5, afterwards=afterwards)
+    text = str(minutes(brief, words()))
+    assert text.rindex(REASON) < text.rindex("DEFERRED.")
+    assert "(gallai 5 gymryd rhan, angen 6)" in str(minutes(brief, words("cy")))
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        pytest.param({"members": 6}, id="enough remain"),
+        pytest.param({"members": 6, "afterwards": {"ahp": "left"}}, id="someone leaves later"),
+        pytest.param({"members": 4}, id="too few in any case"),
+        pytest.param({"members": 5, "ruling": Ruling.TAKE_PART}, id="they take part"),
+        pytest.param({"members": 5, "state": ItemState.DONE}, id="only discussed"),
+    ],
+)
+async def test_no_other_item_is_put_down_to_an_interest(world, case):
+    assert "because of the interests" not in str(minutes(await defer(world, **case), words()))
