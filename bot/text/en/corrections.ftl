@@ -158,7 +158,7 @@ correct-later = { $count ->
    *[other] Later decisions followed from this: { $refs }. Any spending on them stops until a meeting confirms them.
 }
 correct-count-too = Add another change to correct this count too.
-correct-secret = The vote was secret, so the new result is shown only once it takes effect.
+correct-secret = The vote was secret, so the new totals appear only once this takes effect. They will show how anyone whose vote is removed voted.
 correct-same-result = Reworded. The result is unchanged: { $result }
 correct-before = On record: { $result }
 correct-after = If corrected: { $result }
