@@ -6,6 +6,7 @@ import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
+from itertools import chain, groupby
 from typing import Any
 
 from sqlalchemy import Text, bindparam, delete, insert, or_, select, type_coerce, update
@@ -13,94 +14,21 @@ from sqlalchemy import Text, bindparam, delete, insert, or_, select, type_coerce
 from storage import tables as t
 from storage.database.connection import PURGE, Prepared
 from storage.proof.matching import Phrase
-from storage.proof.searching import COPIES, Cell, Plan, SearchQueries, Target
+from storage.proof.searching import Cell, Plan, SearchQueries, Target
+from storage.proof.text_columns import COPIES, NOT_SEARCHED, SEARCHED
 from storage.queries import outbox
 from storage.queries.addresses import DELETE_OF_PERSON
 from storage.tables.base import METADATA
 
-TYPED = {
-    "absences": ("reason",),
-    "actionpoints": ("words",),
-    "addresschanges": ("email", "successor"),
-    "agendaitems": (
-        "title",
-        "words",
-        "papers",
-        "note",
-        "confidential",
-        "translated",
-        "former_titles",
-        "proposed_title",
-        "motion_text",
-        "motion_cost",
-    ),
-    "appointments": ("agreed", "ended_why"),
-    "ballots": ("reason",),
-    "budgetmoves": ("reason",),
-    "budgets": ("name", "source"),
-    "conflicts": ("nature",),
-    "contacts": ("name", "email"),
-    "corrections": ("words",),
-    "decisions": (
-        *("title", "text", "reason", "plan_line", "title_history", "confidential", "consulted", "papers", "translated"),
-        "withdrawn_reason",
-    ),
-    "denials": ("words",),
-    "drafts": ("agreed", "listed", "outside", "above", "seats", "attendees", "officers", "since", "interview"),
-    "dutiesdone": ("title", "note"),
-    "earlierdecisions": ("ref", "title", "result"),
-    "fundings": ("project",),
-    "guidances": ("title", "words"),
-    "handovers": ("agreed",),
-    "interests": ("nature", "organisation"),
-    "interviews": ("interview", "cases"),
-    "item_conflicts": ("nature",),
-    "letterheads": ("name",),
-    "marks": ("title", "whom", "note"),
-    "matterquestions": ("form",),
-    "matterrulings": ("reason",),
-    "meetingentries": ("note",),
-    "minutescopies": ("recipient",),
-    "money_words": ("words",),
-    "movings": ("reason",),
-    "notedrafts": ("shown", "typed"),
-    "outbox": ("data", "why"),
-    "parents": ("name", "email"),
-    "petitions": ("title", "form"),
-    "presences": ("person",),
-    "proposals": ("title", "text", "reason"),
-    "ratifications": ("note",),
-    "recordcorrections": ("change", "reason", "preview"),
-    "recorded_votes": ("evidence", "objection"),
-    "sentups": ("title", "words", "attention", "concern", "own"),
-    "signatures": ("reason",),
-    "sittings": ("matters", "place", "financial_log", "reason"),
-    "statements": ("words",),
-    "ruleanswers": ("reason",),
-    "steps": ("words",),
-    "subgroups": ("name", "purpose"),
-    "tableddecisions": ("looked_at",),
-    "toldlines": ("title", "words"),
-    "uploads": ("title",),
-    "versions": ("agreed",),
-    "viewsshared": ("words",),
-}
-"""The columns that hold typed text or text derived from it, by table."""
-OF_TEAM = {"inbox": ("answer",), "translations": ("words",)}
+OF_TEAM = {table: SEARCHED[table] for table in ("inbox", "translations")}
 """Like `TYPED`, for tables whose rows do not say which body they belong to."""
+TYPED = {table: columns for table, columns in SEARCHED.items() if table not in OF_TEAM}
+"""The columns that hold typed text or text derived from it, by table."""
 NOT_TYPED = {
-    **dict.fromkeys(("terms", "practices", "texts", "checkpoints", "installations")),
-    "decisions": ("outcome",),
-    "drafts": ("terms", "fill", "first_attempts"),
-    "dutiesdone": ("key",),
-    "unnamed_counts": ("seats",),
-    "meetingentries": ("vote",),
-    "ratifications": ("vote",),
-    "sentups": ("duty",),
-    "subgroups": ("members",),
-    "tableddecisions": ("supported_by",),
+    table: tuple(name.partition(".")[2] for name in names)
+    for table, names in groupby(sorted(chain(*NOT_SEARCHED.values())), lambda name: name.partition(".")[0])
 }
-"""Text columns that hold no typed text, or that are erased in another way. None means the whole table."""
+"""The text columns that hold no typed text, or that are erased in another way, by table."""
 AFTER_ERASURE = "$erased"
 """A key in the data of an outbox message whose copy in Slack may show erased text."""
 _NOT_REFRESHED = frozenset({"file", "minutes-copy"})
@@ -206,7 +134,7 @@ class ErasureQueries(SearchQueries):
         return self.apply_erasure(self.plan_erasure(Target(body=body, instead=instead, words=Phrase(words))))
 
     def forget_person(self, body: str, person: str, instead: str) -> int:
-        """Replace a person's names, and the interests that they declared in a body. Return the number of places."""
+        """Replace a person's names, and what a body recorded about them. Return the number of places."""
         return self.apply_erasure(self.plan_erasure(self.describe_target(body, "", person, instead))).places
 
     def forget_text(self, mark: str) -> None:

@@ -12,23 +12,28 @@ from typing import Any
 
 from sqlalchemy import String, Table, Text, bindparam, literal_column, null, or_, select, type_coerce
 
-from storage.columns import Document, Kept
 from storage.database.connection import Prepared
 from storage.proof.comparing import PAGE_SIZE
 from storage.proof.matching import Phrase, is_slack_id, list_json_text, map_json_text
 from storage.proof.showing import LogExportQueries
+from storage.proof.text_columns import (
+    COPIES,
+    PERSONAL,
+    SUBJECT_COLUMNS,
+    is_about,
+    is_json,
+    list_personal_text,
+    replace_personal_text,
+)
 from storage.tables.base import METADATA
 from storage.tables.ledger import MINUTES_STORED
 
-COPIES = frozenset({"inbox", "outbox", "toldlines"})
-"""Tables that only repeat what is in the record."""
-DECLARED = {"interests": "person", "conflicts": "declared_by", "item_conflicts": "declared_by"}
-"""Tables of declared interests, and the column that says whose they are."""
 ENDING_CODES = frozenset({"terms", "succeeded", "term-over"})
 """The values of `appointments.ended_why` that nobody typed."""
 _NOT_PROSE = frozenset({"choice", "instruction", "record", "tree"})
 """Fields of an event that commit to a vote, a decision's count or a packed document."""
 _REMEMBERED = "slack:person:remembered"
+_COVER_ENDED = "slack:cover:ended-by-officer"
 _MARK = re.compile(r'(?:"([^"]*)":\[?)?"([0-9a-f]{64})"')
 _TITLE_OR_NOTE = re.compile(r"^(?:Cllr|Councillor|Dr|Miss|Mrs?|Ms|Mx|Prof|Professor|Rev)\.? | \(.*\)$")
 """What people leave out when they type someone's Slack name."""
@@ -79,8 +84,11 @@ class Target:
     all_names: Phrase = field(default_factory=Phrase)
     """With one-word names and those shared with someone else, which are only erased from copies about the person."""
     declared: Phrase = field(default_factory=Phrase)
+    """What the body recorded about the person, such as their interests and the reasons for their absences."""
     declarations: frozenset[str] = frozenset()
-    """The IDs of the interests that the person declared in the body."""
+    """The IDs of the rows that hold that text."""
+    elsewhere: int = 0
+    """The number of such texts in other bodies."""
 
     def list_phrases(self, body: str) -> list[Phrase]:
         """Return what is erased from any text of this body. An empty `body` means text that belongs to none."""
@@ -100,12 +108,12 @@ class Plan:
     log_entries: list[datetime] = field(default_factory=list)
     """When each audit event was written that holds the words itself. Earlier versions wrote a few such events."""
     other_interests: int = 0
-    """Interests that the person declared in other bodies."""
+    """Interests and reasons that other bodies recorded about the person."""
 
 
 class SearchQueries(LogExportQueries):
     def describe_target(self, body: str, words: str, person: str, instead: str) -> Target:
-        """Look up the person's names and declared interests."""
+        """Look up the person's names, and what was recorded about them."""
         if not person:
             return Target(body=body, instead=instead, words=Phrase(words))
         people = dict(self._scan(_SELECT_PEOPLE))
@@ -114,12 +122,17 @@ class SearchQueries(LogExportQueries):
         names = {name for name in names if name not in ("", person, instead) and not name.startswith("[")}
         names |= {bare for name in names if " " in (bare := _TITLE_OR_NOTE.sub("", name))}
         others, emails = "\0".join(people.values()), self._list_own_addresses(person)
-        own = [
-            cell
-            for table, owner in DECLARED.items()
-            for cell in self._read_cells(table, _declared_columns(table), body)
-            if cell.row[owner] == person
-        ]
+        cells = self._read_personal_cells(person)
+        own = [cell for cell in cells if cell.body == body and list_personal_text(cell.table, cell.column, cell.old)]
+        texts = [text for cell in own for text in list_personal_text(cell.table, cell.column, cell.old)]
+        texts += self._list_logged_reasons(body, person)
+        elsewhere = {
+            (cell.body, text)
+            for cell in cells
+            if cell.body != body and cell.column != "organisation"  # It is part of an interest, which counts once.
+            for text in list_personal_text(cell.table, cell.column, cell.old)
+            if not text.startswith("[")
+        }
         return Target(
             body=body,
             instead=instead,
@@ -127,9 +140,22 @@ class SearchQueries(LogExportQueries):
             person=person,
             names=Phrase(*(name for name in names if " " in name and not Phrase(name).is_in(others)), *emails),
             all_names=Phrase(*names, *emails),
-            declared=Phrase(*(cell.old for cell in own if cell.old != instead)),
+            declared=Phrase(*(text for text in texts if text != instead)),
             declarations=frozenset(cell.row["id"] for cell in own),
+            elsewhere=len(elsewhere),
         )
+
+    def _read_personal_cells(self, person: str) -> list[Cell]:
+        """Return the cells that hold text about a person, in every body."""
+        cells = [cell for table, columns in PERSONAL.items() for cell in self._read_cells(table, columns, "")]
+        interests = {cell.row["id"] for cell in cells if is_about(cell.table, cell.row, [person])}
+        return [cell for cell in cells if is_about(cell.table, cell.row, [person], interests)]
+
+    def _list_logged_reasons(self, body: str, person: str) -> list[str]:
+        """Return the reasons about a person in a body's log. Some are stored nowhere else, except in messages."""
+        events = (json.loads(entry) for _, _, entry in self.written(body) if b'"given_by"' in entry)
+        marks = [event["data"]["reason"] for event in events if _has_reason_about(event, person)]
+        return [text for _, _, text in self.texts_behind(marks)]
 
     def _list_own_addresses(self, person: str) -> set[str]:
         """Return the email addresses that a person has had or was to have, except any that someone else now has."""
@@ -147,7 +173,7 @@ class SearchQueries(LogExportQueries):
         return {name for _, _, name in self.texts_behind(marks)}
 
     def _search(self, target: Target, columns: Mapping[str, tuple[str, ...]]) -> Plan:
-        plan, scope = Plan(target=target), "" if target.person else target.body
+        plan, scope = Plan(target=target, other_interests=target.elsewhere), "" if target.person else target.body
         for table, names in columns.items():
             cells = self._read_translations(scope) if table == "translations" else self._read_cells(table, names, scope)
             for cell in cells:
@@ -227,15 +253,16 @@ def _plan_cell(plan: Plan, cell: Cell) -> None:
     phrases = target.list_phrases(cell.body)
     if cell.table in COPIES and _is_about_person(target, cell):
         phrases = [*([target.declared] if cell.body in ("", target.body) else ()), *phrases, target.all_names]
-    is_own = bool(target.person) and cell.table in DECLARED and cell.row[DECLARED[cell.table]] == target.person
-    if is_own and cell.body == target.body:
-        new = target.instead
+    is_own_row = cell.table in PERSONAL and cell.row["id"] in target.declarations
+    if is_own_row:
+        phrases = [target.declared, *phrases]  # Its other columns may quote the text.
+    if is_own_row and cell.column in PERSONAL[cell.table]:
+        new = replace_personal_text(cell.table, cell.column, cell.old, target.instead)
     elif any(phrase.may_be_in(cell.old) for phrase in (*phrases, target.all_names)):
         new = _rewrite(cell, phrases, target.instead)
         plan.similar += cell.table not in COPIES and _keeps_similar(target, cell, phrases)
     else:
         new = cell.old
-    plan.other_interests += is_own and cell.body != target.body and cell.column == "nature" and cell.old[0] != "["
     if new != cell.old:
         about = {"body": cell.body, "decision": cell.decision, "meeting": cell.meeting, "item": cell.item}
         plan.cells.append(Cell(table=cell.table, column=cell.column, row=cell.row, old=cell.old, new=new, **about))
@@ -269,7 +296,17 @@ def _is_erased_text(target: Target, body: str, kind: str, event: str, text: str)
         return bool(json.loads(event)["data"]["person"] == target.person)
     if any(phrase.is_in(text) for phrase in target.list_phrases(body)):
         return True
-    return body == target.body and target.declared.is_in(text) and any(f'"{i}"' in event for i in target.declarations)
+    if body != target.body or not target.declared.is_in(text):
+        return False
+    is_of_their_row = any(f'"{ident}"' in event for ident in target.declarations)
+    return is_of_their_row or _has_reason_about(json.loads(event), target.person)
+
+
+def _has_reason_about(event: Mapping[str, Any], person: str) -> bool:
+    """Return whether an event has a reason about a member's absence or cover. Ending cover also concerns the deputy."""
+    data = event["data"]
+    subjects = (data.get("given_by"), data.get("person") if event["type"] == _COVER_ENDED else None)
+    return bool(data.get("reason")) and person in subjects
 
 
 def _holds_in_plain(target: Target, body: str, event: str) -> bool:
@@ -289,15 +326,6 @@ def _is_code(table: str, column: str, value: str) -> bool:
     return (table, column) == ("appointments", "ended_why") and value in ENDING_CODES
 
 
-@cache
-def is_json(table: str, column: str) -> bool:
-    return isinstance(_tables[table].c[column].type, Document | Kept) or table == "inbox"
-
-
-def _declared_columns(table: str) -> tuple[str, ...]:
-    return tuple(name for name in ("nature", "organisation") if name in _tables[table].c)
-
-
 def _owner(table: Table) -> Any:
     """Return the expression for the body that a row belongs to, directly or through its decision or meeting."""
     if "body" in table.c:
@@ -312,7 +340,7 @@ def _owner(table: Table) -> Any:
 @cache
 def _select_rows(name: str, columns: tuple[str, ...], *, one_body: bool) -> tuple[Prepared, list[str]]:
     table, owner = _tables[name], _owner(_tables[name])
-    references = ("id", "key", "decision", "meeting", "item", "person", "declared_by", "to", "day")
+    references = ("id", "key", "decision", "meeting", "item", "interest", *SUBJECT_COLUMNS, "to", "day")
     names = [*dict.fromkeys((*table.primary_key.columns.keys(), *(n for n in references if n in table.c), *columns))]
     selected = [type_coerce(table.c[n], Text()).label(n) if n in columns else table.c[n] for n in names]
     query = select(*selected, (null() if owner is None else owner).label("owner_body")).where(table.c.team == _team)

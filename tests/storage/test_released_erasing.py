@@ -15,8 +15,8 @@ from bot.evidence.verifier.main import verify as verify_file
 from bot.services.bodies.erasure import Erase, WordsErased, erase
 from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.database.connection import Prepared
-from storage.proof.erasing import NOT_TYPED, OF_TEAM, TYPED
-from storage.proof.searching import is_json
+from storage.proof.erasing import OF_TEAM, TYPED
+from storage.proof.text_columns import is_json
 from storage.tables import METADATA
 from tests.services.logged import find_free_text
 from tests.services.world import TEAM, World
@@ -25,6 +25,7 @@ from tests.traces import find_traces, read_columns
 
 NEVER_ERASED = {"bodies.name", "drafts.name", "people.name", "formernames.name", "statements.organisation"}
 """Short columns that hold the name of a committee, a person in Slack, or an organisation in the terms."""
+NOT_THE_RECORD = {"terms", "practices", "texts", "checkpoints", "installations"}
 NOT_WORDS = {"addresses.email", "sittings.agenda_posts"}
 """An address is deleted with its person, and `agenda_posts` is a list of times."""
 
@@ -102,7 +103,7 @@ async def test_an_address_goes_with_its_person(world):
 async def test_no_short_column_holds_free_text_that_erasure_does_not_know(world):
     unknown = []
     for table in METADATA.sorted_tables:
-        if "team" not in table.c or NOT_TYPED.get(table.name, ()) is None:
+        if "team" not in table.c or table.name in NOT_THE_RECORD:
             continue
         known = {*TYPED.get(table.name, ()), *OF_TEAM.get(table.name, ()), "key", "answer_type"}
         for column in table.c:

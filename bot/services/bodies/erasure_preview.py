@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.record.similar_matters import can_read
 from storage.proof.matching import ELLIPSIS, Phrase, list_json_text
-from storage.proof.searching import COPIES
+from storage.proof.text_columns import COPIES
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -26,10 +26,11 @@ KINDS = {
     "comment": ("ballots", "denials", "money_words", "recorded_votes", "statements", "steps", "viewsshared"),
     "interest": ("conflicts", "interests", "item_conflicts", "matterrulings"),
     "agenda": ("agendaitems", "uploads"),
-    "meeting": ("corrections", "minutescopies", "movings", "presences", "sittings"),
+    "meeting": ("corrections", "minutescopies", "movings", "presences", "recordcorrections", "sittings"),
     "action": ("actionpoints", "dutiesdone"),
     "proposal": ("matterquestions", "petitions", "proposals"),
     "membership": (
+        "absences",
         "addresschanges",
         "appointments",
         "contacts",

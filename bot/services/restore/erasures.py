@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 from bot.services.bodies.erasure import ERASED, Erase
 from bot.services.bodies.paper_erasure import PAPER_ERASED, ErasePaper
 from storage.proof.erasing import TYPED
+from storage.proof.text_columns import PERSONAL, SUBJECT_COLUMNS, is_about
 from storage.snapshot import get_key_columns
 
 if TYPE_CHECKING:
@@ -24,8 +25,7 @@ if TYPE_CHECKING:
     from storage.snapshot import Row, Snapshot
 
 _DERIVED_TABLES = frozenset({"outbox", "toldlines"})
-_OWNER_COLUMNS = ("body", "decision", "meeting", "person", "declared_by")
-_INTEREST_TABLES = frozenset({"interests", "conflicts", "item_conflicts"})
+_OWNER_COLUMNS = ("body", "decision", "meeting", "interest", *SUBJECT_COLUMNS)
 
 
 @dataclass(slots=True)
@@ -137,14 +137,19 @@ def _pair_texts(
         for table in ("decisions", "meetings")
         for row in restored.rows(table, "id", "body", team=team)
     }
+    interests = {
+        row["id"]
+        for table in ("conflicts", "item_conflicts")
+        for row in restored.rows(table, "id", "declared_by", team=team)
+        if row["declared_by"] in people
+    }
     pairs: dict[str, list[tuple[str, str]]] = defaultdict(list)
     for table, columns in TYPED.items():
         for before, after in () if table in _DERIVED_TABLES else _pair_rows(team, table, restored, replaced):
-            # Erasing a person clears their own interests. It does not erase the same words elsewhere.
-            if table in _INTEREST_TABLES and (before.get("person") or before.get("declared_by")) in people:
-                continue
+            # Erasing a person clears what was recorded about them. It does not erase the same words elsewhere.
+            cleared = PERSONAL[table] if table in PERSONAL and is_about(table, before, people, interests) else ()
             body = before.get("body") or owners.get(before.get("decision")) or owners.get(before.get("meeting"), "")
-            for column in columns:
+            for column in (column for column in columns if column not in cleared):
                 old, new = _list_strings(before.get(column)), _list_strings(after.get(column))
                 if len(old) == len(new):
                     pairs[body] += zip(old, new, strict=True)

@@ -42,8 +42,8 @@ erase-stays-similar = Mae testun tebyg yn aros mewn { $count ->
    *[other] { $count } lle
  }. Mae ganddo acenion eraill, mae’n rhan o enw hirach, neu gallai olygu rhywun arall. Dilëwch ef ar wahân os oes angen.
 erase-stays-interests = { $count ->
-    [one] Mae 1 buddiant a ddatganwyd mewn pwyllgor arall yn aros.
-   *[other] Mae { $count } buddiant a ddatganwyd mewn pwyllgorau eraill yn aros.
+    [one] Mae 1 buddiant neu reswm a gofnodwyd mewn pwyllgor arall yn aros.
+   *[other] Mae { $count } buddiant neu reswm a gofnodwyd mewn pwyllgorau eraill yn aros.
  } Dilëwch y person yno hefyd.
 erase-stays-terms = Mae’r testun yn aros yn enw neu gylch gorchwyl y pwyllgor.
 erase-stays-name = Mae’r testun yn aros yn enw rhywun. I ddileu enw, dilëwch y person.

@@ -42,8 +42,8 @@ erase-stays-similar = Similar text stays in { $count ->
    *[other] { $count } places
  }. It has other accents, is part of a longer name, or could mean someone else. Erase it separately if it must go.
 erase-stays-interests = { $count ->
-    [one] 1 interest declared in another committee stays.
-   *[other] { $count } interests declared in other committees stay.
+    [one] 1 interest or reason recorded in another committee stays.
+   *[other] { $count } interests or reasons recorded in other committees stay.
  } Erase the person there too.
 erase-stays-terms = The text stays in the committee’s name or terms of reference.
 erase-stays-name = The text stays in someone’s name. To erase a name, erase the person.

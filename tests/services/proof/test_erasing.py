@@ -18,7 +18,6 @@ from bot.services.interests.declarations import DeclareInterest, declare_interes
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.read_models.issuing import IssueFile, issue_file
 from storage.database.connection import Prepared
-from storage.proof.erasing import NOT_TYPED, OF_TEAM, TYPED
 from storage.tables import METADATA
 from tests.services.registers.a_year import tree
 from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY
@@ -122,14 +121,3 @@ async def test_of_somebody_who_has_left_name_and_interests_are_erased(world):
     assert (await world.look(lambda tx: tx.people([gone])))[gone].name == GONE
     (paper,) = await world.look(lambda tx: tx.papers_kept(world.body))
     assert await world.look(lambda tx: tx.text_of(paper)) is None, "a document that went out named them"
-
-
-def test_every_column_in_which_people_type_is_erased_or_listed_as_one_in_which_nobody_does():
-    """A new one has to be entered in one of the lists."""
-    long = {"Text", "Document", "Told", "Kept"}
-    for table in METADATA.sorted_tables:
-        apart = NOT_TYPED.get(table.name, ())
-        if apart is None:
-            continue
-        known = {*TYPED.get(table.name, ()), *OF_TEAM.get(table.name, ()), *apart}
-        assert {c.name for c in table.columns if type(c.type).__name__ in long} <= known, table.name
