@@ -40,7 +40,9 @@ def _describe_hold(body: Held) -> list[str]:
     if body.votes:
         lines.append(f"  Votes lost: {body.votes}")
     if body.decisions:
-        lines.append(f"  Decisions or results lost: {', '.join(entry['ref'] for entry in body.decisions)}")
+        lines.append(
+            f"  Decisions, results or changes to them lost: {', '.join(entry['ref'] for entry in body.decisions)}"
+        )
     lines += [f"  WARNING: {words().say('restore-redo-item', what=what)}" for what in body.to_redo if what != "unknown"]
     changes = (describe_change(change, change["name"] or change["person"], words()) for change in body.membership)
     return lines + [f"    {plainly(change)}" for change in changes]

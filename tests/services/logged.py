@@ -8,6 +8,7 @@ from typing import Any
 
 from storage.database.connection import DbConnection
 from storage.transaction import Transaction
+from tests.lost_events import ADVICE, is_accounted_for
 
 APART = frozenset(
     {
@@ -52,8 +53,8 @@ def find_free_text(value: Any, field: str = "") -> list[str]:
 def hold_to_the_log(monkeypatch: Any) -> list[str]:
     """Monitor every later transaction, and return a list to which problems are added.
 
-    A problem is a change to a body's data without an entry in a body's log, or an event that holds free text, which
-    could never be erased.
+    A problem is a change to a body's data without an entry in a body's log, an event that holds free text, which
+    could never be erased, or one whose loss a restore would neither report nor excuse.
     """
     changed: dict[int, set[str]] = {}
     problems: list[str] = []
@@ -88,6 +89,8 @@ def hold_to_the_log(monkeypatch: Any) -> list[str]:
             problems.extend(
                 f"{entry.type} logs free text in `{name}`: use tx.text" for name in find_free_text(entry.data)
             )
+            if not is_accounted_for(entry.type, entry.data, is_of_workspace=not entry.body):
+                problems.append(f"{entry.type}: {ADVICE}")
         finish(tx, answer)
 
     monkeypatch.setattr(Transaction, "__init__", beginning)

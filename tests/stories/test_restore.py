@@ -184,5 +184,7 @@ async def test_the_channel_is_told_of_a_lost_signature(story):
 
     await story.restore()
 
-    await workspace.said(f"signing or ratifying {workspace.demo.opened} is not on record")
+    lost = f"{workspace.demo.opened}, such as a withdrawal, correction or signature, is not on record. Do not act on it"
+    await workspace.said(lost)
+    await workspace.told("U0SIGNATORY", lost)
     assert "Signed by Alun Griffiths" not in story.read_channel()

@@ -108,7 +108,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "matter-marked": {"title": own, "calls": "risk", "by": "U0LEAD", "body": own},
         "file": {"what": own, "body_name": own, "links": [["minutes.docx", "https://example.org/file"]]},
         "record-restored": {"body": "B1", "body_name": own, "since": "2026-12-03T14:00:00+00:00", "missing": 7},
-        "restore-notice": _restore_data(own, "result", "gone", "reopened", "unwithdrawn"),
+        "restore-notice": _restore_data(own, "result", "gone", "reopened", "unwithdrawn", "changed"),
         "restore-votes": _restore_data(own, "lost", "earlier", "gone"),
         "restore-deadline": {"what": "closes_at", "until": "2026-12-08T17:00:00+00:00"},
         "restore-redo": {"body_name": own, "redo": ["erasure", "membership"]},

@@ -10,8 +10,9 @@ from bot.services.bodies.erasure import erase
 from bot.services.bodies.paper_erasure import erase_paper
 from bot.services.restore.erasures import find_erasures, find_paper_erasures
 from bot.services.restore.history import History, compare_log
+from bot.services.restore.lost_events import list_changed_decisions
 from bot.services.restore.membership import list_lost_changes
-from bot.services.restore.notices import APPROVAL_EVENTS, Entry, Loss, LostBody, hold_and_notify, notify_lost_body
+from bot.services.restore.notices import Entry, Loss, LostBody, hold_and_notify, notify_lost_body
 from bot.services.restore.protections import EndSignIns, end_sign_ins, keep_protections, read_protections
 from bot.services.restore.references import SkipReferences, read_used_references, skip_references
 from bot.services.restore.sent_messages import CorrectMessages, compare_messages, correct_messages, name_decision
@@ -123,11 +124,10 @@ def _plan_known_loss(
     lost_bodies = [row for row in replaced.rows("bodies", team=act.team) if row["id"] not in keys]
     held = {body: history for body, history in histories.items() if history.events or not history.is_complete}
     events = [event for history in held.values() for event in history.events]
-    approved = {event["data"].get("decision") for event in events if event["type"].endswith(APPROVAL_EVENTS)}
     by_body = {body: history.events for body, history in held.items()}
     erasures = find_erasures(act, by_body, restored, replaced)
     results, votes = (
-        _find_lost_results(decisions, backed_up, approved),
+        _find_lost_results(decisions, backed_up, list_changed_decisions(events)),
         _find_lost_votes(act.team, decisions, backed_up, restored, replaced),
     )
 
@@ -150,11 +150,11 @@ def _plan_known_loss(
 
 
 def _find_lost_results(
-    decisions: Mapping[str, Row], backed_up: Mapping[str, Row], approved: set[str]
+    decisions: Mapping[str, Row], backed_up: Mapping[str, Row], changed: set[str]
 ) -> dict[str, list[Entry]]:
     """Return, by body, the decisions that the backup lacks, or has as open although they had ended.
 
-    Those in `approved` are included too: their ratification or signature, or its refusal, was lost.
+    One that had ended before the backup is included if it is in `changed`, whatever the change was.
     """
     lost = defaultdict(list)
     for decision in sorted(decisions.values(), key=lambda row: (len(row["ref"]), row["ref"])):
@@ -162,8 +162,8 @@ def _find_lost_results(
             state = "result" if decision["state"] is DecisionState.CLOSED else "gone"
         elif backed_up[decision["id"]]["state"] is DecisionState.OPEN and decision["state"] is not DecisionState.OPEN:
             state = "reopened" if decision["state"] is DecisionState.CLOSED else "unwithdrawn"
-        elif decision["id"] in approved:
-            state = "approval"
+        elif decision["id"] in changed and decision["state"] is not DecisionState.OPEN:
+            state = "changed"
         else:
             continue
         lost[decision["body"]].append({**name_decision(decision), "state": state})

@@ -9,7 +9,9 @@ from bot.services.common.looking import get_viewer_roles
 from bot.services.common.messages import list_deputies, list_members
 from bot.services.common.outside_copies import copy_outside
 from bot.services.people.places import in_charge
+from bot.services.people.seats import signing_under
 from bot.services.record.restored import BACKUP_RESTORED, Freeze, freeze
+from bot.services.restore.lost_events import list_redo_lines
 from storage.facts import Act, DecisionState
 
 if TYPE_CHECKING:
@@ -23,16 +25,8 @@ if TYPE_CHECKING:
 
 Entry = dict[str, str]
 """A decision in a notice: its `ref`, its `title` unless that is confidential, and its `state`."""
-APPROVAL_EVENTS = (":ratification:recorded", ":signature:given", ":signature:declined")
-_TO_REDO = {
-    "membership": (":appointment:", ":handover:answered", ":officer:", ":seat:"),
-    "addresses": (":address:changed",),
-    "interests": ("conflict:", ":interest:"),
-    "cover": (":alternate:", ":proxy:answered", ":proxy:ended", ":proxy:given"),
-    "approvals": APPROVAL_EVENTS,
-    "meetings": (":meeting:", ":agenda:", ":minutes:"),
-}
-"""Lost changes that only people can make again, by the parts of their event types."""
+_RESULT_STATES = frozenset({"result", "reopened", "changed"})
+"""The states of an entry in which a signatory may have been told something that is no longer on record."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -74,7 +68,7 @@ class LostBody:
 
 
 def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
-    """Put a body on hold after a restore, and tell its channel, voters and officers what was lost."""
+    """Put a body on hold after a restore, and tell its channel, signatories, voters and officers what was lost."""
     body, history = tx.lock_body(loss.body), loss.history
     if body is None:
         raise LookupError(loss.body)
@@ -83,13 +77,17 @@ def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
     facts = {"until": history.since.isoformat(), "complete": history.is_complete, "events": len(history.events)}
     tx.log(body.id, BACKUP_RESTORED, facts)
 
-    zone = tx.terms(body.terms).time_zone
-    data = {"body_name": body.name, "since": facts["until"], "zone": zone, "complete": history.is_complete}
-    _post(tx, "restore-notice", body.id, body.channel, {**data, "decisions": list(loss.decisions)})
+    terms = tx.terms(body.terms)
+    data = {"body_name": body.name, "since": facts["until"], "zone": terms.time_zone, "complete": history.is_complete}
+    notice = {**data, "decisions": list(loss.decisions)}
+    _post(tx, "restore-notice", body.id, body.channel, notice)
+    if not history.is_complete or any(entry["state"] in _RESULT_STATES for entry in loss.decisions):
+        # A signatory need not be in the channel, and Slack does not notify them when an earlier message is corrected.
+        for person in signing_under(tx, body.id, terms):
+            _post(tx, "restore-notice", body.id, person, notice)
     votes = dict(loss.votes) if history.is_complete else _add_open_votes(tx, body, loss.votes)
     for person, entries in votes.items():
         _post(tx, "restore-votes", body.id, person, {**data, "decisions": entries})
-    terms = tx.terms(body.terms)
     titles = {row.id: str(row.title) for row in terms.seats} | {row.id: str(row.title) for row in terms.attendees}
     membership = tuple({**change, "title": titles.get(change["place"], "")} for change in loss.membership)
     if to_redo := _list_to_redo(tx, loss):
@@ -97,7 +95,7 @@ def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
         changes = [{**change, "name": ""} if tx.person(change["person"]) else change for change in membership]
         chairs, secretariat = in_charge(tx, body.id, terms)
         for person in chairs | secretariat:
-            _post(tx, "restore-redo", body.id, person, {**data, "redo": list(to_redo), "membership": changes})
+            _post(tx, "restore-redo", body.id, person, {**notice, "redo": list(to_redo), "membership": changes})
     count = sum(map(len, loss.votes.values()))
     return Held(
         team=tx.team,
@@ -146,8 +144,7 @@ def _add_open_votes(tx: Transaction, body: Body, known: Mapping[str, list[Entry]
 
 
 def _list_to_redo(tx: Transaction, loss: Loss) -> tuple[str, ...]:
-    types = {event["type"] for event in loss.history.events if not event["type"].endswith(":refused")}
-    to_redo = [name for name, parts in _TO_REDO.items() if any(part in kind for part in parts for kind in types)]
+    to_redo = list_redo_lines(loss.history.events)
     erasures = loss.erasures
     if erasures and (erasures.has_unmatched or any(tx.text_of(text) is not None for text in erasures.texts)):
         to_redo.insert(0, "erasure")

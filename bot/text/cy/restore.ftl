@@ -11,6 +11,7 @@ restore-decision = { $state ->
     [result] Nid oes cofnod o ganlyniad { $ref }. Peidiwch â gweithredu arno. Mae angen pleidlais newydd.
     [reopened] Nid oes cofnod o ganlyniad { $ref }. Peidiwch â gweithredu arno. Caiff ei gyfrif eto.
     [approval] Nid oes cofnod o’r ateb diweddaraf ar lofnodi neu gadarnhau { $ref }. Peidiwch â gweithredu arno nes ei gofnodi eto.
+    [changed] Nid oes cofnod o newid diweddarach i { $ref }, megis ei dynnu’n ôl, ei gywiro neu ei lofnodi. Peidiwch â gweithredu arno nes i swyddog ei wirio.
     [unwithdrawn] Nid oes cofnod bod { $ref } wedi’i dynnu’n ôl. Tynnwch ef yn ôl eto.
    *[gone] Nid oes cofnod o { $ref } na’i bleidleisiau. Dechreuwch ef eto os oes ei angen o hyd.
     }
@@ -77,7 +78,12 @@ restore-redo-item = { $what ->
     [addresses] Collwyd newidiadau i gyfeiriadau e-bost neu symudiadau i Slack. Rhowch gyfeiriad i’r bobl hynny eto, o’r rhestr aelodau.
     [old-addresses] Efallai fod cyfeiriad e-bost a newidiwyd yn ddiweddar yn gweithio eto. Gwiriwch bob un, o’r rhestr aelodau.
     [interests] Collwyd datganiadau o fuddiant neu ddyfarniadau.
-    [cover] Collwyd newidiadau i ddirprwyon neu bleidleisiau drwy ddirprwy.
+    [cover] Collwyd newidiadau i absenoldebau, dirprwyon neu bleidleisiau drwy ddirprwy.
+    [decisions] Collwyd achosion o dynnu’n ôl neu newidiadau eraill i gynigion a phenderfyniadau.
+    [corrections] Collwyd cywiriadau i gofnod cyfarfod, neu wrthwynebiadau iddo.
     [approvals] Collwyd llofnodion neu gadarnhad, neu wrthodiad ohonynt.
-   *[meetings] Collwyd newidiadau i gyfarfodydd, agendâu neu gofnodion.
+    [money] Collwyd newidiadau i gyllidebau neu wariant.
+    [meetings] Collwyd newidiadau i gyfarfodydd, agendâu, cofnodion neu gamau gweithredu.
+    [settings] Collwyd newidiadau i reolau, cysylltiadau, dolenni calendr neu osodiadau’r pwyllgor.
+   *[other] Collwyd cofnodion eraill, megis tasgau a gwblhawyd, adroddiadau, mewnforion neu ddogfennau a gyhoeddwyd.
     }

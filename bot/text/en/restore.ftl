@@ -7,10 +7,12 @@ restore-paused = Voting waits until an officer of the committee accepts this.
 restore-gone = The committee is not in the backup. Type /quorate setup to set it up again.
     .away = The committee is not in the backup. Someone who uses Slack must set it up again.
 restore-results-unknown = Any vote or result announced here since then is not on record. Do not act on it.
+# Only notices that an earlier release stored have the state `approval`.
 restore-decision = { $state ->
     [result] The result of { $ref } is not on record. Do not act on it. It needs a new vote.
     [reopened] The result of { $ref } is not on record. Do not act on it. It will be counted again.
     [approval] The latest answer on signing or ratifying { $ref } is not on record. Do not act on it until that is recorded again.
+    [changed] A later change to { $ref }, such as a withdrawal, correction or signature, is not on record. Do not act on it until an officer has checked it.
     [unwithdrawn] The withdrawal of { $ref } is not on record. Withdraw it again.
    *[gone] { $ref } and its votes are not on record. Start it again if it’s still needed.
     }
@@ -77,7 +79,12 @@ restore-redo-item = { $what ->
     [addresses] Changes of email address or moves to Slack were lost. Give those people an address again, from the list of members.
     [old-addresses] An email address that was changed recently may work again. Check each one, from the list of members.
     [interests] Declarations of interest or rulings were lost.
-    [cover] Changes to deputies or proxies were lost.
-    [approvals] Signatures or ratifications, or refusals of them, were lost.
-   *[meetings] Changes to meetings, agendas or minutes were lost.
+    [cover] Changes to absences, deputies or proxies were lost.
+    [decisions] Withdrawals or other changes to proposals and decisions were lost.
+    [corrections] Corrections to a meeting’s record, or objections to it, were lost.
+    [approvals] Signatures, ratifications or confirmations, or refusals of them, were lost.
+    [money] Changes to budgets or spending were lost.
+    [meetings] Changes to meetings, agendas, minutes or actions were lost.
+    [settings] Changes to the committee’s rules, contacts, calendar links or settings were lost.
+   *[other] Other records were lost, such as completed tasks, reports, imports or issued documents.
     }

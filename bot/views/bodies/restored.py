@@ -75,7 +75,11 @@ def render_redo_list(_brief: DecisionBrief | None, data: Mapping[str, Any], word
         section(describe_change(change, own(change["name"], MAX_TITLE_LENGTH) or person(change["person"]), words))
         for change in data.get("membership", ())
     ]
-    return message(lines, [section(strong(lines[0]), *lines[1:]), *changes], rest=words.say("cut-list"))
+    decisions = [
+        section(strong(_get_title(entry)), words.say("restore-decision", state=entry["state"], ref=entry["ref"]))
+        for entry in data.get("decisions", ())
+    ]
+    return message(lines, [section(strong(lines[0]), *lines[1:]), *changes, *decisions], rest=words.say("cut-list"))
 
 
 def describe_change(change: Mapping[str, str], who: str, words: Words) -> str:

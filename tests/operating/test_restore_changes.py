@@ -1,0 +1,107 @@
+"""A restore names each decision that had changed since the backup, and repeats the erasure of a person in full."""
+
+from __future__ import annotations
+
+from contextlib import asynccontextmanager
+
+import pytest
+
+from bot.rules.facts.record import Channel
+from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
+from bot.services.decisions.signature import Sign, sign
+from bot.text import words
+from bot.views.messages import render
+from storage.facts.record_corrections import HowDecided, ResultChange
+from tests.databases import new_database
+from tests.operating.restoring import Database
+from tests.services.corrections.correcting import LEAD, confirm, correct, hold_meeting
+from tests.services.personal_text import ABOUT_TOMOS, BUSINESS, erase_tomos, record_about_tomos
+from tests.services.secrecy.months import accepted
+from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, TEAM, World
+from tests.traces import find_traces
+from tests.views.reading import read
+
+pytestmark = pytest.mark.e2e
+
+
+@pytest.fixture(params=["sqlite", "postgresql"])
+def database(request, tmp_path):
+    return Database(new_database(request.param, tmp_path), tmp_path)
+
+
+@asynccontextmanager
+async def open_world(database):
+    world = await World.start(database.url)
+    await world.people()
+    try:
+        yield world
+    finally:
+        await world.store.stop()
+
+
+async def take_signed_action(world, title):
+    action = {"channel": Channel.URGENT, "reason": "It has failed.", "amount": "£4,000", "date": "", "time": ""}
+    decision = await world.opened(title=title, text=f"That we pay for the {title.lower()}.", **action)
+    accepted(await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True))
+    return decision
+
+
+def read_notices(database, kind):
+    rows = database.rows("outbox", kind=kind)
+    return {row["to"]: "\n".join(read(render(kind, None, row["data"], (words(),)).blocks)) for row in rows}
+
+
+async def test_a_lost_withdrawal_and_a_lost_correction_are_named_to_everyone_who_could_spend(database, capsys):
+    async with open_world(database) as world:
+        meeting, newsletter = await hold_meeting(world)
+        boiler, roof = await take_signed_action(world, "Boiler"), await take_signed_action(world, "Roof")
+        await database.back_up()
+        accepted(await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=boiler, reason="Under warranty"))
+        assert await correct(world, meeting, ResultChange(decision=newsletter, how=HowDecided.NOT_PUT))
+        accepted(await confirm(world, meeting))
+        await world.do(sign, Sign, PEOPLE["gp"], decision=roof, signed=False)  # Quorate refuses this.
+
+    await database.restore()
+
+    refs = {row["id"]: row["ref"] for row in database.rows("decisions")}
+    assert f"changes to them lost: {refs[newsletter]}, {refs[boiler]}\n" in capsys.readouterr().out
+    notices, lists = read_notices(database, "restore-notice"), read_notices(database, "restore-redo")
+    assert set(notices) == {CHANNEL, SIGNATORY}
+    for text in (*notices.values(), lists[LEAD], lists[SECRETARY]):
+        assert [ident for ident in refs if f"A later change to {refs[ident]}," in text] == [
+            ident for ident in refs if ident != roof
+        ]
+        assert text.count("Do not act on it") == 2
+    assert "Withdrawals or other changes to proposals and decisions were lost." in lists[LEAD]
+    assert "Corrections to a meeting’s record, or objections to it, were lost." in lists[LEAD]
+
+
+async def test_a_lost_vote_names_no_decision_and_gives_the_officers_and_signatory_nothing_to_do(database):
+    async with open_world(database) as world:
+        await world.adopt()
+        decision = await world.opened()
+        await database.back_up()
+        await world.votes(decision, ["gp"])
+    await database.restore()
+    assert {row["to"]: row["data"]["decisions"] for row in database.rows("outbox", kind="restore-notice")} == {
+        CHANNEL: []
+    }
+    assert read_notices(database, "restore-redo") == {}
+
+
+async def test_a_person_is_erased_again_with_everything_that_was_recorded_about_them(database, capsys):
+    async with open_world(database) as world:
+        await record_about_tomos(world)
+        await database.back_up()
+        await erase_tomos(world)
+
+    await database.restore()
+
+    output = capsys.readouterr().out
+    assert "Erasures repeated: 1\n" in output
+    assert "could not be repeated" not in output
+    async with database.open() as store:
+        assert (
+            await find_traces(store, TEAM, "", *(text for text in ABOUT_TOMOS.values() if text not in BUSINESS)) == []
+        )
+    assert BUSINESS in [row["title"] for row in database.rows("decisions", "title")]
