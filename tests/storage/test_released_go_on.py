@@ -55,9 +55,11 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import DraftState, MinutesState, OfferState, SittingState
 from storage.queries.inbox import find_result
+from tests.services.budget_years import read_log
 from tests.services.meeting_world import LEAD, SEVEN, attended, close, look
 from tests.services.meetings.test_following import ratifies, state
 from tests.services.planning import CHAIR, PCPG
+from tests.services.registers.a_year import rows
 from tests.services.reminded import jumps_to
 from tests.services.residents import RESIDENTS
 from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, SIGNATORY, TEAM, World, refused
@@ -361,3 +363,13 @@ async def test_stored_tokens_are_decrypted_and_an_installation_that_was_started_
     ((oauth_state,),) = await select_rows(reader, _states.c.state)
     reader.now = GROUP_SITS + timedelta(minutes=5)
     assert await KeptStates(accounts).async_consume(oauth_state)
+
+
+@since_0062("world")
+async def test_a_log_that_the_release_confirmed_keeps_its_figures(world):
+    decisions = await world.look(lambda tx: tx.decisions(body=world.body))
+    (freezer,) = (decision for decision in decisions if decision.ref == "cluster-2026-3")
+    await world.do(sign, Sign, SIGNATORY, decision=freezer.id, signed=False, reason="No cost code")
+    row = rows(await read_log(world, 2026), "meetings")[0]
+    assert (row["decisions"], row["amount"]) == (1, 12_500_00)
+    assert row["note"].endswith("it counted £12,500, and now counts £0.")

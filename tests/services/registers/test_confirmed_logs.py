@@ -6,13 +6,16 @@ import csv
 import io
 import json
 import zipfile
+from copy import deepcopy
 from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from openpyxl import load_workbook
 
+from bot.rules.facts.record import Channel
 from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.decisions.committed import RecordCommitted, record_committed
+from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.ratification import Ratify, ratify
@@ -25,10 +28,11 @@ from bot.writers import written
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.budget_years import enter_years, move, read_log
 from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, never_there, save, voted
+from tests.services.deciding import adopt
 from tests.services.meeting_world import attended, called, gathered
 from tests.services.registers.a_year import rows, tree
 from tests.services.secrecy.months import accepted
-from tests.services.world import SEATS, SECRETARY, SIGNATORY
+from tests.services.world import FILL, PEOPLE, SEATS, SECRETARY, SIGNATORY, terms_data
 from tests.services.write_up_world import SPENDING, answer, enter_motion, finish_meeting, start_write_up
 
 FIRST, SECOND = "cluster-2026-1", "cluster-2026-2"
@@ -103,8 +107,8 @@ async def list_amounts(world, year=2026, reader=SECRETARY):
     return [(row["reference"], row["amount"] // 100) for row in rows(await read_log(world, year, reader), "log")]
 
 
-def assert_changed(note, was, now):
-    assert note.startswith(f"Since the log was confirmed, {FIRST} has changed (")
+def assert_changed(note, was, now, ref=FIRST):
+    assert note.startswith(f"Since the log was confirmed, {ref} has changed (")
     assert note.endswith(f"): it counted £{was:,}, and now counts £{now:,}.")
 
 
@@ -315,3 +319,40 @@ async def test_a_confidential_replacement_reveals_nothing_through_the_replaced_l
 def read_public_log(tx, body, year):
     asked = Asked(body=body, terms=tx.terms(body.terms), now=tx.now(), since=date(year, 4, 1))
     return render_log(financial_log(tx, asked), words())
+
+
+async def test_a_veto_is_shown_beside_the_confirmed_figure(world):
+    terms = deepcopy(terms_data())
+    terms["signature"] |= {"veto": True, "within_days": 10}
+    await adopt(world, terms, seats=PEOPLE, fill=FILL, meetings=())
+    meeting = await gathered(world, TEN)
+    first = await enter_motion(world, meeting, **SPENDING)
+    await finish_meeting(world, meeting)
+    await give_signature(world, first, signed=False)
+    count, pounds, note = await read_return(world)
+    assert (count, pounds, "Vetoed" in note) == (1, 6000, True)
+    assert_changed(note, 6000, 0, "talks-2026-1")
+
+
+async def test_a_chairs_action_that_is_withdrawn_after_it_was_noted_stays_in_the_return(world):
+    await world.adopt(meetings=())
+    action = await world.opened(amount="6000", channel=Channel.URGENT, reason="The fridge failed.", date="", time="")
+    await finish_meeting(world, await gathered(world, TEN))
+    later(world)
+    accepted(await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=action, reason="It was repaired."))
+    count, pounds, note = await read_return(world)
+    assert (count, pounds, "Withdrawn" in note) == (1, 6000, True)
+    assert_changed(note, 6000, 0)
+
+
+async def test_a_meeting_that_ratifies_an_earlier_meetings_motion_makes_no_nil_return(world):
+    terms = deepcopy(terms_data())
+    next(kind for kind in terms["classes"] if kind["id"] == "financial")["needs_ratification"] = True
+    await adopt(world, terms, seats=PEOPLE, fill=FILL, meetings=())
+    meeting = await gathered(world, TEN)
+    first = await enter_motion(world, meeting, **SPENDING)
+    await finish_meeting(world, meeting)
+    await meet_to_ratify(world, first)
+    took, ratified = rows(await read_log(world, 2026), "meetings")
+    assert (took["amount"], ratified["amount"]) == (6000_00, 0)
+    assert ratified["note"] == "Also dealt with, but counted under an earlier meeting: talks-2026-1."
