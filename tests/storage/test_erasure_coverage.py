@@ -28,7 +28,8 @@ NOT_TYPED_BY_NAME = {
         position result_ts sent_ts since stamp start_time until
     """,
     "It holds a hash or a secret.": """
-        commitment digest electorate_sha interview_digest leaf lookup mark prev root salt seal sha sha256 text_sha tree
+        commitment digest electorate_sha interview_digest leaf lookup mark prev root salt seal sent_hash sha sha256
+        text_sha tree
     """,
 }
 """The names of short columns that hold no typed text in any table. So do foreign keys, and names that end in `_by`."""
