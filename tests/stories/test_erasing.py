@@ -14,6 +14,7 @@ from tests.stories.forms import read_page, read_store, submit, wait_for_confirma
 from tests.stories.over_time.test_year import played
 from tests.stories.sent_forms import each_sent_twice
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, open_workspace
+from tests.tiers import in_long_tier
 from tests.traces import find_traces
 
 SECRETARY, LEAVER, REASON = "U0SECRETARY", "U0DENTAL", "Asked for"
@@ -81,7 +82,7 @@ async def test_the_form_previews_first_and_again_after_a_change(tmp_path):
 
 
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
-@pytest.mark.parametrize("days", [7, 365])
+@pytest.mark.parametrize("days", [7, *in_long_tier([365])])
 async def test_erased_words_and_people_are_nowhere_and_do_not_return(kind, days, tmp_path):
     url = new_database(kind, tmp_path)
     async with open_workspace(url) as workspace:
