@@ -16,12 +16,16 @@ OF_WORKSPACE = {
     "The committee does not exist yet. If it was then set up, its channel is told.": (
         *("draft:answered", "draft:changed", "draft:examples-differed", "draft:started", "draft:submitted"),
     ),
+    "The link stops working, and its owner can make another.": ("calendar-address:made",),
+    "The restore writes it for itself.": ("restore:workspace",),
     "It only carries the fingerprints of rows.": ("rows:covered", "rows:written"),
 }
 """A restore reports nothing from the workspace's own log, so each of its events needs an excuse."""
 
 
 def is_accounted_for(event_type, data, *, is_of_workspace):
+    if is_excused({"type": event_type, "data": data}):
+        return True
     if is_of_workspace:
         return any(event_type.partition(":")[2] in names for names in OF_WORKSPACE.values())
-    return bool(find_line(event_type)) or is_announced(event_type) or is_excused({"type": event_type, "data": data})
+    return bool(find_line(event_type)) or is_announced(event_type)

@@ -18,8 +18,6 @@ from tests.commands import ROOT
 from tests.lost_events import ADVICE, is_accounted_for
 
 EVENT_TYPE = re.compile(r"(clock|record|setup|slack|sweep|system|terminal):[a-z-]+:[a-z*-]+")
-NOT_IN_A_COMMITTEES_LOG = {"terminal:restore:workspace"}
-"""The restore writes this one to the workspace's log, for itself."""
 
 
 def read_string(node):
@@ -42,7 +40,7 @@ def event(event_type, **data):
 
 
 def test_every_type_of_event_is_reported_or_excused():
-    types = list_event_types() - NOT_IN_A_COMMITTEES_LOG
+    types = list_event_types()
     assert {"slack:chairs-action:withdrawn", "slack:correction:*", "slack:paper:issued"} <= types
     unknown = [
         event_type
