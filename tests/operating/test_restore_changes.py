@@ -15,7 +15,7 @@ from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.databases import new_database
 from tests.operating.restoring import Database
 from tests.services.corrections.correcting import LEAD, confirm, correct, hold_meeting
-from tests.services.personal_text import ABOUT_TOMOS, BUSINESS, erase_tomos, record_about_tomos
+from tests.services.personal_text import BUSINESS, SENTENCES, erase_tomos, record_about_tomos
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, TEAM, World
 from tests.traces import find_traces
@@ -101,7 +101,5 @@ async def test_a_person_is_erased_again_with_everything_that_was_recorded_about_
     assert "Erasures repeated: 1\n" in output
     assert "could not be repeated" not in output
     async with database.open() as store:
-        assert (
-            await find_traces(store, TEAM, "", *(text for text in ABOUT_TOMOS.values() if text not in BUSINESS)) == []
-        )
+        assert await find_traces(store, TEAM, "", *SENTENCES) == []
     assert BUSINESS in [row["title"] for row in database.rows("decisions", "title")]

@@ -29,8 +29,10 @@ ABOUT_TOMOS = {
     "ended cover": "He and his deputy have fallen out.",
     "leaving": "Retiring",
 }
-BUSINESS = "Retiring the old minibus"
+BUSINESS = "Cost of retiring the old minibus"
 """A title that has one of those texts in it, but is not about him."""
+SENTENCES = [text for text in ABOUT_TOMOS.values() if text.lower() not in BUSINESS]
+"""The texts that should be left nowhere."""
 MARKER = "[Erased on 4 Dec 2026: He asked]"
 
 

@@ -14,6 +14,7 @@ from tests.services.personal_text import (
     ABOUT_TOMOS,
     BUSINESS,
     ILLNESS,
+    SENTENCES,
     TOMOS,
     build_erasure,
     erase_tomos,
@@ -24,8 +25,6 @@ from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY, TEAM, World
 from tests.services.write_up_world import audit
 from tests.traces import find_traces, read_columns
-
-SENTENCES = [text for text in ABOUT_TOMOS.values() if text not in BUSINESS]
 
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgres)])
