@@ -34,7 +34,7 @@ _CLEAR_OLD_MESSAGES = Prepared(
     .where(OUTBOX.c.number > bindparam("after"), OUTBOX.c.number <= bindparam("until"))
     .where(text("state IN ('sent', 'buried')"), OUTBOX.c.data != bindparam("nothing", type_=OUTBOX.c.data.type))
     .where(OUTBOX.c.ready_at < bindparam("before", type_=OUTBOX.c.ready_at.type))
-    .values(data=bindparam("nothing", type_=OUTBOX.c.data.type), sent_channel="", sent_ts="")
+    .values(data=bindparam("nothing", type_=OUTBOX.c.data.type), sent_channel="", sent_ts="", sent_hash="")
 )
 """The row and its key stay, so that the same message is never sent twice."""
 _codes, _browsers = t.table_of(t.Codes), t.table_of(t.Browsers)

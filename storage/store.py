@@ -209,15 +209,16 @@ class Store:
         """Like `time`, but with the demo's offset."""
         return self.time() + self._offset()
 
-    async def claim(self, limit: int, now: datetime | None, lease_seconds: int) -> list[OutboxMessage]:
+    async def claim(
+        self, limit: int, now: datetime | None, lease_seconds: int, redraws: int | None = None
+    ) -> list[OutboxMessage]:
         """Lease up to `limit` ready messages, oldest first and at most one per recipient.
 
         Other senders can claim them once the lease expires. If `now` is None, the database's clock is used.
+        Redraws come last, and `redraws` limits their number.
         """
-        lease = timedelta(seconds=lease_seconds)
-        return await self._write(
-            lambda link: claim(link, limit=limit, now=now or self._delivery_clock(link), lease=lease), repeatable=False
-        )
+        work = partial(claim, limit=limit, lease=timedelta(seconds=lease_seconds), redraws=redraws)
+        return await self._write(lambda link: work(link, now=now or self._delivery_clock(link)), repeatable=False)
 
     async def renew(self, parcel: OutboxMessage, now: datetime, lease_seconds: int) -> bool:
         """Extend the lease to `lease_seconds` from `now`."""

@@ -6,12 +6,12 @@ from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import Any
 
 from storage.facts import OutboxMessage
 from storage.proof.comparing import ComparisonQueries
 from storage.proof.erasing import ErasureQueries
-from storage.queries import claiming, inbox, outbox
+from storage.queries import claiming, inbox, outbox, redraws
 from storage.queries.absences import AbsenceQueries
 from storage.queries.addresses import AddressQueries
 from storage.queries.budgets import BudgetQueries
@@ -22,6 +22,7 @@ from storage.queries.disclosures import DisclosureQueries
 from storage.queries.duties import DutyQueries
 from storage.queries.feeds import FeedQueries
 from storage.queries.interests import InterestQueries
+from storage.queries.log import REFUSED
 from storage.queries.matter_questions import MatterQuestionQueries
 from storage.queries.note_drafts import NoteDraftQueries
 from storage.queries.petitions import PetitionQueries
@@ -29,12 +30,6 @@ from storage.queries.record_corrections import RecordCorrectionQueries
 from storage.queries.restoring import RestoreQueries
 from storage.queries.stating import StatementQueries
 from storage.queries.uploads import UploadQueries
-
-
-class _Redraws(NamedTuple):
-    decision: str
-    people: list[str]
-    keys: list[str]
 
 
 class Transaction(
@@ -64,14 +59,16 @@ class Transaction(
 
     To avoid deadlocks, rows are always locked in this order. First come the decision, seat and ballot, as the service
     asks for them. Then `finish` writes the inbox row, and the outbox messages sorted by key. Last, just before the
-    commit, come the rows that many transactions contend for, also sorted: shared messages and audit log heads.
+    commit, come the rows that many transactions contend for, also sorted: audit log heads, the messages that are marked
+    for redrawing, and shared messages.
     """
 
     def __init__(self, *given: Any, **named: Any) -> None:
         super().__init__(*given, **named)
         self._messages: list[tuple[dict[str, Any], bool]] = []
         self._replacements: dict[str, tuple[str, str]] = {}
-        self._redraws: _Redraws | None = None
+        self._changes = redraws.Changes()
+        self._limited_to: set[str] = set()
         self.is_rehearsal = False
 
     def post(
@@ -91,11 +88,15 @@ class Transaction(
 
         `key` deduplicates: posting a key again does nothing. With `share`, it makes the existing row pending again
         instead, so many votes cause one refresh of a card. A reminder is sent at most once.
+
+        The message follows `decision`, and the meeting that `data` gives as `meeting` or `meeting_id`.
         """
         if not self._writing:
             raise TypeError("a reading act owes no message")
         message: dict[str, Any] = {"kind": kind, "body": body or None, "to": to, "key": key, "decision": decision}
         message |= {"data": data or {}, "reminder": reminder, "ready_at": not_before}
+        meeting = message["data"].get("meeting") or message["data"].get("meeting_id")
+        message["meeting"] = meeting if meeting and isinstance(meeting, str) else None
         self._messages.append((message, share))
 
     def posted_to(self, person: str) -> list[str]:
@@ -133,31 +134,28 @@ class Transaction(
         """Make the message posted under `key` replace the Slack message at `place`, which no outbox row owns."""
         self._replacements[key] = place
 
-    def redraw(self, *, decision: str = "", to: str = "", key: str = "") -> None:
-        """Queue a re-render of sent messages: the one with `key`, or the requests about `decision`.
+    def changed(self, *, decision: str = "", meeting: str = "") -> None:
+        """Say that a decision or meeting now reads differently, although nothing was stored or logged about it.
 
-        `to` limits the requests to one recipient. This never creates a new outbox message.
+        Its messages are then redrawn. There is no need to say so otherwise, because `finish` sees what was written.
         """
-        batch = self._redraws
-        if batch is not None and key:
-            batch.keys.append(key)
-        elif batch is not None and to and decision == batch.decision:
-            batch.people.append(to)
-        else:
-            outbox.redraw(self._link, self.team, self.now(), decision=decision, to=to, key=key)
+        self._changes.add({"decision": decision, "meeting": meeting})
 
-    @contextmanager
-    def batch_redraws(self, decision: str) -> Iterator[None]:
-        """Make one statement of the block's calls to `redraw` for a key, or for one person and this decision."""
-        outer, batch = self._redraws, _Redraws(decision, [], [])
-        self._redraws = batch
-        try:
-            yield
-        finally:
-            self._redraws = outer
-        outbox.redraw_several(
-            self._link, self.team, self.now(), decision=decision, people=batch.people, keys=batch.keys
-        )
+    def limit_redraws(self, *recipients: str) -> None:
+        """Say that the change is one member's own response, which only their messages and these recipients' show.
+
+        The limit is dropped if the response has any further effect, that is, if more than one event is logged.
+        """
+        self._limited_to.update((self.act.person, *recipients))
+
+    def redraw(self, *, decision: str = "", to: str = "", key: str = "") -> None:
+        """Queue a re-render of a message that would not otherwise follow the change.
+
+        That is the one with `key`, or else those about `decision`. `to` adds a recipient to `limit_redraws`.
+        """
+        self._changes.add({"decision": decision, "person": to})
+        if key:
+            self._changes.keys.add(key)
 
     @contextmanager
     def rehearse(self) -> Iterator[Transaction]:
@@ -176,17 +174,20 @@ class Transaction(
         """Send at once the messages with these keys that an earlier transaction posted with `not_before`."""
         outbox.release(self._link, self.team, self.now(), keys)
 
-    def redraw_status(self, decision: str) -> None:
-        """Queue a re-render of every sent message that says how a decision stands (see `SHOWS_STATUS`)."""
-        outbox.redraw_status(self._link, self.team, self.now(), decision)
-
     def redraw_all_to(self, to: str, decision: str) -> None:
-        """Queue a re-render of every message about a decision that one channel or person has been sent."""
-        outbox.redraw_all_to(self._link, self.team, self.now(), decision, to)
+        """Queue a re-render of every message about a decision that a channel has, even those that are history."""
+        self._changes.keys.update(outbox.list_keys_to(self._link, self.team, decision, to))
 
     def status_messages(self, decision: str, kind: str) -> list[outbox.StatusMessage]:
-        """Return a decision's messages of one of the kinds in `SHOWS_STATUS`, whether or not they have been sent."""
+        """Return a decision's messages of one kind, whether or not they have been sent."""
         return outbox.list_status_messages(self._link, self.team, decision, kind)
+
+    def redate_messages(self, meeting: str, held_at: datetime) -> None:
+        """Correct the copy of a meeting's date in each message that is rendered from its own data."""
+        for message in outbox.list_meeting_messages(self._link, self.team, meeting):
+            if "meeting_id" in message.data and "held_at" in message.data:
+                data = {**message.data, "held_at": held_at.isoformat()}
+                outbox.replace_data(self._link, self.team, message.key, data)
 
     def find_result(self, request: str) -> Any:
         """Return the stored result of an earlier request, or None if there is none."""
@@ -196,6 +197,7 @@ class Transaction(
     def finish(self, answer: Any) -> None:
         """Write the result to the inbox, then the outbox messages and audit events. Only the store calls this."""
         inbox.store_result(self._link, self.act, answer)
+        self._mark_messages()
         unshared: list[tuple[Mapping[str, Any], tuple[str, str] | None]] = []
         for message, share in sorted(self._messages, key=lambda entry: str(entry[0]["key"])):
             place = self._replacements.get(str(message["key"]))
@@ -210,3 +212,20 @@ class Transaction(
                 unshared.append((row, place))
         outbox.enqueue_in_pairs(self._link, unshared)
         self._write_log()
+
+    def _mark_messages(self) -> None:
+        """Mark the messages about each decision and meeting that an event or a changed row refers to."""
+        changes = self._changes
+        events = [entry for entry in self._entries if not entry.type.endswith(REFUSED)]
+        for event in events:
+            changes.add(event.data)
+        for table, row in self._tracker.list_changed():
+            changes.add_row(table, row)
+        changes.people.update(filter(None, (self.act.person, *self._limited_to)))
+        if self._limited_to and len(events) == 1 and not changes.keys:
+            redraws.mark_own(self._link, self.team, changes)
+            return
+        for body in sorted(changes.bodies):
+            changes.decisions.update(decision.id for decision in self.unsettled(body))
+            changes.meetings.update(meeting.id for meeting in self.meetings_at_hand(body))
+        redraws.mark_all(self._link, self.team, changes)

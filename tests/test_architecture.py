@@ -190,6 +190,34 @@ def test_only_the_cover_module_and_the_commands_that_change_cover_read_it_unfilt
     }, "Ask bot/services/common/cover.py, because storage also returns cover that is over."
 
 
+def test_only_a_few_files_name_a_message_to_redraw():
+    names = re.compile(r"\b(tx|outbox)\.redraw\w*\(")
+    assert {_name(path) for path in SOURCES if names.search(path.read_text(encoding="utf-8"))} == {
+        # Their messages have no decision or meeting, or must change even if they are history.
+        "bot/services/agenda/confidences.py",
+        "bot/services/bodies/channels.py",
+        "bot/services/reminders/redrawn_digests.py",
+        "bot/services/restore/sent_messages.py",
+        "storage/proof/erasing.py",
+        # A ballot redraws only the messages of the people who are named.
+        "bot/services/alternates/deputy_votes.py",
+        "bot/services/decisions/quorum_warnings.py",
+        "bot/services/record/displaced_votes.py",
+        "bot/compat/conflicts.py",
+        "bot/compat/redraws.py",
+    }, "Messages follow their subject. If nothing is stored or logged about it, call tx.changed."
+
+
+def test_services_make_few_calls_that_choose_a_message_to_update():
+    calls = [
+        node
+        for path in (ROOT / "bot/services").rglob("*.py")
+        for node in walk(parse(path))
+        if isinstance(node, ast.Call) and re.search("redraw|refresh|retell", ast.unparse(node.func))
+    ]
+    assert 0 < len(calls) < 150
+
+
 INTEREST_READERS = {
     # The answers: a matter's interests, who is ruled out, what awaits a ruling, and the engine's input.
     *("matters/interests", "people/recusals", "record/rules_input", "people/confidence"),

@@ -15,7 +15,6 @@ from bot.services.matters.interests import get_interest_id
 from bot.services.people.at_meeting import open_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import seats_of
-from bot.services.people.ruling_requests import redraw_requests
 from storage.facts import AgendaItem, Conflict, Decision, ItemConflict
 from storage.transaction import Transaction
 
@@ -37,7 +36,7 @@ def not_to_rule(tx: Transaction, house: MeetingFacts, item: AgendaItem, conflict
 
 
 def redraw_ruling(tx: Transaction, decision: Decision, conflict: Conflict) -> None:
-    redraw_requests(tx, decision.body, [conflict])
+    tx.redraw(decision=decision.id, to=conflict.declared_by)
 
 
 def open_under(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> tuple[Decision, ...]:

@@ -21,6 +21,7 @@ from bot.services.record.entries import WRITE_UP_REQUEST
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
 from bot.views.messages import AT_MEETINGS, KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
 from storage.facts import Act
+from storage.facts.acts import Redraw
 
 if TYPE_CHECKING:
     from storage.facts import OutboxMessage
@@ -35,11 +36,12 @@ async def load_message_data(
 ) -> tuple[About | DigestBrief | None, str]:
     """Return the current state of the message's subject, and the language to render it in.
 
-    A message is `owed` to its recipient even if they can no longer see its subject. The web page turns that off.
-    `language` is the recipient's, if the caller has already read it.
+    A message is `owed` to its recipient even if they can no longer see its subject, but not on the web page or after
+    a change that is not about them. `language` is the recipient's, if the caller has already read it.
     """
     person = parcel.to if parcel.to[0] not in "CG" else ""
     act = Act(team=parcel.team, person=person, request="", via="delivery")
+    owed = owed and parcel.redraw != Redraw.OTHERS
     if parcel.kind in RENDER_DAILY:
         digest_brief = await store.read(digest, digest_query(act, parcel.data))
         return digest_brief, language or await store.read(language_of, LanguageQuery(act=act))
@@ -73,8 +75,12 @@ async def load_message_data(
         return about, language or await store.read(language_of, LanguageQuery(act=act))
     if isinstance(about, DecisionBrief | MeetingBrief):
         return about, about.body.language
-    language_query = ChannelLanguageQuery(act=act, channel=parcel.to, body=parcel.body)
-    return None, await store.read(channel_language, language_query)
+    return None, await store.read(channel_language, ChannelLanguageQuery(act=act, channel=parcel.to, body=parcel.body))
+
+
+def has_subject(parcel: OutboxMessage) -> bool:
+    """Return whether a message is rendered from a decision or a meeting, and not only from its own data."""
+    return bool(parcel.decision) or parcel.kind in AT_MEETINGS or parcel.kind in REQUEST_KINDS
 
 
 def _ask_about_corrections(act: Act, parcel: OutboxMessage, person: str, *, owed: bool) -> CorrectingQuery:

@@ -73,11 +73,19 @@ TROUBLES = {
     FULL: Trouble.REFUSED,
 }
 """The alert for each cause of failure. Any other is reported as a delay."""
+EMAILED_AFTER_CHANGE = views.ASKED_AGAIN | {"result-notice"}
+"""The only kinds for which a redraw can be news: a request that is needed again, and a result that has changed."""
 
 
 def is_first_send(message: OutboxMessage) -> bool:
     """Return whether a message is new to its reader. One that takes another's place has that message's location."""
     return not message.sent_ts or (message.taken == message.attempts and message.id not in message.sent_channel)
+
+
+def _is_still_asking(message: OutboxMessage) -> bool:
+    """Return whether this is a redraw of a request that was open when last rendered. New wording is not news."""
+    was_open = not message.sent_channel.endswith(f":{_hash('')}")
+    return bool(message.redraw) and message.kind in views.ASKED_AGAIN and was_open
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -104,6 +112,9 @@ class MemberMail:
         """Make one attempt at emailing a message, and record the outcome."""
         query = EmailQuery(act=_act(message), message=message)
         if (envelope := await self.store.read(read_envelope, query)) is None:
+            if message.redraw:
+                await self.store.mark_sent(message, message.sent_channel, message.sent_ts)
+                return
             await self._report(message, Trouble.NO_ADDRESS)
             await self.store.dead_letter(message, NO_ADDRESS)
             return
@@ -137,6 +148,8 @@ class MemberMail:
         data = {name: value for name, value in message.data.items() if name != AFTER_ERASURE}
         news = views.describe_news(kind, about, data)
         location = f"{EMAILED}{message.id}:{_hash(news)}"
+        if news and _is_still_asking(message):
+            location = message.sent_channel
         # An erasure's flag stays on the row, and a result must still be followed to its end.
         is_erasure = AFTER_ERASURE in message.data and (kind != "result-notice" or EMAILED not in message.sent_channel)
         if not is_first and (not news or is_erasure or location == message.sent_channel):

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from typing import NamedTuple
 from weakref import WeakValueDictionary
 
 import structlog
@@ -13,14 +15,14 @@ from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.clock import Clock
 from bot.delivery.audiences import Audiences
-from bot.delivery.facts import load_message_data
+from bot.delivery.facts import has_subject, load_message_data
 from bot.delivery.gate import Gate
 from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
 from bot.delivery.mailing import Mail
-from bot.delivery.member_mail import MemberMail, is_first_send
-from bot.delivery.rate_limit import CARD_SECONDS, MAX_IN_FLIGHT, PRIORITY_SECONDS, RateLimiter
+from bot.delivery.member_mail import EMAILED_AFTER_CHANGE, MemberMail, is_first_send
+from bot.delivery.rate_limit import CARD_SECONDS, MAX_IN_FLIGHT, MAX_REDRAWS_IN_FLIGHT, PRIORITY_SECONDS, RateLimiter
 from bot.delivery.retries import RetryPolicy
-from bot.delivery.sending import Lease, Sender, TooLateError
+from bot.delivery.sending import Lease, Sender, TooLateError, hash_message
 from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, Uploads
 from bot.services.bodies.audience import Audience
 from bot.services.common.files import FILE
@@ -35,9 +37,11 @@ from bot.services.reminders.reasons import occasion
 from bot.tenant import TEAM
 from bot.text import tongues
 from bot.views.bodies.erasing import render_cleared
+from bot.views.components.blocks import Message
 from bot.views.decisions.withheld import render_withheld
 from bot.views.messages import render
 from storage.facts import Act, OutboxMessage
+from storage.facts.acts import WITHHELD, Redraw
 from storage.proof.erasing import AFTER_ERASURE
 from storage.store import Store
 
@@ -49,6 +53,12 @@ CHANNEL_PACE_SECONDS = 1.0
 """The minimum interval between messages in a channel or DM. 0 turns this off, and the limit on updates too."""
 ERROR_PAUSE_SECONDS = 1.0
 HELD_SECONDS = 0.25
+
+
+class _Rendered(NamedTuple):
+    message: Message
+    hash: str
+    why: Mapping[str, object]
 
 
 @dataclass(slots=True)
@@ -73,6 +83,7 @@ class Delivery:
     """The tasks that turned out to be emails. They wait their turn without taking a place from a Slack message."""
     _files: set[asyncio.Task[None]] = field(default_factory=set, init=False)
     """The tasks that deliver files. One can take minutes, so they take no place from other messages either."""
+    _redraws: set[asyncio.Task[None]] = field(default_factory=set, init=False)
     _audiences: Audiences = field(default_factory=Audiences, init=False)
     _sender: Sender = field(init=False)
     _retries: RetryPolicy = field(init=False)
@@ -121,7 +132,7 @@ class Delivery:
         capacity = await self._limiter.capacity(len(self._tasks - self._emails - self._files))
         until = asyncio.get_running_loop().time() + LEASE_SECONDS / 2  # leave half for the last call
         claimed = await self._claim(capacity) if capacity else []
-        self._limiter.spend_tokens(len(claimed))
+        self._limiter.spend_tokens(sum(not parcel.redraw for parcel in claimed))
         self._start(claimed, until)
         if not capacity:
             await self._limiter.wait_for_token()
@@ -136,6 +147,9 @@ class Delivery:
             task = self._last[parcel.id] = asyncio.create_task(self._deliver(parcel, until, self._last.get(parcel.id)))
             self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
+            if parcel.redraw:
+                self._redraws.add(task)
+                task.add_done_callback(self._redraws.discard)
             if parcel.kind == FILE:
                 self._files.add(task)
                 task.add_done_callback(self._finish_file)
@@ -147,7 +161,9 @@ class Delivery:
     async def _claim(self, limit: int) -> list[OutboxMessage]:
         self._claiming = True
         try:
-            return await self.store.claim(limit, None, LEASE_SECONDS)
+            return await self.store.claim(
+                limit, None, LEASE_SECONDS, MAX_REDRAWS_IN_FLIGHT - len(self._redraws - self._emails)
+            )
         finally:
             self._claiming = False
 
@@ -175,6 +191,9 @@ class Delivery:
             await asyncio.wait({earlier})
         try:
             audience = await self._audiences.read(self.store, parcel)
+            if audience.is_outside and parcel.redraw and parcel.kind not in EMAILED_AFTER_CHANGE:
+                await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts)
+                return
             # The Slack client uses the cached links. News of a move must already name the person in the new way.
             await self.store.linked_accounts.load(parcel.team, fresh=parcel.kind == "address-changed")
             if parcel.kind in (LETTER, TO_OLD_ADDRESS) or audience.is_outside:
@@ -187,7 +206,7 @@ class Delivery:
             elif (pause := await self.gate.check_pause(parcel.team)) is not None:
                 later = self.clock.now() + timedelta(seconds=pause[0])
                 await self.store.postpone(parcel, later, pause[1], unsent=True)
-            elif not await self._throttle_update(parcel) and not await self._suppress(parcel):
+            elif not await self._suppress(parcel):
                 await self._render_and_send(parcel, until, audience)
         except Exception as error:  # noqa: BLE001  e.g. the database is down; it is retried when the lease expires
             log.warning("parcel left", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
@@ -242,16 +261,7 @@ class Delivery:
             await self._deliver_file_or_guest(parcel, pace, self._make_lease(parcel, until))
             return
         try:
-            about, language = await load_message_data(self.store, parcel, language=audience.language)
-            if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:
-                about = await self._carry_over_digest(parcel, about)
-            languages = tuple(words.at(self.clock.now()).for_zones(audience.zones) for words in tongues(language))
-            data = {name: value for name, value in parcel.data.items() if name != AFTER_ERASURE}
-            is_in_channel = parcel.sent_ts and parcel.to[0] in "CG"
-            withheld = render_withheld(parcel.kind, about, languages) if is_in_channel else None
-            message = withheld or render(parcel.kind, about, data, languages, again=bool(parcel.sent_ts))
-            is_erased = parcel.sent_ts and AFTER_ERASURE in parcel.data
-            message = render_cleared(languages) if message is None and is_erased else message
+            rendered = await self._render(parcel, audience)
         except Exception as error:
             from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  only needed after an error
 
@@ -259,12 +269,39 @@ class Delivery:
                 raise
             await self._retries.handle_render_error(parcel, error)
             return
-        if message is None:
+        # An earlier attempt whose outcome is unknown may have changed what Slack shows.
+        if rendered is None or (parcel.sent_ts and rendered.hash == parcel.sent_hash and parcel.tried_at is None):
+            self._limiter.cancel_update(parcel.id)
             await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts)
-            return
-        why = occasion(parcel, about) if self.reasons else {}
+        elif not await self._throttle_update(parcel):
+            await self._send(parcel, rendered, pace, self._make_lease(parcel, until))
+
+    async def _render(self, parcel: OutboxMessage, audience: Audience) -> _Rendered | None:
+        """Render a message from current data. Return None if there is nothing to send, or it must stay as it is."""
+        if parcel.redraw and parcel.sent_hash == WITHHELD:
+            return None
+        about, language = await load_message_data(self.store, parcel, language=audience.language)
+        if about is None and parcel.redraw == Redraw.OTHERS and has_subject(parcel):
+            return None  # Its reader can no longer see its subject.
+        if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:
+            about = await self._carry_over_digest(parcel, about)
+        languages = tuple(words.at(self.clock.now()).for_zones(audience.zones) for words in tongues(language))
+        is_in_channel = parcel.sent_ts and parcel.to[0] in "CG"
+        if is_in_channel and (withheld := render_withheld(parcel.kind, about, languages)):
+            return _Rendered(withheld, WITHHELD, {})
+        data = {name: value for name, value in parcel.data.items() if name != AFTER_ERASURE}
+        message = render(parcel.kind, about, data, languages, again=bool(parcel.sent_ts))
+        if message is None and parcel.sent_ts and AFTER_ERASURE in parcel.data:
+            message = render_cleared(languages)
+        if message is None:
+            return None
+        return _Rendered(message, hash_message(message), occasion(parcel, about) if self.reasons else {})
+
+    async def _send(self, parcel: OutboxMessage, rendered: _Rendered, pace: float, lease: Lease) -> None:
+        if parcel.redraw:
+            self._limiter.spend_tokens(1)
         try:
-            channel, ts = await self._sender.send(parcel, message, why, self._make_lease(parcel, until))
+            channel, ts = await self._sender.send(parcel, rendered.message, rendered.why, lease)
         except TooLateError:
             log.warning("held up; another program has it", kind=parcel.kind, parcel=parcel.id)
         except SlackApiError as error:
@@ -273,7 +310,7 @@ class Delivery:
             await self._retries.handle_no_response(parcel, error, pace)
         else:
             self._retries.record_success()
-            await self.store.mark_sent(parcel, channel, ts, self._hold_channel(pace))
+            await self.store.mark_sent(replace(parcel, sent_hash=rendered.hash), channel, ts, self._hold_channel(pace))
 
     def _make_lease(self, parcel: OutboxMessage, until: float) -> Lease:
         async def renew() -> bool:

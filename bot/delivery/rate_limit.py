@@ -11,6 +11,8 @@ from storage.store import Store
 
 MAX_IN_FLIGHT = 8
 """The maximum number of messages in flight."""
+MAX_REDRAWS_IN_FLIGHT = 4
+"""How many of those may be redraws. The other places are always free for new messages."""
 MESSAGES_PER_SECOND, MAX_BURST = 8.0, 60.0
 """The token bucket's rate and size. Slack allows several hundred messages a minute, with bursts."""
 MULTI_TENANT_FACTOR = 8
@@ -63,7 +65,7 @@ class RateLimiter:
         return max(0, min(at_once - under_way, self._refill_tokens()))
 
     def spend_tokens(self, count: int) -> None:
-        """Spend a token for each message claimed."""
+        """Spend a token for each message claimed. A redraw spends one only if it turns out to be an edit."""
         self._tokens -= count
 
     async def wait_for_token(self) -> None:
@@ -92,6 +94,10 @@ class RateLimiter:
         if at > now:
             self._reserved.add(ident)
         return at - now
+
+    def cancel_update(self, ident: str) -> None:
+        """Forget that a message has a slot, because it no longer needs one."""
+        self._reserved.discard(ident)
 
     def idle_seconds(self) -> float:
         """Return how long to wait for new messages: until a held-back channel is free, and at most a second."""

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import asyncio
+import json
 from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
+from hashlib import sha256
 from typing import Any
 
 import structlog
@@ -113,8 +115,7 @@ class Sender:
         """
         if parcel.sent_ts:
             updated = await self._update(parcel.sent_channel, parcel.sent_ts, message)
-            # A deleted reminder is not sent again, and nor is a message that was only queued by an erasure.
-            if updated or parcel.reminder or AFTER_ERASURE in parcel.data:
+            if updated or not _may_post_again(parcel):
                 return parcel.sent_channel, parcel.sent_ts
         if parcel.tried_at is not None and (earlier := await self._find_earlier_send(parcel, lease)):
             await self._update(*earlier, message)  # the earlier attempt's content may be out of date
@@ -221,6 +222,21 @@ class Sender:
 
     # Names from earlier releases.
     among = search_history
+
+
+def hash_message(message: Message) -> str:
+    return sha256(json.dumps([message.text, message.blocks], sort_keys=True).encode()).hexdigest()[:32]
+
+
+def _may_post_again(parcel: OutboxMessage) -> bool:
+    """Return whether to post a message whose place in Slack has gone.
+
+    Only a service can bring back a channel's message, such as the card of a vote. A private message is posted only if
+    it was to take another's place, and so has never been seen.
+    """
+    if parcel.redraw or parcel.reminder or AFTER_ERASURE in parcel.data:
+        return False
+    return parcel.to[0] in "CG" or not parcel.sent_hash
 
 
 def is_from_parcel(parcel: OutboxMessage, message: Mapping[str, Any]) -> bool:

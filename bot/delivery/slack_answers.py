@@ -21,7 +21,7 @@ class Meaning(Enum):
     SHUT_OUT = auto()
     """Slack rejects every call, for now or until the app is fixed. All messages wait, so no one can be notified."""
     GONE = auto()
-    """The message to update was deleted or can no longer be edited, so a new one is posted."""
+    """The message to update was deleted or can no longer be edited."""
     FINAL = auto()
     """A permanent failure."""
     UNKNOWN = auto()

@@ -12,12 +12,11 @@ from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel
 from bot.services.common.fields import FieldErrors
-from bot.services.common.messages import announce, list_members, refresh_card, send_confidential_copies
+from bot.services.common.messages import announce, list_members, send_confidential_copies
 from bot.services.common.permissions import check_permission
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.decisions.opening import open_ready, ready_to_open
 from bot.services.decisions.reopening import tell_those_who_acted
-from bot.services.decisions.retired_messages import retire
 from bot.services.decisions.vote_reminders import OPENED, list_opening_requests
 from bot.services.people.on_decision import offices
 from bot.services.record.owing_votes import reminder_key
@@ -96,9 +95,7 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
         notice = {"by": command.act.person, "amended": opened.ref}
         announce(tx, "withdrawn", decision, notice)
         tell_those_who_acted(tx, "withdrawn", decision, notice)
-    refresh_card(tx, decision)
     send_confidential_copies(tx, decision, but=_reuse_requests(tx, old_keys, opened.decision))
-    retire(tx, facts)
     had_voted = any(ballot.cast_by == person for ballot in facts.ballots)
     return MistakeCorrected(decision=opened.decision, ref=opened.ref, was=decision.ref, had_voted=had_voted)
 

@@ -5,6 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
+from enum import IntEnum
+
+UNKNOWN = "unknown"
+"""The `sent_hash` of a message that is in Slack, when it is not known what it says."""
+WITHHELD = "withheld"
+"""The `sent_hash` of a message that was replaced when its subject was made confidential. It is never shown again."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -26,6 +32,17 @@ class Act:
     """Whether the page that the user clicked on shows the result, so that no message needs to repeat it."""
     browser: str = ""
     """The ID of the signed-in browser, if the request came from the web page and not from Slack."""
+
+
+class Redraw(IntEnum):
+    """Why a message is waiting to be rendered. A lower value is delivered first."""
+
+    NO = 0
+    """A service posted it."""
+    OWN = 1
+    """Its subject changed, and it is in a channel or belongs to someone whom the change is about."""
+    OTHERS = 2
+    """Its subject changed, and it belongs to anyone else."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,6 +70,9 @@ class OutboxMessage:
     """Incremented by each refresh. A message stays pending if its version changed while it was being sent."""
     taken: int = 0
     """A fencing token, incremented by each claim. Only the latest claimant can update the message."""
+    sent_hash: str = ""
+    """The hash of what Slack shows, or empty if the message has never been sent."""
+    redraw: int = Redraw.NO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

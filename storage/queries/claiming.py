@@ -1,8 +1,12 @@
-"""Leases outbox messages to senders: oldest first, one per recipient, and each to only one sender."""
+"""Leases outbox messages to senders: oldest first, one per recipient, and each to only one sender.
+
+Redraws have a queue of their own, so that however many there are, no other message waits for them.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -15,7 +19,7 @@ from storage.queries.outbox import PENDING, TABLE
 
 _COLUMNS = (
     *("team", "id", "key", "kind", "body", "to", "decision", "data", "reminder", "attempts"),
-    *("tried_at", "sent_channel", "sent_ts", "version", "taken"),
+    *("tried_at", "sent_channel", "sent_ts", "version", "taken", "sent_hash", "redraw"),
 )
 FRONT_SIZE = 64
 """How many of the oldest messages to try before searching the backlog recipient by recipient.
@@ -23,13 +27,17 @@ FRONT_SIZE = 64
 If a long backlog is for a few recipients, all the oldest messages may be blocked, so the search is needed. If many
 recipients have one message each, the search is the slower way.
 """
+REDRAWS_PER_PLACE = 4
+"""How many redraws to look at for each one that is wanted, because several may be for the same recipient."""
 MAX_DELAY = timedelta(minutes=15)
 """No lease or hold on a recipient lasts longer. One that ends later was set before the clock went back."""
 _now, _far = (bindparam(name, type_=TABLE.c.ready_at.type) for name in ("now", "far"))
 _queue_order = (TABLE.c.ready_at, TABLE.c.number)
 _other = TABLE.alias("other")
 _of_recipient = (_other.c.team == TABLE.c.team, _other.c.to == TABLE.c.to)
-_ahead = tuple_(_other.c.ready_at, _other.c.number) < tuple_(*_queue_order)
+_ZERO: Any = literal_column("0")
+_is_posted = TABLE.c.redraw == _ZERO
+_ahead = and_(_other.c.redraw == _ZERO, tuple_(_other.c.ready_at, _other.c.number) < tuple_(*_queue_order))
 _claimable = select(TABLE.c.number, *[TABLE.c[name] for name in _COLUMNS]).where(
     TABLE.c.state == PENDING,
     TABLE.c.ready_at <= _now,
@@ -44,7 +52,7 @@ def _lock_oldest(query: Select[Any]) -> Prepared:
 
 def _first_per_recipient() -> Any:
     """Build a recursive query for each recipient's first pending message, with one index seek per recipient."""
-    pending = select(TABLE.c.number).where(TABLE.c.state == PENDING)
+    pending = select(TABLE.c.number).where(TABLE.c.state == PENDING, _is_posted)
     pending = pending.order_by(TABLE.c.team, TABLE.c.to, *_queue_order).limit(literal_column("1"))
     head = select(pending.scalar_subquery().label("number")).cte("head", recursive=True)
     previous = TABLE.alias("passed")
@@ -56,7 +64,7 @@ def _first_per_recipient() -> Any:
 
 _oldest = (
     select(TABLE.c.number)
-    .where(TABLE.c.state == PENDING, TABLE.c.ready_at <= _now)
+    .where(TABLE.c.state == PENDING, TABLE.c.ready_at <= _now, _is_posted)
     .order_by(*_queue_order)
     .limit(FRONT_SIZE)
 )
@@ -67,10 +75,13 @@ _FROM_FRONT = _lock_oldest(
     )
 )
 _BY_RECIPIENT = _lock_oldest(_claimable.where(TABLE.c.number.in_(select(_first_per_recipient().c.number))))
+_REDRAWS = _lock_oldest(_claimable.where(TABLE.c.redraw > _ZERO).order_by(TABLE.c.redraw))
 _people = t.table_of(t.People).c
 _outside = select(_people.team, _people.id).where(_people.kind == literal_column(f"'{PersonKind.OUTSIDE.value}'"))
 _is_email = or_(tuple_(TABLE.c.team, TABLE.c.to).in_(_outside), TABLE.c.kind == literal_column("'minutes-copy'"))
-_EMAILS = _lock_oldest(_claimable.where(_is_email, ~exists().where(*_of_recipient, _other.c.state == PENDING, _ahead)))
+_EMAILS = _lock_oldest(
+    _claimable.where(_is_email, _is_posted, ~exists().where(*_of_recipient, _other.c.state == PENDING, _ahead))
+)
 _SELECT_RETRIED_EMAILS = Prepared(
     select(TABLE.c.team, TABLE.c.why, TABLE.c.tried_at).where(
         TABLE.c.state == PENDING, TABLE.c.tried_at.is_not(None), _is_email
@@ -90,7 +101,7 @@ _LEASE = Prepared(
 
 
 _SELECT_BACKLOG = Prepared(
-    select(func.count(), func.min(TABLE.c.ready_at, type_=TABLE.c.ready_at.type)).where(
+    select(func.count(), func.min(case((_is_posted, TABLE.c.ready_at)), type_=TABLE.c.ready_at.type)).where(
         TABLE.c.state == PENDING, TABLE.c.ready_at <= _now
     )
 )
@@ -136,23 +147,40 @@ def _read_message(row: Sequence[Any]) -> OutboxMessage:
 
 
 def claim(
-    link: DbConnection, *, limit: int, now: datetime, lease: timedelta, only_emails: bool = False
+    link: DbConnection,
+    *,
+    limit: int,
+    now: datetime,
+    lease: timedelta,
+    only_emails: bool = False,
+    redraws: int | None = None,
 ) -> list[OutboxMessage]:
     """Lease up to `limit` ready messages, oldest first and at most one per recipient.
+
+    Redraws take only the places that are left, and no more than `redraws` of them.
 
     An unsent reminder moves to the state `taken`, so that it is sent at most once. One that has been sent stays
     pending, because re-rendering it is safe to repeat.
     """
-    rows = link.rows(_EMAILS if only_emails else _FROM_FRONT, now=now, far=now + MAX_DELAY, most=limit)
+    times = {"now": now, "far": now + MAX_DELAY}
+    rows = link.rows(_EMAILS if only_emails else _FROM_FRONT, **times, most=limit)
     if len(rows) < limit and not only_emails:
-        rows = link.rows(_BY_RECIPIENT, now=now, far=now + MAX_DELAY, most=limit)
-    messages = []
-    for number, *values in rows:
-        row = dict(zip(_COLUMNS, values, strict=True))
-        link.change(_LEASE, by_number=number, leased_until=now + lease, now=now)
-        row |= {"body": row["body"] or "", "attempts": row["attempts"] + 1, "taken": row["taken"] + 1}
-        messages.append(OutboxMessage(**row))
+        rows = link.rows(_BY_RECIPIENT, **times, most=limit)
+    messages = [_lease(link, row, now, lease) for row in rows]
+    room = min(limit - len(messages), limit if redraws is None else redraws)
+    if room > 0 and not only_emails:
+        by_recipient: dict[tuple[str, str], Sequence[Any]] = {}
+        for row in link.rows(_REDRAWS, **times, most=room * REDRAWS_PER_PLACE):
+            message = _read_message(row[1:])
+            by_recipient.setdefault((message.team, message.to), row)
+        messages += [_lease(link, row, now, lease) for row in list(by_recipient.values())[:room]]
     return messages
+
+
+def _lease(link: DbConnection, row: Sequence[Any], now: datetime, lease: timedelta) -> OutboxMessage:
+    link.change(_LEASE, by_number=row[0], leased_until=now + lease, now=now)
+    message = _read_message(row[1:])
+    return replace(message, attempts=message.attempts + 1, taken=message.taken + 1)
 
 
 def list_retried_emails(link: DbConnection) -> list[tuple[str, str, datetime]]:
@@ -161,7 +189,7 @@ def list_retried_emails(link: DbConnection) -> list[tuple[str, str, datetime]]:
 
 
 def backlog(link: DbConnection, now: datetime) -> tuple[int, datetime | None]:
-    """Return the number of pending messages that are due, and when the oldest became due."""
+    """Return the number of pending messages that are due, and when the oldest that is no redraw became due."""
     row = link.row(_SELECT_BACKLOG, now=now)
     return (0, None) if row is None else (row[0], row[1])
 

@@ -13,7 +13,7 @@ from __future__ import annotations
 import hashlib
 import json
 import secrets
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cache, lru_cache
@@ -197,6 +197,13 @@ class RowTracker:
             for row in self._execute(layout, layout.lock_row, {"team": self._team, **key_values}):
                 changes.setdefault(layout.key(row), _Change(row, row))
                 self._adopted.add((table, layout.key(row)))
+
+    def list_changed(self) -> Iterator[tuple[str, dict[str, Any]]]:
+        """Yield the table and values of each row that has changed so far, both as it was and as it is."""
+        for table, rows in self._changes.items():
+            for change in rows.values():
+                for row in filter(None, (change.before, change.after)) if change.before != change.after else ():
+                    yield table, dict(zip(layout_of(table).names, row, strict=True))
 
     def finish(self) -> dict[str, dict[str, Any]]:
         """Store the new salts. Return what the log must say about each table that has changed."""

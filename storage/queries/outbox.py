@@ -10,16 +10,17 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from sqlalchemy import Table, and_, bindparam, case, literal_column, or_, select, text, union_all, update
+from sqlalchemy import Table, and_, bindparam, case, literal_column, or_, select, text, update
 
 from storage import tables as t
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
 from storage.facts import OutboxMessage
-from storage.tables.ledger import ASKING, SHOWS_STATUS
+from storage.facts.acts import UNKNOWN, WITHHELD, Redraw
+from storage.tables.ledger import ASKING
 
 TABLE: Table = t.table_of(t.Outbox)
-_INSERT_COLUMNS = ("team", "id", "key", "kind", "body", "to", "decision", "data", "reminder", "ready_at")
+_INSERT_COLUMNS = ("team", "id", "key", "kind", "body", "to", "decision", "meeting", "data", "reminder", "ready_at")
 PENDING: Any = literal_column("'pending'")
 """A literal, not a bind parameter, because the partial index on pending rows is only used if the SQL matches it."""
 _TAKEN: Any = literal_column("'taken'")
@@ -28,6 +29,9 @@ TIMED_KINDS = frozenset({"publication-notice"})
 """The kinds of message whose time of delivery is recorded, because a period of notice starts then."""
 _ZERO: Any = literal_column("0")
 _EMPTY: Any = literal_column("''")
+_has_no_content_hash = TABLE.c.sent_hash.in_([_EMPTY, literal_column(f"'{WITHHELD}'")])
+FORGOTTEN_HASH = case((_has_no_content_hash, TABLE.c.sent_hash), else_=literal_column(f"'{UNKNOWN}'"))
+"""The `sent_hash` that makes the next edit be sent, even if it seems to change nothing."""
 _INITIAL_STATE = {"state": PENDING, "attempts": _ZERO, "taken": _ZERO, "version": _ZERO, "why": _EMPTY}
 _INITIAL_VALUES = {**_INITIAL_STATE, "sent_channel": _EMPTY, "sent_ts": _EMPTY}
 _NOWHERE = ("", "")
@@ -54,7 +58,8 @@ def _refresh(insert: Any) -> Any:
             "to": row.excluded.to,
             "sent_channel": case((TABLE.c.to == row.excluded.to, TABLE.c.sent_channel), else_=""),
             "sent_ts": case((TABLE.c.to == row.excluded.to, TABLE.c.sent_ts), else_=""),
-            "ready_at": case((waiting, TABLE.c.ready_at), else_=row.excluded.ready_at),
+            "ready_at": case((and_(waiting, TABLE.c.redraw == _ZERO), TABLE.c.ready_at), else_=row.excluded.ready_at),
+            "redraw": _ZERO,
             "attempts": case((waiting, TABLE.c.attempts), else_=0),
             "tried_at": case((waiting, TABLE.c.tried_at), else_=None),
             "why": "",
@@ -94,6 +99,7 @@ _MARK_SENT = Prepared(
     .values(
         sent_channel=case((_same_recipient, bindparam("sent_channel")), else_=""),
         sent_ts=case((_same_recipient, bindparam("sent_ts")), else_=""),
+        sent_hash=bindparam("sent_hash"),
         leased_until=bindparam("rest_until"),
         attempts=0,
         tried_at=None,
@@ -122,6 +128,7 @@ _DEAD_LETTER = Prepared(
     .where(*_holds_lease)
     .values(
         leased_until=None,
+        sent_hash=FORGOTTEN_HASH,
         why=bindparam("why"),
         state=case(
             (TABLE.c.version == bindparam("by_version", type_=TABLE.c.version.type), "buried"),
@@ -145,36 +152,30 @@ _RENEW_ASIDE = Prepared(
 _ALLOW_RETRY = Prepared(update(TABLE).where(*_holds_lease).values(state="pending"))
 _was_sent = TABLE.c.sent_ts != _EMPTY
 _waiting: Any = or_(TABLE.c.state == PENDING, TABLE.c.state == _TAKEN)
-REDRAW_VALUES = {
-    "state": case((and_(TABLE.c.state == _TAKEN, ~_was_sent), _TAKEN), else_=PENDING),
-    "version": TABLE.c.version + 1,
-    "attempts": case((_waiting, TABLE.c.attempts), else_=_ZERO),
-    "why": _EMPTY,
-    "ready_at": case((_waiting, TABLE.c.ready_at), else_=bindparam("now", type_=TABLE.c.ready_at.type)),
-}
-"""The column updates for a re-render.
+IS_SENT_OR_WAITING = or_(_was_sent, _waiting)
 
-A message in flight may already have been rendered. Incrementing its version keeps it pending after it is sent.
-"""
-_sent_or_waiting = (TABLE.c.team == bindparam("by_team"), or_(_was_sent, _waiting))
+
+def build_redraw_values(redraw: Any) -> dict[str, Any]:
+    """Return the column updates for a re-render. `redraw` is the SQL for a `Redraw`.
+
+    A message in flight may already have been rendered. Incrementing its version keeps it pending after it is sent.
+    `ready_at` is left alone, because reminders count from it.
+    """
+    return {
+        "state": case((and_(TABLE.c.state == _TAKEN, ~_was_sent), _TAKEN), else_=PENDING),
+        "version": TABLE.c.version + 1,
+        "attempts": case((_waiting, TABLE.c.attempts), else_=_ZERO),
+        "why": case((_waiting, TABLE.c.why), else_=_EMPTY),
+        "redraw": case((and_(_waiting, TABLE.c.redraw < redraw), TABLE.c.redraw), else_=redraw),
+    }
+
+
+REDRAW_VALUES = build_redraw_values(literal_column(str(Redraw.OWN.value)))
+_sent_or_waiting = (TABLE.c.team == bindparam("by_team"), IS_SENT_OR_WAITING)
 _requests_about_decision = (*_sent_or_waiting, TABLE.c.decision == bindparam("by_decision"), text(ASKING))
 _REDRAW = Prepared(update(TABLE).where(*_requests_about_decision).values(REDRAW_VALUES))
 _REDRAW_TO = Prepared(
     update(TABLE).where(*_requests_about_decision, TABLE.c.to == bindparam("by_to")).values(REDRAW_VALUES)
-)
-_REDRAW_ALL_TO = Prepared(
-    update(TABLE)
-    .where(*_sent_or_waiting, TABLE.c.to == bindparam("by_to"), TABLE.c.decision == bindparam("by_decision"))
-    .values(REDRAW_VALUES)
-)
-_numbers_by_key = select(TABLE.c.number).where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"))
-_numbers_by_recipient = select(TABLE.c.number).where(*_requests_about_decision, among(TABLE.c.to, "by_people"))
-_REDRAW_SEVERAL = Prepared(
-    update(TABLE)
-    # A union, because each half has its own index.
-    .where(TABLE.c.number.in_(union_all(_numbers_by_key.correlate(None), _numbers_by_recipient.correlate(None))))
-    .where(or_(_was_sent, _waiting))
-    .values(REDRAW_VALUES)
 )
 _RELEASE = Prepared(
     update(TABLE)
@@ -182,7 +183,7 @@ _RELEASE = Prepared(
     .where(TABLE.c.state == PENDING, TABLE.c.taken == _ZERO, TABLE.c.ready_at > _now)
     .values(ready_at=_now)
 )
-_is_at_rest = TABLE.c.state == literal_column("'sent'")
+_is_at_rest = or_(TABLE.c.state == literal_column("'sent'"), and_(TABLE.c.redraw > _ZERO, TABLE.c.tried_at.is_(None)))
 """No sender is working on the message. One that was would attach it again, and later overwrite what replaced it."""
 _DETACH_REQUEST = Prepared(
     update(TABLE)
@@ -194,17 +195,19 @@ _of_key = (*_sent_or_waiting, TABLE.c.key == bindparam("by_key"))
 _REDRAW_ONE = Prepared(update(TABLE).where(*_of_key).values(REDRAW_VALUES))
 _FIND_LOCATION = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent))
 _DETACH = Prepared(update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent"))
-_shows_status = (TABLE.c.decision == bindparam("by_decision"), text(SHOWS_STATUS))
-_REDRAW_STATUS = Prepared(update(TABLE).where(*_sent_or_waiting, *_shows_status).values(REDRAW_VALUES))
-_SELECT_STATUS = Prepared(
-    select(TABLE.c.key, TABLE.c.to, TABLE.c.data).where(
-        TABLE.c.team == bindparam("by_team"), TABLE.c.kind == bindparam("by_kind"), *_shows_status
-    )
+_select_summaries = select(TABLE.c.key, TABLE.c.to, TABLE.c.data).where(TABLE.c.team == bindparam("by_team"))
+_SELECT_OF_KIND = Prepared(
+    _select_summaries.where(TABLE.c.decision == bindparam("by_decision"), TABLE.c.kind == bindparam("by_kind"))
 )
+_SELECT_IN_CHANNEL = Prepared(
+    _select_summaries.where(TABLE.c.decision == bindparam("by_decision"), TABLE.c.to == bindparam("by_to"))
+)
+_SELECT_OF_MEETING = Prepared(_select_summaries.where(TABLE.c.meeting == bindparam("by_meeting")))
+_REPLACE_DATA = Prepared(update(TABLE).where(*_of_key).values(data=bindparam("data")))
 
 
 class StatusMessage(NamedTuple):
-    """A queued or sent message that says how a decision stands."""
+    """A queued or sent message about a decision or a meeting."""
 
     key: str
     to: str
@@ -212,43 +215,33 @@ class StatusMessage(NamedTuple):
 
 
 def list_status_messages(link: DbConnection, team: str, decision: str, kind: str) -> list[StatusMessage]:
-    return [StatusMessage(*row) for row in link.rows(_SELECT_STATUS, by_team=team, by_decision=decision, by_kind=kind)]
+    return [StatusMessage(*row) for row in link.rows(_SELECT_OF_KIND, by_team=team, by_decision=decision, by_kind=kind)]
 
 
-def redraw_status(link: DbConnection, team: str, now: datetime, decision: str) -> None:
-    link.change(_REDRAW_STATUS, by_team=team, by_decision=decision, now=now)
-    link.posted = True
+def list_keys_to(link: DbConnection, team: str, decision: str, to: str) -> list[str]:
+    return [row[0] for row in link.rows(_SELECT_IN_CHANNEL, by_team=team, by_decision=decision, by_to=to)]
 
 
-def redraw_all_to(link: DbConnection, team: str, now: datetime, decision: str, to: str) -> None:
-    link.change(_REDRAW_ALL_TO, by_team=team, by_decision=decision, by_to=to, now=now)
-    link.posted = True
+def list_meeting_messages(link: DbConnection, team: str, meeting: str) -> list[StatusMessage]:
+    return [StatusMessage(*row) for row in link.rows(_SELECT_OF_MEETING, by_team=team, by_meeting=meeting)]
 
 
-def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", to: str = "", key: str = "") -> None:
+def replace_data(link: DbConnection, team: str, key: str, data: Mapping[str, object]) -> None:
+    link.change(_REPLACE_DATA, by_team=team, by_key=key, data=data)
+
+
+def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", to: str = "", key: str = "") -> None:  # noqa: ARG001 - a released signature
     """Queue a re-render of sent or in-flight messages: the one with `key`, or the requests about `decision`.
 
     `to` limits the requests to one recipient. A message that is not yet claimed is rendered from current data anyway.
     """
     if key:
-        link.change(_REDRAW_ONE, by_team=team, by_key=key, now=now)
+        link.change(_REDRAW_ONE, by_team=team, by_key=key)
     elif to:
-        link.change(_REDRAW_TO, by_team=team, by_decision=decision, by_to=to, now=now)
+        link.change(_REDRAW_TO, by_team=team, by_decision=decision, by_to=to)
     else:
-        link.change(_REDRAW, by_team=team, by_decision=decision, now=now)
+        link.change(_REDRAW, by_team=team, by_decision=decision)
     link.posted = True
-
-
-def redraw_several(
-    link: DbConnection, team: str, now: datetime, *, decision: str, people: Collection[str], keys: Collection[str]
-) -> None:
-    """Do what `redraw` does for each of these keys, and each person's requests about a decision, in one statement."""
-    if len(people) + len(keys) > 1:
-        wanted = {"by_decision": decision, "by_people": listed(people), "by_keys": listed(keys)}
-        link.change(_REDRAW_SEVERAL, by_team=team, now=now, **wanted)
-        link.posted = True
-    elif people or keys:
-        redraw(link, team, now, decision=decision, to=next(iter(people), ""), key=next(iter(keys), ""))
 
 
 def release(link: DbConnection, team: str, now: datetime, keys: Collection[str]) -> None:
@@ -280,6 +273,7 @@ def enqueue(
 
     `place` is the `(channel, ts)` of a Slack message to overwrite instead of posting a new one.
     """
+    posted = {"meeting": None, **posted}
     if place is not None:
         link.change(_POST_AT, **posted, sent_channel=place[0], sent_ts=place[1])
     elif share:
@@ -306,10 +300,10 @@ def mark_sent(
 ) -> bool:
     """Mark a message as sent. It stays pending if it was refreshed in the meantime.
 
-    No sender can claim a message for the same recipient until `rest_until`.
+    Its `sent_hash` is stored. No sender can claim a message for the same recipient until `rest_until`.
     """
     sent = {"sent_channel": sent_channel, "sent_ts": sent_ts, "by_version": parcel.version, "rest_until": rest_until}
-    return link.change(_MARK_SENT, **_lease_params(parcel), **sent, by_to=parcel.to) == 1
+    return link.change(_MARK_SENT, **_lease_params(parcel), **sent, sent_hash=parcel.sent_hash, by_to=parcel.to) == 1
 
 
 def record_delivery(link: DbConnection, team: str, key: str, now: datetime) -> None:

@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime
 from functools import cache
 from typing import Any
 
-from sqlalchemy import bindparam, delete, insert, literal_column, select, union_all, update
+from sqlalchemy import bindparam, delete, insert, select, union_all, update
 
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.queries.log import AuditLogQueries
-from storage.queries.outbox import PENDING, REDRAW_VALUES, record_delivery
+from storage.queries.outbox import FORGOTTEN_HASH, PENDING, record_delivery
 from storage.queries.outbox import TABLE as OUTBOX
 from storage.tables import METADATA
 
@@ -22,13 +21,12 @@ _ours = _o.team == bindparam("by_team")
 _MARK_POSSIBLY_SENT = Prepared(
     update(OUTBOX).where(_ours, _o.state == PENDING, _o.tried_at.is_(None)).values(tried_at=_o.ready_at)
 )
+_FORGET_HASHES = Prepared(update(OUTBOX).where(_ours).values(sent_hash=FORGOTTEN_HASH))
 _RELOCATE = Prepared(
     update(OUTBOX)
     .where(_ours, _o.key == bindparam("by_key"))
     .values(sent_channel=bindparam("channel"), sent_ts=bindparam("ts"), state="sent", leased_until=None, tried_at=None)
 )
-_sent = (_ours, _o.sent_ts != literal_column("''"))
-_REDRAW_DECISION = Prepared(update(OUTBOX).where(*_sent, _o.decision == bindparam("by_id")).values(REDRAW_VALUES))
 _RAISE_COUNTER = Prepared(
     lambda insert: (
         insert(_counters)
@@ -57,19 +55,18 @@ def _find_anywhere() -> Prepared:
 
 class RestoreQueries(AuditLogQueries):
     def doubt_pending_messages(self) -> None:
-        """Make delivery search Slack before sending each pending message, which may have been sent since the backup."""
+        """Make delivery search Slack before sending each pending message, which may have been sent since the backup.
+
+        Any message may also have been edited since, so the next edit of each is sent even if it seems to be the same.
+        """
         self._link.change(_MARK_POSSIBLY_SENT, by_team=self.team)
+        self._link.change(_FORGET_HASHES, by_team=self.team)
 
     def relocate_message(self, key: str, channel: str, ts: str) -> None:
         """Mark a message as sent, and record where it is in Slack. Both are empty if it has no place of its own."""
         self._link.change(_RELOCATE, by_team=self.team, by_key=key, channel=channel, ts=ts)
         if ts:  # If the backup has no time of delivery, a period of notice starts now.
             record_delivery(self._link, self.team, key, self.now())
-
-    def redraw_all_about(self, decision: str, now: datetime) -> None:
-        """Queue a re-render of every sent message about a decision."""
-        self._link.change(_REDRAW_DECISION, by_team=self.team, by_id=decision, now=now)
-        self._link.posted = True
 
     def skip_references(self, body: str, year: int, last: int) -> None:
         """Make sure that the body's next reference for a year is greater than `last`."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime
 
-from sqlalchemy import Column, ForeignKeyConstraint, Index, Integer, LargeBinary, Text, UniqueConstraint
+from sqlalchemy import Column, ForeignKeyConstraint, Index, Integer, LargeBinary, String, Text, UniqueConstraint, text
 from sqlmodel import Field
 
 from storage.columns import Instant, Number, Told
@@ -15,12 +15,7 @@ ASKING = (
     "kind IN ('reminder', 'vote-asked', 'nudge', 'interest-suggestion', 'card-direct', 'consensus-receipt',"
     " 'concern-raised', 'statement-receipt', 'proxy-reminder', 'rule-changed')"
 )
-"""Matches the requests about a decision, which are re-rendered once dealt with. A partial index covers them."""
-SHOWS_STATUS = (
-    "kind IN ('urgent-decided', 'matter-told', 'result-notice', 'signature-given', 'ruling-given',"
-    " 'ruled-after-close', 'casting-request', 'confirmation-request', 'ratification-notice', 'quorum-warning')"
-)
-"""Matches the messages, other than the channel's card and result, that say how a decision stands."""
+"""Matches the requests about a decision, which the receipt for an answer can replace."""
 MINUTES_STORED = "record:minutes:stored"
 """The type of the event that lists the hashes of a meeting's stored minutes."""
 STORES_MINUTES = f"type = '{MINUTES_STORED}'"
@@ -166,6 +161,9 @@ class Outbox(Row, table=True):
     sent_ts: str
     why: str = column(Text())
     delivered_at: datetime | None = column(Instant(), nullable=True)
+    meeting: str | None = None
+    sent_hash: str = Field(sa_column=Column(String, nullable=False, server_default=text("''")))
+    redraw: int = Field(sa_column=Column(Integer, nullable=False, server_default="0"))
     __table_args__ = (
         UniqueConstraint("team", "key"),
         owned("bodies", "body"),
@@ -177,8 +175,9 @@ class Outbox(Row, table=True):
         where("kind = 'card'", "ix_outbox_cards", "team", "sent_channel", "sent_ts"),
         # Without `team`, so that SQLite still prefers the narrower indexes when a vote looks for a person's requests.
         Index("ix_outbox_recipient", "to", "id"),
-        where(ASKING, "ix_outbox_asking", "team", "decision"),
-        where(SHOWS_STATUS, "ix_outbox_status", "team", "decision"),
+        where("decision IS NOT NULL", "ix_outbox_decision", "team", "decision", "to"),
+        where("meeting IS NOT NULL", "ix_outbox_meeting", "team", "meeting", "to"),
+        where("state = 'pending' AND redraw > 0", "ix_outbox_redraws", "redraw", "ready_at", "number"),
         where(REQUESTS, "ix_outbox_requests", "team", "decision"),
         where(RULING_REQUESTS, "ix_outbox_rulings", "team", "body"),
     )

@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+import json
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
+
+from slack_sdk.errors import SlackApiError
+from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
 from bot.clock import Clock
 from bot.delivery.mail_server import MailServer
@@ -24,16 +28,34 @@ class FakeSlack:
     posted: list[tuple[str, str]] = field(default_factory=list)
     edited: dict[str, str] = field(default_factory=dict)
     """The latest text of each edited message, by its timestamp."""
+    edits: list[tuple[str, str]] = field(default_factory=list)
+    blocks: dict[str, str] = field(default_factory=dict)
+    """The latest blocks of each message as JSON, by its timestamp."""
+    deleted: set[str] = field(default_factory=set)
+    """The conversations in which every message so far has been deleted."""
     changed: asyncio.Event = field(default_factory=asyncio.Event)
 
-    async def chat_postMessage(self, *, channel, text, **_):  # noqa: N802  as the SDK calls it
+    async def chat_postMessage(self, *, channel, text, blocks=(), **_):  # noqa: N802  as the SDK calls it
         self.posted.append((channel, text))
+        self.blocks[f"{len(self.posted)}.0"] = json.dumps(blocks, ensure_ascii=False)
         self.changed.set()
         return {"channel": channel, "ts": f"{len(self.posted)}.0"}
 
-    async def chat_update(self, *, channel, ts, text, **_):
+    async def chat_update(self, *, channel, ts, text, blocks=(), **_):
         assert channel[0] in "CU"
+        if channel in self.deleted:
+            answer = {"data": {"ok": False, "error": "message_not_found"}, "headers": {}, "status_code": 200}
+            response = AsyncSlackResponse(client=None, http_verb="POST", api_url="chat.update", req_args={}, **answer)
+            raise SlackApiError("deleted", response)
         self.edited[ts] = text
+        self.edits.append((channel, ts))
+        self.blocks[ts] = json.dumps(blocks, ensure_ascii=False)
+
+    def list_contents(self, channel):
+        """Return the text and blocks of a conversation's messages as they are now."""
+        numbers = (number for number, (to, _) in enumerate(self.posted, 1) if to == channel)
+        blocks = (self.blocks[f"{number}.0"] for number in numbers)
+        return [f"{text}\n{shown}" for text, shown in zip(self.list_texts(channel), blocks, strict=True)]
 
     def list_texts(self, channel):
         """Return a conversation's messages as they are now."""

@@ -7,11 +7,11 @@ from datetime import timedelta
 
 import pytest
 
-from storage.queries import claiming, outbox
+from storage.queries import claiming, redraws
 from storage.store import open_store
 from tests.databases import sqlite_url
 from tests.storage.acting import BODY, Do, act
-from tests.storage.posting import claim, post, posting
+from tests.storage.posting import claim, drain, post, posting
 from tests.storage.raw import execute
 from tests.waiting import TIMEOUT_SECONDS
 
@@ -203,21 +203,67 @@ async def test_claiming_looks_at_what_is_pending_and_not_at_what_was_sent(postin
     assert "SCAN other" not in plan
 
 
-async def test_what_asks_for_something_about_a_decision_is_found_by_its_index(posting, url):
+@pytest.mark.parametrize("subject", ["decision", "meeting"])
+async def test_a_persons_messages_about_a_subject_are_found_by_its_index(posting, url, subject):
     explain = "EXPLAIN QUERY PLAN " if url.startswith("sqlite") else "EXPLAIN "
     empty = "" if url.startswith("sqlite") else ("&" if "?" in url else "?") + "options=-cenable_seqscan%3Doff"
-    text = outbox._REDRAW_TO.ready(posting._engine.database.dialect).sql
-    text = text.replace("%(now)s", "now()").replace("%(version_1)s", "1")
-    text = re.sub(r"%\(\w+\)s|\?", "'x'", text)
+    text = redraws._MARK_OWN[subject].ready(posting._engine.database.dialect).sql.replace("%(version_1)s", "1")
+    text = re.sub(r"%\(\w+\)s|\?", "'[]'", text)
     plan = " ".join(str(row) for row in execute(url + empty, explain + text))
-    assert "ix_outbox_asking" in plan, plan
+    assert f"ix_outbox_{subject}" in plan, plan
 
 
-def test_sqlite_finds_several_messages_to_render_again_by_their_indexes(tmp_path):
+@pytest.mark.parametrize(
+    ("statement", "steps"),
+    [
+        (redraws._MARK_ALL, ("ix_outbox_decision", "ix_outbox_meeting", "(team=? AND key=?)", "(rowid=?)")),
+        (redraws._SELECT_RELATED, ("(team=? AND matter=?)", "(team=? AND meeting=?)")),
+        (claiming._REDRAWS, ("ix_outbox_redraws",)),
+    ],
+    ids=["marking", "related subjects", "claiming"],
+)
+def test_sqlite_finds_the_messages_to_redraw_by_their_indexes(tmp_path, statement, steps):
     url = sqlite_url(tmp_path)
-    text = outbox._REDRAW_SEVERAL.ready(open_store(url)._engine.database.dialect).sql.replace("?", "'[]'")
+    text = statement.ready(open_store(url)._engine.database.dialect).sql.replace("?", "1")
     plan = str(execute(url, f"EXPLAIN QUERY PLAN {text}"))
-    assert all(step in plan for step in ("ix_outbox_asking", "(team=? AND key=?)", "(rowid=?)")), plan
+    assert all(step in plan for step in steps), plan
+    assert not re.search(r"SCAN (?!json_each)|\(team=\?\)", plan), plan
+
+
+async def test_a_new_message_goes_before_any_number_of_redraws(posting):
+    for number in range(2 * claiming.FRONT_SIZE):
+        await post(posting, f"k{number}", to=f"U{number}", decision="D000000001")
+    await drain(posting)
+    await posting.run(lambda tx, _: tx.redraw(decision="D000000001", to="U99"), Do(act=act(person="")))
+    await post(posting, "new", to="U0")
+    await post(posting, "newer", to="U500")
+    assert [parcel.key for parcel in await claim(posting, 2)] == ["new", "newer"]
+    waiting = [parcel for parcel in await posting.claim(50, await posting.now(), 30, redraws=20) if parcel.to != "C1"]
+    assert waiting[0].key == "k99", "The person whom the change is about is next."
+    assert 0 < len(waiting) <= 20
+    assert "U0" not in {parcel.to for parcel in waiting}, "A recipient has one message in flight at a time."
+
+
+async def test_a_redraw_does_not_wait_for_a_message_that_is_held_until_later(posting):
+    await post(posting, "sent", to="U1", decision="D000000001")
+    await drain(posting)
+    await post(posting, "held", to="U1", not_before=await posting.now() + timedelta(hours=8))
+    await posting.run(lambda tx, _: tx.changed(decision="D000000001"), Do(act=act()))
+    assert [parcel.key for parcel in await claim(posting) if parcel.to == "U1"] == ["sent"]
+    assert (await posting.backlog(await posting.now()))[1] is None, "An old message’s age is not a delay."
+
+
+@pytest.mark.parametrize(("voters", "redrawn"), [(300, 300), (301, 1)])
+async def test_a_crowds_receipts_are_left_alone_unless_the_change_is_about_their_reader(posting, voters, redrawn):
+    def send_receipts(tx, _):
+        for number in range(voters):
+            tx.post("receipt", body=BODY, to=f"U{number}", key=f"r{number}", decision="D000000001")
+
+    await posting.run(send_receipts, Do(act=act()))
+    await drain(posting)
+    await posting.run(lambda tx, _: tx.redraw(decision="D000000001", to="U7"), Do(act=act(person="")))
+    receipts = [parcel.to for parcel in await claim(posting, 400) if parcel.kind == "receipt"]
+    assert (len(receipts), receipts[0]) == (redrawn, "U7")
 
 
 @pytest.mark.parametrize("statement", [claiming._SELECT_BY_ID, claiming._SELECT_ABOUT], ids=["by ID", "by subject"])

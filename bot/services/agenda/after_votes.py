@@ -12,10 +12,9 @@ from bot.services.agenda.items import enter_item, is_late
 from bot.services.agenda.leftovers import next_after
 from bot.services.common.permissions import check_permission
 from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.people.at_meeting import refresh_panel
 from bot.services.people.in_body import roles_in
 from bot.services.record.outcomes import overtaken
-from storage.facts import Act, ItemKind, ItemState, SittingState
+from storage.facts import Act, ItemKind, ItemState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -93,8 +92,6 @@ def put_on_agenda(tx: Transaction, house: MeetingFacts, decision: Decision) -> A
     tx.log(house.body.id, "slack:agenda:item-added", data, decision=decision.id)
     if item.late:
         ask_setters(tx, house, item.id)
-    if house.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, house)
     return item
 
 

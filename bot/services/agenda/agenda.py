@@ -11,17 +11,14 @@ from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
 from bot.services.agenda.agreement import (
     anything_on,
     ask_setters,
-    asked_about,
     find_last_change,
     has_unagreed_changes,
     note_edit,
     proposed,
-    redraw_questions,
     setters,
 )
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.declarations import ask_to_declare
-from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import is_late, is_other_business, set_title
 from bot.services.agenda.order import place_item
 from bot.services.agenda.other_business import can_raise, find_waiting_item, take_raised_item
@@ -38,17 +35,14 @@ from bot.services.people.at_meeting import (
     load_meeting,
     out_of_phase,
     post_agenda,
-    redraw_agenda,
-    refresh_panel,
     refuse_at,
     tell_at,
     unfit_at,
 )
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.matter_links import Links, NewBusiness
-from storage.facts import Act, Agreement, Consent, ItemKind, ItemState, SittingState
+from storage.facts import Act, Agreement, Consent, ItemKind, ItemState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -157,8 +151,6 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
     update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
     if needs_agreement := item.late and not is_raised:
         ask_setters(tx, meeting, item.id)
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)
     return ItemAdded(item=item.id, meeting=meeting.meeting.id, title=command.title, late=needs_agreement)
 
 
@@ -228,8 +220,6 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
     )
     tx.add_agreement(fact)
     tx.log(meeting.body.id, "slack:agenda:agreed", {"meeting": meeting.meeting.id, "seat": seat})
-    for about in asked_about(tx, meeting):
-        tx.redraw(key=f"agenda-asked:{about}:{person}")
     missing = agenda_waits_for(tx, meeting)
 
     if missing:
@@ -254,13 +244,9 @@ def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> N
     for item in tx.items(meeting.meeting.id):
         if item.notified_at is None and item.state is ItemState.ACCEPTED and item.id not in raised:
             tx.update_item(item.id, notified_at=now)
-    redraw_questions(tx, meeting)
-    redraw_agenda(tx, meeting)
     meeting = change(tx, meeting, agenda_agreed_at=now)
     if not post_agenda(tx, meeting, now):
         ask_to_declare(tx, meeting)
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)
 
 
 def check_may_agree(tx: Transaction, house: MeetingFacts, person: str) -> Finding | None:
@@ -291,7 +277,6 @@ def leave_out(tx: Transaction, command: LeaveOut) -> LeftOut | Refusal:
 def leave_off(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> LeftOut:
     """Record that the acting user left an item off, and tell the people concerned."""
     tx.update_item(item.id, state=ItemState.NOT_TAKEN, settled_at=tx.now(), left_off_by=tx.act.person)
-    redraw_item_requests(tx, house, item.id)
     place_item(tx, item)
     tx.log(house.body.id, "slack:agenda:item-left-out", {"item": item.id})
 
@@ -299,9 +284,4 @@ def leave_off(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> LeftOut
         note_edit(tx, house)
     if item.proposed_by not in ("", tx.act.person) and item.kind is ItemKind.MATTER:
         tell_at(tx, "item-left-out", house, item.proposed_by, item.id, item=item.id)
-    if item.late:
-        redraw_questions(tx, house)
-    if house.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, house)
-    retell_invited(tx, house, item.id)
     return LeftOut(item=item.id, meeting=house.meeting.id, title=item.title)

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
 from bot.services.agenda.items import is_other_business
-from bot.services.people.at_meeting import change, redraw_agenda, redraw_papers_offer, retell_at, tell_at
+from bot.services.people.at_meeting import change, retell_at, tell_at
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Consent, ItemKind, ItemState
 
@@ -25,7 +25,6 @@ def ask_setters(tx: Transaction, house: MeetingFacts, about: str) -> None:
 
     While one late item awaits their answer, all later ones share a single message, which is updated.
     """
-    redraw_papers_offer(tx, house)
     for person in setters(house):
         ask_setter(tx, house, about, person)
 
@@ -60,15 +59,6 @@ def asked_about(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
     ]
     moments += [get_change_time(item).isoformat() for item in tx.items(house.meeting.id)]
     return tuple(f"{house.meeting.id}:{about}" for about in dict.fromkeys((*items, *moments)))
-
-
-def redraw_questions(tx: Transaction, house: MeetingFacts) -> None:
-    """Refresh the requests for agreement that were sent to those who set the agenda, once they are answered."""
-    chairs = filter(None, map(house.in_post.get, house.terms.may_preside))  # They are asked during a vacancy.
-    people = dict.fromkeys((*setters(house), *chairs))
-    for about in asked_about(tx, house):
-        for person in people:
-            tx.redraw(key=f"agenda-asked:{about}:{person}")
 
 
 def proposed(tx: Transaction, house: MeetingFacts) -> tuple[AgendaItem, ...]:
@@ -111,4 +101,3 @@ def note_edit(tx: Transaction, meeting: MeetingFacts) -> None:
     """If the agenda has been sent, correct the messages that show it and remember that an update is due."""
     if meeting.sitting.agenda_agreed_at is not None:
         change(tx, meeting, agenda_edited_at=tx.now())
-        redraw_agenda(tx, meeting)

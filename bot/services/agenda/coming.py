@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
 from bot.services.agenda.from_below import answer_below, take_from_below
-from bot.services.agenda.invitations import carry_invitations, retell_invited
+from bot.services.agenda.invitations import carry_invitations
 from bot.services.agenda.items import enter_item, is_automatic, is_withdrawn, lies_ahead, names_matters
 from bot.services.agenda.leftovers import CARRIED, take_off
 from bot.services.agenda.paper_dates import date_links
@@ -25,7 +25,7 @@ from bot.services.agenda.reporting import (
 )
 from bot.services.agenda.schedule import Schedule
 from bot.services.agenda.unfinished import plan_matter, plan_referral
-from bot.services.people.at_meeting import change, load_meeting, redraw_agenda, refresh_panel, unsettled
+from bot.services.people.at_meeting import change, load_meeting, unsettled
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.seats import judged_as_of
 from bot.services.record.outcomes import A_WORD
@@ -166,7 +166,6 @@ def _apply_move(tx: Transaction, move: Move) -> None:
     successor = move.replaced_by
     if move.to and (meeting := load_meeting(tx, move.to)) is not None:
         successor = _add_item(tx, _enter_standing_items(tx, meeting, tx.now()), move)
-        _refresh_screens(tx, meeting)
     if successor is not None and (meeting := load_meeting(tx, successor.meeting)) is not None:
         for earlier in move.remove or filter(None, [move.source]):
             carry_invitations(tx, earlier, meeting, successor)
@@ -206,8 +205,6 @@ def _remove_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> No
     if meeting.sitting.item == item.id:
         remaining = unsettled(tx.items(meeting.meeting.id))
         change(tx, meeting, item=remaining[0].id if remaining else "")
-    retell_invited(tx, meeting, item.id)
-    _refresh_screens(tx, meeting)
 
 
 def drop_minutes_items(tx: Transaction, body: Body, earlier: str) -> None:
@@ -218,12 +215,6 @@ def drop_minutes_items(tx: Transaction, body: Body, earlier: str) -> None:
             is_listed = (item.kind, item.decision) == (ItemKind.MINUTES, earlier)
             if is_listed and (meeting := load_meeting(tx, item.meeting)) is not None:
                 _remove_item(tx, meeting, item)
-
-
-def _refresh_screens(tx: Transaction, meeting: MeetingFacts) -> None:
-    redraw_agenda(tx, meeting)
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)
 
 
 def _enter_standing_items(tx: Transaction, meeting: MeetingFacts, now: datetime) -> MeetingFacts:

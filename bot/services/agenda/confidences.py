@@ -9,19 +9,17 @@ from bot.services.agenda.agreement import note_edit
 from bot.services.agenda.items import is_automatic, lies_ahead
 from bot.services.agenda.order import is_listed, place_item
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import get_body, refresh_card, refresh_result, send_confidential_copies
+from bot.services.common.messages import get_body, refresh_result, send_confidential_copies
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase, Role
 from bot.services.people.at_meeting import (
     load_meeting,
     out_of_phase,
-    refresh_panel,
     refuse_at,
     roles_at,
 )
 from bot.services.people.confidence import is_item_hidden
-from bot.services.people.meeting_notices import show_as_over
 from storage.facts import Act, DecisionState, SittingState
 from storage.queries.inbox import service_result
 
@@ -91,7 +89,6 @@ def set_confidentiality(tx: Transaction, house: MeetingFacts, item: AgendaItem, 
 
     if house.sitting.state is SittingState.CALLED:
         note_edit(tx, house)
-    _refresh_messages(tx, house)
 
 
 def _mark_item(tx: Transaction, item: AgendaItem, reason: str | None) -> None:
@@ -110,7 +107,6 @@ def _mark_decisions(tx: Transaction, item: AgendaItem, reason: str | None) -> No
         decision = replace(decision, confidential=reason)
         if reason is not None:
             tx.redraw_all_to(get_body(tx, decision).channel, decision.id)
-        refresh_card(tx, decision)
         if decision.state is DecisionState.CLOSED:
             refresh_result(tx, decision)
         send_confidential_copies(tx, decision)
@@ -123,11 +119,3 @@ def _mark_later_items(tx: Transaction, item: AgendaItem, reason: str | None) -> 
         meeting = load_meeting(tx, later.meeting) if follows and later.meeting != item.meeting else None
         if meeting is not None and later.confidential == item.confidential:
             _mark_item(tx, later, reason)
-            _refresh_messages(tx, meeting)
-
-
-def _refresh_messages(tx: Transaction, meeting: MeetingFacts) -> None:
-    """Refresh the notice and agenda in the channel, and the meeting's panel if it has one."""
-    show_as_over(tx, meeting)
-    if meeting.sitting.state in (SittingState.SITTING, SittingState.CLOSED):
-        refresh_panel(tx, meeting)

@@ -14,11 +14,17 @@ from bot.services.common.crowds import told_alone
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.people.at_meeting import load_meeting, members, refresh_panel, refuse_at, tell_at, unfit_at
+from bot.services.people.at_meeting import (
+    limit_to_own_messages,
+    load_meeting,
+    members,
+    refuse_at,
+    tell_at,
+    unfit_at,
+)
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.in_body import acting_in
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_notices import redraw_invited
 from bot.services.people.recusals import list_declared_at
 from bot.services.people.stays import load_attendance
 from storage.facts import Act, ItemKind, ItemState, SittingState
@@ -72,12 +78,7 @@ def declare_nothing(tx: Transaction, command: DeclareNothing) -> DeclaredNothing
     )
     tx.add_nothing_declared(fact)
     tx.log(meeting.body.id, "slack:meeting:nothing-declared", {"meeting": meeting.meeting.id, "of_seat": seat})
-    holder = meeting.holders.get(seat)
-
-    for recipient in filter(None, dict.fromkeys((person, holder))):
-        redraw_invited(tx, meeting, recipient)
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)
+    limit_to_own_messages(tx, meeting, meeting.holders.get(seat) or person)
     return DeclaredNothing(meeting=meeting.meeting.id, seat=seat, left=len(silent_seats(tx, meeting)))
 
 

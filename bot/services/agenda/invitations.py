@@ -12,16 +12,14 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.at_meeting import (
     load_meeting,
-    refresh_panel,
     refuse_at,
-    retell_at,
     roles_at,
     tell_at,
     unfit_at,
 )
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_facts import MeetingFacts
-from storage.facts import Act, Invitation, PersonKind, SittingState
+from storage.facts import Act, Invitation, PersonKind
 from storage.facts.around_meetings import InvitationChange, InvitationState
 from storage.queries.inbox import service_result
 
@@ -82,8 +80,6 @@ def invite(tx: Transaction, command: Invite) -> Invited | Refusal:
 
     inviter = name_inviter(tx, meeting, command.person)
     invitation_id = enter_invitation(tx, meeting, item, command.person, inviter, access=command.access)
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)
     return Invited(invitation=invitation_id, item=item.id, meeting=meeting.meeting.id, person=command.person)
 
 
@@ -165,10 +161,7 @@ def take_back(tx: Transaction, command: TakeBack) -> TakenBack | Refusal:
     data = {"meeting": meeting.meeting.id, "item": item.id, "person": invitation.person}
     tx.log(meeting.body.id, "slack:meeting:invitation-taken-back", data)
 
-    retell_at(tx, "invited", meeting, invitation.person, item.id, item=item.id, by=invitation.invited_by)
     tell_at(tx, "invitation-ended", meeting, invitation.person, change, item=item.id, by=command.act.person)
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)
     return TakenBack(invitation=invitation.id, item=item.id, meeting=meeting.meeting.id, person=invitation.person)
 
 
@@ -200,13 +193,6 @@ def why_not_invite(tx: Transaction, query: MeetingQuery) -> Finding | None:
     if meeting is None:
         return refuse_unknown("no-such-meeting-here").finding
     return check_may_invite(tx, meeting, query.act.person)
-
-
-def retell_invited(tx: Transaction, house: MeetingFacts, item: str) -> None:
-    """Update the invitation messages of an item's guests, after the meeting starts or the item ends."""
-    for invitation in tx.invitations(house.meeting.id):
-        if invitation.item == item:
-            retell_at(tx, "invited", house, invitation.person, item, item=item, by=invitation.invited_by)
 
 
 def _check_invitee(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, person: str) -> Finding | None:

@@ -17,7 +17,7 @@ from bot.services.common.visibility import WITHHELD
 from bot.services.people.at_meeting import days_off, out_of_phase
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import is_agenda_past
-from bot.services.people.ruling_requests import forward_requests, redraw_item_requests
+from bot.services.people.ruling_requests import forward_requests
 from storage.facts import AgendaItem, ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -179,13 +179,12 @@ def _store_item(tx: Transaction, item: AgendaItem) -> AgendaItem:
     place_item(tx, item)
     if item.matter != item.id:
         apply_to_item(tx, item)
-        forward_requests(tx, item.body, item.matter)
+        forward_requests(tx, item.matter)
     return item
 
 
 def note_outcome(tx: Transaction, house: MeetingFacts, item: AgendaItem, outcome: ItemState, note: str) -> None:
     """Store and log an item's outcome, with its note for the minutes (which may be empty)."""
     tx.update_item(item.id, state=outcome, note=note, settled_at=tx.now())
-    redraw_item_requests(tx, house, item.id)
     data = {"item": item.id, "outcome": outcome.value, "note": tx.text(note) if note else None}
     tx.log(house.body.id, "slack:agenda:item-settled", data)

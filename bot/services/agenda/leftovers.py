@@ -9,7 +9,6 @@ from bot.services.agenda.items import enter_item, is_withdrawn, lies_ahead, name
 from bot.services.agenda.order import place_item
 from bot.services.agenda.schedule import Schedule
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.dispute_stage import goes_to_dispute
 from bot.services.record.outcomes import led_to
 from storage.facts import ItemKind, ItemState
@@ -116,7 +115,6 @@ def _find_motion_item(tx: Transaction, decision: Decision) -> AgendaItem | None:
 def take_off(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> None:
     """Take an item off an agenda because it has moved or no longer applies. No one is recorded as leaving it off."""
     tx.update_item(item.id, state=ItemState.NOT_TAKEN, settled_at=tx.now())
-    redraw_item_requests(tx, house, item.id)
     place_item(tx, item)
     tx.log(house.body.id, "slack:agenda:item-left-out", {"item": item.id})
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import sets_agenda
-from bot.services.agenda.agreement import proposed, redraw_questions
+from bot.services.agenda.agreement import proposed
 from bot.services.agenda.items import find_item_deadline
 from bot.services.agenda.leftovers import has_title
 from bot.services.agenda.order import place_item
@@ -53,5 +53,4 @@ def take_raised_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
     tx.update_item(item.id, state=ItemState.ACCEPTED)
     place_item(tx, item)
     tx.log(meeting.body.id, "slack:agenda:item-taken", {"item": item.id, "allowed_by_seat": meeting.chair_seat})
-    redraw_questions(tx, meeting)
     return change(tx, meeting, item=item.id)

@@ -8,11 +8,10 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.duties import from_meeting
 from bot.rules.days.local_times import day_of
 from bot.services.agenda.agreement import note_edit, setters
-from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import lies_ahead
 from bot.services.agenda.order import is_listed
 from bot.services.agenda.paper_dates import count_missing, date_links
-from bot.services.people.at_meeting import PAPERS_CHANGED, days_off, name_papers_offer, redraw_agenda, tell_at, unfit_at
+from bot.services.people.at_meeting import PAPERS_CHANGED, days_off, name_papers_offer, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.on_decision import SECRETARIAT
@@ -44,10 +43,7 @@ def note_paper_change(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, 
     sitting, now = meeting.sitting, tx.now()
     is_ahead = sitting.state in (SittingState.CALLED, SittingState.SITTING) and lies_ahead(item)
     is_ahead = is_ahead and dispersed(meeting.terms, meeting.meeting, now) is None
-    if is_ahead:
-        retell_invited(tx, meeting, item.id)
     if not (is_ahead and is_listed(item) and sitting.agenda_agreed_at):
-        redraw_agenda(tx, meeting)
         return
     if withdrawn:
         times = [*(item.papers_withdrawn or "").split(), *[now.isoformat()] * withdrawn]

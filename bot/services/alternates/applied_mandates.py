@@ -12,7 +12,7 @@ from bot.rules.facts.record import Channel
 from bot.services.alternates.offers import end_nomination, nominations_for, proxies_of
 from bot.services.common.cover import MEETING_LENGTH, lasts, list_cover_at, list_cover_moments, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify, refresh_card
+from bot.services.common.messages import notify
 from bot.services.interests.suggestions import suggest_to_alternate
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.in_body import may_sit
@@ -120,8 +120,6 @@ def _join_vote(tx: Transaction, decision_id: str, mandates: list[Mandate]) -> No
     for mandate in carried:
         if mandate.kind is MandateKind.ALTERNATE:
             suggest_to_alternate(tx, decision, mandate.person, now)
-    if carried:
-        refresh_card(tx, decision)
 
 
 def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> None:

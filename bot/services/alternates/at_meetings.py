@@ -9,7 +9,7 @@ from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.services.alternates.offers import end_nomination, nominations_for
 from bot.services.common.cover import list_cover_at, list_meeting_cover, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify, refresh_receipt
+from bot.services.common.messages import notify
 from bot.services.common.permissions import not_met
 from bot.services.people.at_meeting import after_votes, list_notified_seats, load_meeting, open_at, tell_at
 from bot.services.people.attendance import load_attendance_list
@@ -195,7 +195,6 @@ def only_to_attend(tx: Transaction, house: MeetingFacts, seat: str, person: str)
     for decision in _lock_open_votes(tx, house):
         ballot = _void_ballot(tx, decision, seat, person, "attends")
         if ballot is not None:
-            refresh_receipt(tx, ballot)
             data = {"ballot": ballot.id, "seat": seat, "why": "attends"}
             notify(tx, "ballot-void", decision, person, f"{decision.id}:{ballot.id}", data=data)
 

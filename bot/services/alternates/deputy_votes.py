@@ -5,7 +5,6 @@ from __future__ import annotations
 from bot.rules.facts.record import Capacity, Channel
 from bot.rules.terms.parts import Terms
 from bot.services.common.cover import is_absence_recorded
-from bot.services.common.messages import deputy_vote_key
 from storage.facts import CastBallotFact, Decision, Statement
 from storage.transaction import Transaction
 
@@ -38,13 +37,10 @@ def can_replace_deputy_vote(
     return is_absence_recorded(tx, decision.body, vote.seat, vote.cast_at)
 
 
-def tell_member_covered(
-    tx: Transaction, decision: Decision, vote: CastBallotFact | Statement, *, is_first: bool = True
-) -> None:
+def tell_member_covered(tx: Transaction, decision: Decision, vote: CastBallotFact | Statement) -> None:
     """If a deputy cast this vote, tell their member, and take the buttons off the member's own request."""
     if (member := find_member_covered(tx, decision, vote)) is not None:
         data = {"vote": vote.id, "person": get_voter(vote)}
-        key = deputy_vote_key(decision.id, vote.id)
+        key = f"deputy-voted:{decision.id}:{vote.id}"
         tx.post("deputy-voted", body=decision.body, to=member, key=key, decision=decision.id, data=data)
-        if is_first:
-            tx.redraw(decision=decision.id, to=member)
+        tx.redraw(decision=decision.id, to=member)

@@ -16,7 +16,6 @@ from bot.services.alternates.nominations import answer_with_naming
 from bot.services.alternates.offers import end_nomination, end_proxy
 from bot.services.common.cover import ENDED_ON_REQUEST, has_expired, is_in_force, list_current_cover, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import refresh_card, refresh_receipt
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
@@ -239,7 +238,6 @@ def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why:
 
     An alternate's vote stands, though they can no longer change it.
     """
-    touched = False
     for nomination in tx.nominations(decision=decision.id):
         is_single = why == ENDED_ON_REQUEST and is_ended_with(tx, decision, nomination, mandate)
         if not (is_single or nomination.mandate == mandate.id) or nomination.state not in LIVE_OFFER_STATES:
@@ -247,19 +245,13 @@ def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why:
         live = tx.live_ballot(decision.id, nomination.seat)
         if live is None or live.cast_by != nomination.person:
             end_nomination(tx, decision, nomination, why)
-            touched = True
-            continue
-        if is_single:
+        elif is_single:
             tx.attach_nomination(nomination.id, mandate.id)
-        refresh_receipt(tx, live)
     chosen = {vote.proxy for vote in tx.proxy_votes(decision.id)}
     for proxy in tx.proxies(decision.id):
         is_kept = keeps_votes and (proxy.instruction is not None or proxy.id in chosen)
         if proxy.mandate == mandate.id and proxy.state in LIVE_OFFER_STATES and not is_kept:
             end_proxy(tx, decision, proxy, why)
-            touched = True
-    if touched:
-        refresh_card(tx, decision)
 
 
 def _check_still_valid(tx: Transaction, body: Body, terms: Terms, mandate: Mandate) -> Finding | None:

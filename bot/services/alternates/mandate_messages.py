@@ -17,7 +17,6 @@ from bot.services.common.cover import (
     list_past_cover,
 )
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.meeting_notices import day_before, refresh_chair_warning
 from bot.services.people.proxy_notices import update_proxy_notices
 from storage.facts import MandateKind, OfferState
 
@@ -185,13 +184,10 @@ def refresh_mandate_messages(tx: Transaction, body: Body, mandate: Mandate) -> N
     for meeting in tx.meetings_at_hand(body.id):
         if not lasts(mandate, meeting.held_at, meeting.id):
             continue
+        tx.changed(meeting=meeting.id)  # A request can lapse with nothing stored.
         is_current = meeting.held_at > tx.now() - timedelta(days=1)
         if (is_current or has_lapsed(tx, mandate)) and (facts := load_meeting(tx, meeting.id, lock=False)):
-            tx.redraw(key=f"{day_before(tx, facts)}:{mandate.given_by}")
             update_proxy_notices(tx, facts, mandate)
-        if is_current:
-            tx.redraw(key=f"absent-asked:{meeting.id}:{mandate.given_by}")
-            refresh_chair_warning(tx, body, meeting.id, mandate.given_by)
 
 
 def tell_mandate(

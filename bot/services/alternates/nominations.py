@@ -9,10 +9,10 @@ from bot.rules.conduct.acting import asks_for_authority, may_act
 from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel
-from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for, refresh_nomination_messages
+from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for
 from bot.services.common.cover import list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify, refresh_card
+from bot.services.common.messages import notify
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -122,7 +122,6 @@ def _add_nomination(tx: Transaction, decision: Decision, nomination: Nomination)
     )
     if is_named:
         _record_answer(tx, decision, nomination, accept=True)
-    refresh_card(tx, decision)
     request_address_checks(tx, decision.body)
     return AlternateNominated(
         nomination=nomination.id,
@@ -242,15 +241,12 @@ def _record_answer(tx: Transaction, decision: Decision, nomination: Nomination, 
     about = f"{nomination.id}:declined" if nomination.state is OfferState.ACCEPTED else nomination.id
     if not accept or nomination.seat not in apply_deputy_limit(tx, decision):
         notify(tx, "alternate-answered", decision, nomination.nominated_by, about, data=data)
-    refresh_nomination_messages(tx, nomination)
-    tx.redraw(decision=decision.id, to=nomination.nominated_by)
     if accept:
         end_proxies(tx, decision, nomination.seat, "alternate-acts")
         notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         suggest_to_alternate(tx, decision, nomination.person, tx.now())
     else:
         ask_freed_deputies(tx, decision)
-    refresh_card(tx, decision)
 
 
 def cancel_nomination(tx: Transaction, command: CancelNomination) -> NominationAnswered | Refusal:
@@ -274,7 +270,6 @@ def cancel_nomination(tx: Transaction, command: CancelNomination) -> NominationA
         _record_answer(tx, decision, nomination, accept=False)
     else:
         end_nomination(tx, decision, nomination, "cancelled")
-        refresh_card(tx, decision)
     return NominationAnswered(
         nomination=nomination.id, decision=decision.id, ref=decision.ref, seat=nomination.seat, accepted=False
     )

@@ -25,48 +25,13 @@ def proxies_of(tx: Transaction, decision: Decision, seat: str) -> tuple[LodgedPr
     return tuple(p for p in tx.proxies(decision.id) if p.grantor == seat and p.state in LIVE_OFFER_STATES)
 
 
-def refresh_cover_messages(tx: Transaction, decision: Decision, seat: str = "") -> None:
-    """Update the messages about cover that a vote in one seat, or else a change to the whole vote, makes stale."""
-    for nomination in (n for n in tx.nominations(decision=decision.id) if seat in ("", n.seat)):
-        if nomination.state is OfferState.OFFERED:
-            refresh_nomination_messages(tx, nomination)
-        elif nomination.state is not OfferState.ENDED:
-            _refresh_messages(tx, nomination.id, nomination.person, "alternate-answered")
-            _refresh_messages(tx, f"{nomination.id}:over-limit", nomination.nominated_by, "alternate-answered")
-            if nomination.mandate is None:  # Only cover for one vote has these messages.
-                _refresh_messages(tx, nomination.id, nomination.person, "alternate-offer")
-                _refresh_messages(tx, nomination.id, nomination.nominated_by, "alternate-answered")
-    for proxy in (p for p in tx.proxies(decision.id) if seat in ("", p.grantor)):
-        if proxy.state is OfferState.OFFERED:
-            refresh_proxy_messages(tx, proxy)
-        elif proxy.state is not OfferState.ENDED:
-            _refresh_messages(tx, proxy.id, proxy.holder_person, "proxy-ballot")
-            _refresh_messages(tx, proxy.id, proxy.lodged_by, "proxy-answered")
-            refresh_absence_warning(tx, proxy)
-
-
-def refresh_nomination_messages(tx: Transaction, nomination: Nomination) -> None:
-    """Update the messages that both people already have about a request to deputise. This sends nothing new."""
-    _refresh_messages(tx, nomination.id, nomination.person, "alternate-offer", "alternate-answered")
-    _refresh_messages(tx, nomination.id, nomination.nominated_by, "cover-requested", "alternate-answered")
-
-
-def refresh_proxy_messages(tx: Transaction, proxy: LodgedProxy) -> None:
-    """Update the messages that both people already have about a proxy. This sends nothing new."""
-    _refresh_messages(tx, proxy.id, proxy.holder_person, "proxy-offer", "proxy-ballot")
-    _refresh_messages(tx, proxy.id, proxy.lodged_by, "cover-requested", "proxy-answered")
-    refresh_absence_warning(tx, proxy)
-
-
-def refresh_absence_warning(tx: Transaction, proxy: LodgedProxy) -> None:
-    """Update any warning that the holder of a free proxy is away."""
-    if proxy.instruction is None:
-        _refresh_messages(tx, proxy.id, proxy.lodged_by, "proxy-at-risk")
-
-
-def _refresh_messages(tx: Transaction, request: str, person: str, *kinds: str) -> None:
-    for kind in kinds:
-        tx.redraw(key=f"{kind}:{request}:{person}")
+def list_cover_parties(tx: Transaction, decision: Decision, seat: str) -> set[str]:
+    """Return everyone who has given or been asked for cover in a seat. A vote in it changes their messages."""
+    deputies = (
+        (offer.person, offer.nominated_by) for offer in tx.nominations(decision=decision.id) if offer.seat == seat
+    )
+    proxies = ((proxy.holder_person, proxy.lodged_by) for proxy in tx.proxies(decision.id) if proxy.grantor == seat)
+    return {person for pair in (*deputies, *proxies) for person in pair}
 
 
 def end_nomination(tx: Transaction, decision: Decision, nomination: Nomination, why: str) -> None:
@@ -80,9 +45,6 @@ def end_nomination(tx: Transaction, decision: Decision, nomination: Nomination, 
     tx.log(decision.body, "slack:alternate:ended", on_record, decision=decision.id)
     message_data = {**data, "seat": nomination.seat, "was": nomination.state.value}
     notify(tx, "alternate-ended", decision, nomination.person, nomination.id, data=message_data)
-    refresh_nomination_messages(tx, nomination)
-    for person in sorted({nomination.person, nomination.nominated_by}):  # The vote passes back to the member.
-        tx.redraw(decision=decision.id, to=person)
     ask_freed_deputies(tx, decision)
 
 
@@ -125,6 +87,3 @@ def end_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, why: str)
     giver = () if why == MEMBER_LEFT else (proxy.lodged_by,)
     for person in sorted({*holder, *giver} - {tx.act.person}):
         notify(tx, "proxy-void", decision, person, proxy.id, data=message_data)
-    refresh_proxy_messages(tx, proxy)
-    for person in sorted({proxy.holder_person, proxy.lodged_by}):  # The vote passes back to the member.
-        tx.redraw(decision=decision.id, to=person)

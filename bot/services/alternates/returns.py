@@ -11,7 +11,7 @@ from bot.services.alternates.mandates import seat_in
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
-from bot.services.people.at_meeting import after_votes, load_meeting, refresh_panel
+from bot.services.people.at_meeting import after_votes
 from bot.services.people.presiding import in_the_chair, rank_officers
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState, Presence, PresenceState
 from storage.queries.inbox import service_result
@@ -112,8 +112,6 @@ def answer_return(tx: Transaction, command: AnswerReturn) -> ReturnAnswered | Re
                 at=after_votes(tx, meeting, now),
             )
         )
-        if (facts := load_meeting(tx, meeting)) is not None:
-            refresh_panel(tx, facts)
     data = {"mandate": mandate.id, "of_seat": mandate.seat, "meeting": meeting, "agreed": command.agree}
     tx.log(body.id, "slack:return:answered", data)
     answer = "yes" if command.agree else "no"

@@ -12,8 +12,6 @@ from bot.services.people.at_meeting import (
     after_votes,
     change,
     load_meeting,
-    members,
-    refresh_panel,
     refuse_at,
     retell_at,
     unfit_at,
@@ -75,11 +73,6 @@ def name_stand_in(tx: Transaction, command: NameStandIn) -> StandInNamed | Refus
     for affected in dict.fromkeys((before, seat)):
         if (person := meeting.holders.get(affected)) is not None:
             retell_at(tx, "stand-in-named", meeting, person, seat=affected)
-    for person in members(meeting):
-        for kind in ("absent-asked", "chair-absent"):
-            tx.redraw(key=f"{kind}:{meeting.meeting.id}:{person}")
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)
     return StandInNamed(meeting=meeting.meeting.id, seat=seat, person=command.person)
 
 

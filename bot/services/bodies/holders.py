@@ -9,12 +9,10 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import begins
-from bot.rules.facts.record import Channel
 from bot.services.alternates.ending_absences import end_leavers_absences
 from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.bodies.handover_requests import refresh_handover_requests
 from bot.services.bodies.leavers import end_earlier_cover, end_leavers_cover
-from bot.services.common.messages import refresh_card, refresh_receipt
 from bot.services.decisions.proposals import reassign_proposals
 from bot.services.decisions.successors import reseat_interests
 from bot.services.meetings.agreement_requests import forward_agreement_requests
@@ -24,17 +22,14 @@ from bot.services.people.meeting_hours import dispersed
 from bot.services.people.seats import BY_TERMS
 from bot.services.petitions.single_requests import reassign_requests
 from bot.services.record.awaited_rulings import forward_all_requests
-from bot.services.record.signatories import to_be_signed
 from bot.services.record.unchecked_rules import forward_rule_requests
 from storage.facts import (
     Act,
     Appointment,
     AppointmentState,
     DecisionState,
-    MinutesState,
     PlaceKind,
     PresenceState,
-    SittingState,
 )
 from storage.proof.searching import ENDING_CODES
 
@@ -137,7 +132,6 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
             if why != BY_TERMS:
                 end_leavers_absences(tx, appointment.body, appointment.person)
             _leave_meeting(tx, appointment)
-            _refresh_open_votes(tx, appointment)
         case PlaceKind.ATTENDEE:
             tx.leave_attendance(appointment.body, appointment.place)
         case PlaceKind.OFFICE:
@@ -145,7 +139,6 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
     data = {"appointment": appointment.id, "kind": appointment.kind.value, "place": appointment.place}
     data |= {"why": why} if why in ENDING_CODES else {"agreed": tx.text(why)}
     tx.log(appointment.body, "slack:appointment:ended", {**data, "person": appointment.person})
-    redraw_for(tx, appointment.body, appointment.person)
     has_successor = why in ("succeeded", BY_TERMS)
     refresh_handover_requests(tx, appointment, has_successor=has_successor)
     reassign_proposals(tx, appointment.body, appointment.person)
@@ -157,18 +150,6 @@ def leave(tx: Transaction, appointment: Appointment, why: str) -> None:
         retire_past_cover(tx, appointment.body, member=appointment.person)
     if not has_successor:  # A successor is asked on taking the place.
         forward_all_requests(tx, appointment.body)
-
-
-def _refresh_open_votes(tx: Transaction, appointment: Appointment) -> None:
-    """Update what depends on who holds a seat: its receipt, the person's requests and the card's quorum."""
-    for decision in tx.decisions(appointment.body, DecisionState.OPEN, limit=LOOKED_THROUGH):
-        if decision.channel is Channel.REMOTE:
-            refresh_card(tx, decision)
-        tx.redraw(decision=decision.id, to=appointment.person)
-        if decision.confidential is not None:
-            tx.redraw(key=f"matter-told:{decision.id}:{appointment.person}")
-        if (ballot := tx.live_ballot(decision.id, appointment.place)) is not None:
-            refresh_receipt(tx, ballot)
 
 
 def _leave_meeting(tx: Transaction, appointment: Appointment) -> None:
@@ -273,7 +254,6 @@ def _take_place(tx: Transaction, appointment: Appointment) -> None:
             end_earlier_cover(tx, appointment)
             for decision in tx.decisions(appointment.body, DecisionState.OPEN, limit=LOOKED_THROUGH):
                 reseat_interests(tx, decision)
-            _refresh_open_votes(tx, appointment)
         case PlaceKind.ATTENDEE:
             tx.attend(appointment.body, appointment.place, appointment.person)
         case PlaceKind.OFFICE:
@@ -284,19 +264,3 @@ def _take_place(tx: Transaction, appointment: Appointment) -> None:
     refresh_handover_requests(tx, appointment)
     forward_agreement_requests(tx, appointment)
     forward_rule_requests(tx, appointment.body)
-
-
-def redraw_for(tx: Transaction, of: str, person: str) -> None:
-    """Refresh a person's messages that ask for a signature or for work on minutes. `of` is the body's ID."""
-    body = tx.body(of)
-    if body is None:
-        return
-    for decision in to_be_signed(tx, body):
-        tx.redraw(key=f"signature-request:{decision.id}:{person}")
-    for meeting in tx.meetings(body.id):
-        sitting = tx.sitting(meeting.id)
-        if sitting is None or sitting.state is not SittingState.CLOSED or sitting.minutes is MinutesState.APPROVED:
-            continue
-        tx.redraw(key=f"minutes-ready:{meeting.id}:{person}")
-        for correction in tx.corrections(meeting.id):
-            tx.redraw(key=f"minutes-correction:{correction.id}:{person}")

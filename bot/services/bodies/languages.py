@@ -7,11 +7,10 @@ from enum import StrEnum
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import roles_in
-from storage.facts import Act, DecisionState, Person
+from storage.facts import Act, Person
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -117,8 +116,6 @@ def set_channel_language(tx: Transaction, command: SetChannelLanguage) -> Channe
     if body.language != command.language.value:
         tx.update_body(body.id, language=command.language.value)
         tx.log(body.id, "slack:channel-language:set", {"before": body.language, "language": command.language.value})
-        for decision in tx.decisions(body=body.id, state=DecisionState.OPEN):
-            refresh_card(tx, decision)
     return ChannelLanguageSet(body=body.id, language=command.language.value)
 
 

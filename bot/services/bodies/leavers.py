@@ -11,7 +11,7 @@ from bot.services.alternates.mandate_messages import refresh_mandate_messages, t
 from bot.services.alternates.offers import end_choices_of, end_nomination, end_proxy
 from bot.services.common.cover import HOLDER_LEFT, MEMBER_LEFT, is_current
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify, refresh_card, refresh_receipt
+from bot.services.common.messages import notify
 from storage.facts import (
     Appointment,
     AppointmentState,
@@ -103,7 +103,6 @@ def _end_proxies(tx: Transaction, decision: Decision, person: str, seats: set[st
         is_given = proxy.lodged_by == person and proxy.grantor in seats
         if (is_uncast or proxy.state is OfferState.OFFERED) and is_given:
             end_proxy(tx, decision, proxy, MEMBER_LEFT)
-            refresh_card(tx, decision)
 
 
 def _end_nominations(tx: Transaction, decision: Decision, person: str, seats: set[str], *, as_deputy: bool) -> None:
@@ -113,9 +112,6 @@ def _end_nominations(tx: Transaction, decision: Decision, person: str, seats: se
         if nomination.state not in LIVE_OFFER_STATES or not (is_given or (as_deputy and nomination.person == person)):
             continue
         end_nomination(tx, decision, nomination, MEMBER_LEFT if is_given else HOLDER_LEFT)
-        refresh_card(tx, decision)
-        if (ballot := tx.live_ballot(decision.id, nomination.seat)) is not None:
-            refresh_receipt(tx, ballot)
-        elif not is_given:
+        if not is_given and tx.live_ballot(decision.id, nomination.seat) is None:
             data = {"nomination": nomination.id, "why": HOLDER_LEFT, "seat": nomination.seat}
             notify(tx, "alternate-ended", decision, nomination.nominated_by, nomination.id, data=data)

@@ -7,18 +7,17 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.record import Capacity, Channel
-from bot.services.common.agenda_posts import redraw_agenda_posts
+from bot.rules.facts.record import Channel
 from bot.services.common.cover import is_current, is_in_force, list_accepted_cover
 from bot.services.common.outside_copies import copy_outside, list_outside
-from bot.services.common.write_ups import find_held_batch, is_written_up, refresh_batch
+from bot.services.common.write_ups import find_held_batch, is_written_up
 from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
+    from collections.abc import Collection, Mapping
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body, CastBallotFact, Decision, RecordedVote, Statement
+    from storage.facts import Body, Decision
     from storage.transaction import Transaction
 
 
@@ -53,18 +52,14 @@ def list_deputies(tx: Transaction, decision: Decision) -> tuple[str, ...]:
 
 
 def refresh_card(tx: Transaction, decision: Decision) -> None:
-    """Queue a refresh of the decision's card in the channel. Many requests are coalesced into one message.
+    """Post the decision's card in the channel, or update it without waiting behind redraws.
 
-    For a decision at a meeting, also refresh the meeting's panel, because its quorum and votes have changed. If the
-    meeting agreed without a vote, the result says everything and no card is posted. Nor is one for a motion
-    that is written up afterwards, which is in a summary and receipts.
+    For a decision at a meeting, do the same for the meeting's panel. If the meeting agreed without a vote, the result
+    says everything and no card is posted. Nor is one for a motion that is written up afterwards, which is in a summary
+    and receipts.
     """
     tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
-    if tabled is not None and (tabled.agreed or is_written_up(tx, decision)):
-        refresh_batch(tx, decision)
-        for kind in ("card", "result"):  # earlier versions posted both
-            tx.redraw(key=f"{kind}:{decision.id}")
-    else:
+    if tabled is None or not (tabled.agreed or is_written_up(tx, decision)):
         _post_to_channel(tx, "card", decision, decision.id, share=True)
     if tabled is not None:
         tx.post(
@@ -134,7 +129,7 @@ def refresh_notification(
     *,
     data: Mapping[str, object] | None = None,
 ) -> None:
-    """Render again a message that `notify` queued."""
+    """Send a message as `notify` does. If the person already has it, replace its data and update it."""
     notify(tx, kind, decision, person, about, data=data, anew=True)
 
 
@@ -146,29 +141,6 @@ def send_confidential_copies(tx: Transaction, decision: Decision, *, but: Collec
     if decision.confidential is not None:
         for person in (member for member in list_members(tx, decision.body) if member not in but):
             notify(tx, "matter-told", decision, person, decision.id, anew=True)
-
-
-def refresh_receipt(tx: Transaction, ballot: CastBallotFact) -> None:
-    """Refresh a ballot's receipt, so that it shows what has happened to the vote since."""
-    tx.redraw(key=f"receipt:{ballot.decision}:{ballot.id}:{ballot.cast_by}")
-    refresh_deputy_vote(tx, ballot)
-
-
-def deputy_vote_key(decision: str, vote: str) -> str:
-    return f"deputy-voted:{decision}:{vote}"
-
-
-def refresh_deputy_vote(tx: Transaction, vote: CastBallotFact | Statement) -> None:
-    """If a deputy cast this vote, refresh the message that told their member."""
-    if vote.capacity is Capacity.ALTERNATE:
-        tx.redraw(key=deputy_vote_key(vote.decision, vote.id))
-
-
-def refresh_disputed_receipts(tx: Transaction, votes: Iterable[RecordedVote]) -> None:
-    """Refresh the receipt of each recorded vote that is disputed, because it asks the member to vote again."""
-    for vote in votes:
-        if vote.disowned:
-            tx.redraw(key=f"recorded-receipt:{vote.decision}:{vote.ballot}:{vote.person}")
 
 
 def notify_about_body(
@@ -184,35 +156,16 @@ def is_decided_alone(tx: Transaction, decision: Decision) -> bool:
 
 
 def refresh_result(tx: Transaction, decision: Decision) -> None:
-    """Refresh the result after a later event, both in the channel and in the direct messages that reported it.
+    """Announce that a result has changed: by email, and in the channel if it has no result there yet.
 
     A motion that was written up has no result in the channel until something changes after its summary.
     """
-    tx.redraw_status(decision.id)
-    refresh_summaries(tx, decision)
+    tx.changed(decision=decision.id)
     if find_held_batch(tx, decision) is not None:
         return
-    refresh_batch(tx, decision)
     _send_result_outside(tx, decision)
-    if is_decided_alone(tx, decision):
-        tx.redraw(key=f"result:{decision.id}")  # earlier versions posted one
-        return
-    _post_to_channel(tx, "result", decision, decision.id, share=True)
-
-
-def refresh_summaries(tx: Transaction, decision: Decision) -> None:
-    """Refresh the panel and closing summary of the meeting that took a decision, and of any that ratified it.
-
-    An agenda gives the outcome only of a ratification.
-    """
-    ratification = tx.ratification(decision.id)
-    with tx.batch_redraws(""):
-        for source in (tx.tabled(decision.id), ratification):
-            if source is not None:
-                tx.redraw(key=f"meeting-panel:{source.meeting}")
-                tx.redraw(key=f"meeting-over:{source.meeting}")
-        if ratification is not None and (sitting := tx.sitting(ratification.meeting)) is not None:
-            redraw_agenda_posts(tx, sitting, (*list_members(tx, decision.body), *list_deputies(tx, decision)))
+    if not is_decided_alone(tx, decision):
+        _post_to_channel(tx, "result", decision, decision.id, share=True)
 
 
 def _post_to_channel(

@@ -117,15 +117,6 @@ def _queue(tx: Transaction, kind: str, batch: Batch, to: str, key: str) -> None:
     tx.post(kind, body=batch.body, to=to, key=key, data=data, not_before=batch.due_at)
 
 
-def refresh_batch(tx: Transaction, decision: Decision) -> None:
-    """Render again any summary and receipts that have been sent about a motion."""
-    batch = _find_batch(tx, decision)
-    if batch is not None and not _is_held(tx, batch):
-        with tx.batch_redraws(decision.id):
-            for key in _list_keys(tx, batch):
-                tx.redraw(key=key)
-
-
 def release_batches(tx: Transaction, meeting: str) -> None:
     """Send a closed meeting's receipts now. A summary that is still held is dropped, as the closing one replaces it."""
     for batch in list_batches(tx, meeting):

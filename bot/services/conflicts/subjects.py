@@ -22,16 +22,15 @@ from bot.services.conflicts.after_decision import warn_of_decisive_votes
 from bot.services.decisions.matter_interests import store_declaration
 from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
 from bot.services.decisions.successors import can_bar_seat
-from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at
+from bot.services.people.at_meeting import load_meeting, refuse_at
 from bot.services.people.item_rulings import is_open_to_ruling
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_notices import redraw_invited
 from bot.services.people.occasion import Occasion
 from bot.services.people.on_decision import get_seat_holders, right_to_vote
 from bot.services.people.presiding import Presiding, presides_there
 from bot.services.people.room import room_of
 from bot.services.people.ruling_requests import describe_interest
-from storage.facts import AgendaItem, Conflict, Decision, DecisionState, InError, ItemConflict, SittingState
+from storage.facts import AgendaItem, Conflict, Decision, DecisionState, InError, ItemConflict
 from storage.transaction import Transaction
 
 Entry = TypeVar("Entry", Conflict, ItemConflict)
@@ -207,17 +206,12 @@ class ItemSubject:
             aloud = {"aloud": True} if entry.declared_by != self.tx.act.person else {}
             self.log("declared", {**data, **aloud, "nature": self.tx.text(entry.nature)})
             warn_of_decisive_votes(self.tx, self.record.matter, entry.declared_by)
-            redraw_invited(self.tx, self.meeting, entry.declared_by)
 
     def apply_ruling(self, entry: ItemConflict, ruling: Ruling, by: str = "") -> Voided:
         """`by` gave the ruling in the room, if the actor is only recording it."""
         self.tx.rule_item_conflict(entry.id, ruling, by or self.tx.act.person, self.tx.now())
         data = {"conflict": entry.id, "of_seat": entry.seat, "ruling": ruling.value}
         self.log("ruled", data | ({"by": by} if by else {}))
-        if entry.in_error is InError.AGREED:
-            redraw_invited(self.tx, self.meeting, entry.declared_by)
-        if self.meeting.sitting.state is SittingState.SITTING:
-            refresh_panel(self.tx, self.meeting)
         return NOTHING_VOIDED
 
     def tell_member(self, entry: ItemConflict, ruling: Ruling | None, _voided: Voided = NOTHING_VOIDED) -> None:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.services.agenda.coming import update_agendas
-from bot.services.common.messages import announce, notify, refresh_card, refresh_summaries, send_confidential_copies
+from bot.services.common.messages import announce, notify, refresh_card, send_confidential_copies
 from bot.services.corrections.confirmers import list_confirmers, list_held
 from bot.services.corrections.options import list_attendance
 from bot.services.corrections.timeline import list_history
@@ -14,13 +14,11 @@ from bot.services.decisions.casting_vote import ask_to_confirm
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.matter_interests import apply_interests
 from bot.services.decisions.presence_counted import refresh_ratifiers, tell_counted
-from bot.services.decisions.ratification import redraw_requests as redraw_decision_requests
-from bot.services.decisions.ratification import redraw_stop_notices
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import REQUEST as SIGNATURE_REQUEST
 from bot.services.decisions.signature import ask_signatories, signatories
 from bot.services.minutes.corrections import list_as_accepted
-from bot.services.people.at_meeting import load_meeting, refresh_outcomes, tell_at
+from bot.services.people.at_meeting import load_meeting, tell_at
 from bot.services.people.presiding import presider
 from bot.services.people.seats import signing_under
 from bot.services.people.stays import ARRIVED
@@ -32,7 +30,6 @@ from storage.facts import DecisionState
 from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
-    CorrectionState,
     Hold,
     InterestChange,
     ResultChange,
@@ -91,32 +88,16 @@ def is_held_up(tx: Transaction, decision: Decision) -> bool:
 
 
 def refresh(tx: Transaction, decision: Decision) -> None:
-    """Render again whatever shows a decision, and request what it now needs."""
+    """Follow a correction to a decision: post what is missing, and request what it now needs."""
     facts, terms = load_facts(tx, decision), tx.terms_on(decision)
-    tx.redraw_status(decision.id)
-    tx.redraw(key=f"result:{decision.id}")
-    for vote in tx.recorded_votes(decision.id):
-        tx.redraw(key=f"recorded-receipt:{decision.id}:{vote.ballot}:{vote.person}")
-    if decision.state is DecisionState.WITHDRAWN and (tabled := tx.tabled(decision.id)) is not None:
-        for person in {entry.person for entry in list_history(tx, tabled.meeting)}:
-            tx.redraw(key=f"counted:{decision.id}:{tabled.meeting}:{person}")
+    tx.changed(decision=decision.id)
     refresh_card(tx, decision)
-    refresh_summaries(tx, decision)
     send_confidential_copies(tx, decision)
     redraw_earlier(tx, decision)
     ask_committed(tx, decision)  # A corrected ratification leaves no mark on the decision for `redraw_earlier` to see.
-    redraw_decision_requests(tx, decision)
-    for person in signing_under(tx, decision.body, terms):
-        for correction in _list_corrections(tx, decision):
-            tx.redraw(key=f"{SIGNATURE_REQUEST}:{decision.id}:{correction}:{person}")
     ask_signatories(tx, facts)
     if decision.hold is None:
         ask_to_confirm(tx, decision, terms, outcome_now(tx, facts))
-
-
-def _list_corrections(tx: Transaction, decision: Decision) -> list[str]:
-    tabled = tx.tabled(decision.id) if decision.correction else None
-    return [row.id for row in tx.record_corrections(tabled.meeting, CorrectionState.APPLIED)] if tabled else []
 
 
 def ask(
@@ -125,16 +106,9 @@ def ask(
     """Send the request to each person whose word the waiting corrections need."""
     authors = {correction.author for correction in waiting}
     names = " ".join(correction.id for correction in waiting)
-    redraw_requests(tx, meeting, shown)
     for person in dict.fromkeys((*list_confirmers(tx, meeting.meeting, waiting, preview), *preview.set_aside)):
         if person not in authors:
             tell_at(tx, REQUEST, meeting, person, f"{meeting.meeting.id}:{shown}", shown=shown, corrections=names)
-
-
-def redraw_requests(tx: Transaction, meeting: MeetingFacts, shown: str) -> None:
-    with tx.batch_redraws(""):
-        for person in {entry.person for entry in list_history(tx, meeting.meeting.id)}:
-            tx.redraw(key=f"{REQUEST}:{meeting.meeting.id}:{shown}:{person}")
 
 
 def tell_authors(tx: Transaction, meeting: MeetingFacts, corrections: Sequence[RecordCorrection], answer: str) -> None:
@@ -168,7 +142,6 @@ def announce_applied(
     tell_authors(tx, meeting, corrections, "confirmed")
     update_agendas(tx, meeting.body.id)
     if (current := load_meeting(tx, meeting.meeting.id)) is not None:
-        refresh_outcomes(tx, current)
         list_as_accepted(tx, current, [(row.author, row.reason) for row in corrections], store_copies)
 
 
@@ -196,7 +169,6 @@ def _refresh_ratification(tx: Transaction, meeting: MeetingFacts, ident: str) ->
     """Refresh the messages that gave this meeting's answer, if it was asked to ratify the decision."""
     decision, tabled = tx.decision(ident), tx.tabled(ident)
     if decision is not None and (tabled is None or tabled.meeting != meeting.meeting.id):
-        redraw_stop_notices(tx, decision, meeting.meeting)
         attenders = (entry.person for entry in list_history(tx, meeting.meeting.id))
         refresh_ratifiers(tx, decision, meeting.meeting.id, attenders)
 

@@ -12,7 +12,7 @@ from bot.services.common.permissions import not_met
 from bot.services.corrections.drafts import load_for_correction
 from bot.services.corrections.waiting import list_waiting
 from bot.services.minutes.corrections import WORDS_LIMIT
-from bot.services.people.at_meeting import announce_at, change, refresh_outcomes, refuse_at, unsettled
+from bot.services.people.at_meeting import announce_at, change, refuse_at, unsettled
 from bot.services.people.held_meetings import list_held
 from storage.facts import MinutesState, SittingState
 from storage.facts.record_corrections import CorrectionState
@@ -65,6 +65,5 @@ def reopen_meeting(tx: Transaction, command: ReopenMeeting) -> MeetingReopened |
     meeting = change(tx, meeting, **opened, minutes=MinutesState.NONE, item=left[0].id if left else "")
     tx.log(meeting.body.id, "slack:meeting:reopened", {"meeting": command.meeting, "reason": tx.text(reason)})
     update_agendas(tx, meeting.body.id)
-    refresh_outcomes(tx, meeting)
     announce_at(tx, "meeting-reopened", meeting, tx.new_id(), by=tx.act.person)
     return MeetingReopened(meeting=command.meeting)

@@ -21,7 +21,6 @@ from bot.services.corrections.waiting import (
     get_preview,
     list_waiting,
     log_entered,
-    redraw_waiting,
     review_waiting,
 )
 from bot.services.decisions.entry_answers import settle_entry
@@ -30,7 +29,7 @@ from bot.services.matters.interests import has_interest
 from bot.services.meetings.quorum import inquorate_there, without_unsent
 from bot.services.minutes.corrections import WORDS_LIMIT, amended
 from bot.services.minutes.minutes import update_draft
-from bot.services.people.at_meeting import load_meeting, refresh_outcomes, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_hours import before_its_time, is_write_up
 from bot.services.people.stays import ARRIVED
@@ -185,7 +184,6 @@ def settle_doubt(
     _carry_out_answer(tx, earlier, doubt, replace(command, note=note), by_meeting, store_copies)
     update_draft(tx, command.meeting, store_copies)
     update_agendas(tx, earlier.body.id)
-    refresh_outcomes(tx, earlier)
     for item in tx.items(by_meeting):
         if (item.kind, item.decision) == (ItemKind.MINUTES, command.meeting):
             amended(tx, current, {item.id: f"{item.note}\n{note}"}, {})
@@ -200,7 +198,6 @@ def _carry_out_answer(  # noqa: PLR0917 - the parts of one command
     by_meeting: str,
     store_copies: StoreCopies | None,
 ) -> None:
-    redraw_waiting(tx, earlier)
     waiting, objection = list_waiting(tx, command.meeting), doubt.objection
     if doubt.unconfirmed is not None and (motion := tx.lock_decision(doubt.key, exclusive=True)) is not None:
         settle_entry(tx, load_facts(tx, motion), is_correct=command.accepts)

@@ -12,7 +12,7 @@ from bot.services.corrections import notices
 from bot.services.corrections.applying import apply_corrections, preview_corrections
 from bot.services.corrections.confirmers import list_confirmers
 from bot.services.minutes.minutes import update_draft
-from bot.services.people.at_meeting import load_meeting, refresh_outcomes, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from storage.canonical import canonical
 from storage.facts.record_corrections import (
     AttendanceChange,
@@ -105,7 +105,6 @@ def enter_corrections(
     """Put drafts on record, and apply those that need no one's word. Return whether they are waiting."""
     held, subjects = meeting.meeting, {get_subject(draft.change) for draft in drafts}
     earlier = list_waiting(tx, held.id)
-    redraw_waiting(tx, meeting)
     for correction in earlier:
         if get_subject(correction.change) in subjects:
             end_correction(tx, correction, CorrectionState.WITHDRAWN)
@@ -125,12 +124,6 @@ def log_entered(tx: Transaction, correction: RecordCorrection) -> None:
     change = {"kind": correction.change.kind, "change": tx.text(canonical(asdict(correction.change)).decode())}
     data = {"correction": correction.id, "meeting": correction.meeting, **change, "reason": tx.text(correction.reason)}
     tx.log(correction.body, "slack:correction:entered", data)
-
-
-def redraw_waiting(tx: Transaction, meeting: MeetingFacts) -> None:
-    """Queue a refresh of the requests about the waiting set. Call this before changing that set."""
-    if waiting := list_waiting(tx, meeting.meeting.id):
-        notices.redraw_requests(tx, meeting, fingerprint(waiting, get_preview(waiting)))
 
 
 def _stands_alone(
@@ -159,7 +152,6 @@ def review_waiting(
     for correction in waiting:
         tx.update_record_correction(correction.id, agreed_by="", preview=preview if correction is waiting[-1] else None)
     notices.update_holds(tx, before, preview)
-    refresh_outcomes(tx, meeting)
     update_draft(tx, meeting.meeting.id, store_copies)
     notices.ask(tx, meeting, waiting, preview, fingerprint(waiting, preview))
 
@@ -200,7 +192,6 @@ def answer_corrections(
     if not waiting or person not in (*confirmers, *stored.set_aside):
         code = "not-asked-to-confirm" if waiting else "nothing-to-confirm"
         return refuse_at(tx, "confirmation", not_met(meeting.terms, code, "meeting"), meeting)
-    redraw_waiting(tx, meeting)
     current = fingerprint(waiting, preview_corrections(tx, meeting.meeting, waiting))
     if current != fingerprint(waiting, stored):
         review_waiting(tx, meeting, store_copies, before=stored)
@@ -235,7 +226,6 @@ def drop_correction(
     if correction is None or not (can_withdraw or person in list_confirmers(tx, meeting.meeting, waiting, before)):
         code = "not-asked-to-confirm" if correction else "nothing-to-confirm"
         return refuse_at(tx, "confirmation", not_met(meeting.terms, code, "meeting"), meeting)
-    redraw_waiting(tx, meeting)
     end_correction(tx, correction, CorrectionState.WITHDRAWN if is_author else CorrectionState.REFUSED)
     notices.tell_authors(tx, meeting, [correction], "refused")
     rest = [row for row in waiting if row is not correction]

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, begin_mandates
 from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.alternates.offers import end_nomination, end_proxy
-from bot.services.common.messages import notify, refresh_card
+from bot.services.common.messages import notify
 from bot.services.decisions.proposals import warn_proposers
 from bot.services.people.on_decision import find_expired_mandate
 from bot.services.record.awaited_rulings import forward_all_requests
@@ -56,8 +56,6 @@ def _end_expired(tx: Transaction, decision: Decision) -> list[Nomination]:
         end_proxy(tx, decision, proxy, PERIOD_OVER)
     for nomination in deputies:
         end_nomination(tx, decision, nomination, PERIOD_OVER)
-    if proxies or deputies:
-        refresh_card(tx, decision)
     return deputies
 
 

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
-from bot.services.common.messages import refresh_card, send_confidential_copies
+from bot.services.common.messages import send_confidential_copies
 from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_decision
 from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft
@@ -70,9 +70,7 @@ def _extend_vote(tx: Transaction, decision: Decision, days: int) -> NotDue:
     tx.update_decision(decision.id, closes_at=deadline, extended_at=extended.extended_at)
     data = {"ref": decision.ref, "days": days, "closes_at": deadline.isoformat()}
     tx.log(decision.body, "clock:decision:extended", data, decision=decision.id)
-    refresh_card(tx, extended)
     send_confidential_copies(tx, extended)
-    tx.redraw(decision=decision.id)
     queue_vote_reminders(tx, load_facts(tx, extended), tx.terms_on(extended), EXTENDED)
     return NotDue(decision=decision.id, state=decision.state.value, closes_at=deadline.isoformat())
 

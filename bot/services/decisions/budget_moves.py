@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import roles_in
@@ -150,5 +149,3 @@ def _store_move(tx: Transaction, version: Decision, subject: Decision, budget: B
     tx.add_budget_move(move)
     data = {"move": move.id, "was": move.was, "budget": move.budget, "reason": tx.text(reason)}
     tx.log(version.body, "slack:money:moved", data, decision=version.id)
-    if version.state is DecisionState.OPEN:
-        refresh_card(tx, version)

@@ -10,14 +10,14 @@ from bot.rules.facts.findings import Refusal, Result, Waiting
 from bot.rules.facts.record import CastingEnd, Choice
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import refresh_card, refresh_notification, refresh_result
+from bot.services.common.messages import refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.presiding import Presider, presider
-from bot.services.record.awaited_rulings import ask_to_rule, redraw_rulings
+from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.entries import request_action_confirmation, request_confirmations
 from bot.services.record.facts import CASTING_ENDS, DecisionFacts, get_entry
 from bot.services.record.first_asked import send_request
@@ -151,7 +151,6 @@ def ask_to_confirm(tx: Transaction, decision: Decision, terms: Terms, outcome: O
         request_action_confirmation(tx, tx.decision(decision.id) or decision)
     elif awaits_chair(tx, decision, terms, outcome) and (presiding := presider(tx, decision, terms)) is not None:
         send_request(tx, "confirmation-request", decision, [presiding.person])
-        tx.redraw(key=f"confirmation-request:{decision.id}:{presiding.person}")
 
 
 def awaits_chair(tx: Transaction, decision: Decision, terms: Terms, outcome: Outcome | None) -> bool:
@@ -215,9 +214,7 @@ def _ask_or_end(tx: Transaction, facts: DecisionFacts, now: datetime, *, announc
         return True
     if not opened_again(tx, decision) and (voter := find_casting_voter(tx, facts)) is not None:
         send_request(tx, "casting-request", decision, [voter.person])
-        _redraw_requests(tx, facts)
         if not announced:  # The card and the result name the person who has the casting vote.
-            refresh_card(tx, decision)
             refresh_result(tx, decision)
     return False
 
@@ -236,7 +233,6 @@ def end_tie(
     seat, person = (by.seat, by.person) if by else ("", "")
     tx.add_step(Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=person, at=at))
     result = follow_step(tx, decision, person)
-    redraw_rulings(tx, facts)  # A ruling that the casting vote waited for is no longer needed.
     tx.log(decision.body, CASTING_EVENTS[kind], {"seat": seat, "result": result.value}, decision=decision.id)
     return result
 
@@ -245,28 +241,15 @@ def follow_step(tx: Transaction, decision: Decision, person: str) -> Result:
     """Refresh what shows a closed decision, request whatever it needs next, and return its result."""
     facts, terms = load_facts(tx, decision), tx.terms_on(decision)
     outcome = outcome_now(tx, facts)
-    _redraw_requests(tx, facts)
     if person:
         refresh_notification(tx, "casting-request", decision, person, decision.id)
     ask_to_confirm(tx, decision, terms, outcome)
-    refresh_card(tx, decision)
     refresh_result(tx, decision)
     redraw_earlier(tx, decision)
     ask_signatories(tx, facts)
     ask_to_rule(tx, facts)
     update_agendas(tx, decision.body)
     return outcome.result if outcome else Result.TIED
-
-
-def _redraw_requests(tx: Transaction, facts: DecisionFacts) -> None:
-    """Render again each request for the casting vote that was sent, so that only a live one keeps its buttons."""
-    decision = facts.decision
-    holders = tx.holders(decision.body)
-    seats = tx.terms_on(decision).may_preside
-    people = {*(holders.get(seat) for seat in seats), *(facts.holders.get(seat) for seat in seats)}
-    people |= set(facts.room.there.values() if facts.room else ())
-    for person in sorted(filter(None, people)):
-        tx.redraw(key=f"casting-request:{decision.id}:{person}")
 
 
 def wants_confirmation(terms: Terms, outcome: Outcome | None) -> bool:
@@ -370,7 +353,6 @@ def confirm_result(tx: Transaction, command: ConfirmResult) -> Confirmed | Refus
     tx.log(decision.body, "slack:result:confirmed", data, decision=decision.id)
 
     refresh_notification(tx, "confirmation-request", decision, command.act.person, decision.id)
-    refresh_card(tx, decision)
     refresh_result(tx, decision)
     return Confirmed(decision=decision.id, ref=decision.ref)
 

@@ -25,11 +25,9 @@ from bot.services.common.write_ups import find_held_batch, queue_summary
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.decisions.retired_messages import retire
 from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.unconfirmed_alternates import doubted
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.missed_told import tell_missed
@@ -212,7 +210,6 @@ def _announce_result(
         announce(tx, "result", decision)
     refresh_card(tx, decision)
     send_confidential_copies(tx, decision)
-    retire(tx, facts)
     redraw_earlier(tx, decision)
     facts = replace(facts, decision=replace(facts.decision, state=DecisionState.CLOSED))
     asked_to_rule = ask_to_rule(tx, facts)
@@ -222,8 +219,6 @@ def _announce_result(
         tell_missed(tx, get_body(tx, decision), closed_at, after=decision.id, votes=True)
     ask_signatories(tx, facts)
     ask_presider(tx, facts.decision, tx.terms_on(decision), outcome)
-    for sending in doubted(facts.sendings):
-        tx.redraw(key=f"alternate-noted:{sending.id}:{sending.member}")  # The question shows what depends on it.
 
 
 def describe_result(facts: DecisionFacts, outcome: Outcome) -> dict[str, object]:

@@ -16,7 +16,6 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import roles_in
 from bot.services.record.outcomes import list_versions
 from bot.services.record.spending import find_account, is_committed_amount_due
-from bot.services.record.spending_reports import is_spending
 from storage.facts import Act
 from storage.queries.inbox import service_result
 
@@ -45,16 +44,12 @@ class CommittedRecorded:
 
 
 def ask_committed(tx: Transaction, decision: Decision) -> None:
-    """Ask the Chair how much was spent under a proposal, if the ledger needs that, and update earlier requests."""
+    """Ask the Chair how much was spent under a proposal, if the ledger needs that."""
     current = tx.decision(decision.id) or decision
     for version in list_versions(tx, current):
-        is_due = is_committed_amount_due(tx, version)
-        if is_due:
+        if is_committed_amount_due(tx, version):
             tx.unsettle(version.id)
-        for person in _list_asked(tx, version) if is_due or is_spending(tx, version) else ():
-            if tx.posted_at(key := f"{REQUEST}:{version.id}:{person}") is not None:
-                tx.redraw(key=key)
-            elif is_due:
+            for person in _list_asked(tx, version):
                 notify(tx, REQUEST, version, person, version.id)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import refresh_card, refresh_result, send_confidential_copies
+from bot.services.common.messages import refresh_result, send_confidential_copies
 from bot.services.common.permissions import check_permission
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.on_decision import offices
@@ -45,7 +45,6 @@ def disclose(tx: Transaction, command: Disclose) -> Disclosed | Refusal:
         tx.update_decision(decision.id, confidential=None)
         tx.log(decision.body, "slack:decision:disclosed", {"ref": decision.ref}, decision=decision.id)
         decision = replace(decision, confidential=None)
-        refresh_card(tx, decision)
         if decision.state is DecisionState.CLOSED:
             refresh_result(tx, decision)
     return Disclosed(decision=decision.id, ref=decision.ref)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import voting_begins
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import list_members, refresh_card, send_confidential_copies
+from bot.services.common.messages import list_members, send_confidential_copies
 from bot.services.decisions.vote_reminders import OPENED, Asked, ask_to_vote, queue_vote_reminder, queue_vote_reminders
 from bot.services.people.clocks import when_awake
 from bot.services.record.rules_input import load_facts
@@ -72,8 +72,6 @@ def begin_voting(tx: Transaction, command: BeginVoting) -> bool:
     tx.update_decision(decision.id, asked_at=tx.now())
     tx.log(decision.body, "clock:discussion:ended", {"ref": decision.ref}, decision=decision.id)
 
-    refresh_card(tx, decision)
     send_confidential_copies(tx, decision)
-    tx.redraw(decision=decision.id)
     queue_vote_reminders(tx, load_facts(tx, decision), tx.terms_on(decision), OPENED)
     return True

@@ -19,7 +19,7 @@ from bot.services.decisions.casting_vote import (
     follow_step,
 )
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.people.at_meeting import load_meeting, refresh_panel, roles_at
+from bot.services.people.at_meeting import load_meeting, roles_at
 from bot.services.people.presiding import presider
 from bot.services.record.entries import (
     ENTRY_EVENTS,
@@ -76,7 +76,6 @@ def answer_entries(tx: Transaction, command: AnswerEntries) -> EntriesAnswered |
     for facts in answerable:
         _follow_answer(tx, facts, is_correct=command.is_correct)
     request_confirmations(tx, meeting.meeting.id)
-    refresh_panel(tx, meeting)
     return EntriesAnswered(refs=tuple(facts.decision.ref for facts in answerable))
 
 

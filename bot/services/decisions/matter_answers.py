@@ -64,7 +64,7 @@ def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> Ma
         join_matters(tx, later.matter, earlier.matter)
         update_agendas(tx, body.id)
     if question.conflicted and later is not None:
-        tx.redraw(decision=later.id)
+        tx.changed(decision=later.id)
     send_question(tx, body, question, question.asked, outcome=outcome)
     return MatterQuestionAnswered(question=question.id)
 

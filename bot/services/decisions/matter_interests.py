@@ -11,9 +11,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.services.agenda.item_interests import apply_to_item
-from bot.services.common.messages import refresh_card
 from bot.services.decisions.casting_vote import EndTie, end_due_tie
-from bot.services.decisions.ruling_effects import carry_out_ruling, redraw_receipts, rule_after_close, too_late_to_rule
+from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
 from bot.services.decisions.successors import can_bar_seat
 from bot.services.matters.entries import choose_seat, copy_fields
 from bot.services.matters.interests import get_interest_id, list_interests
@@ -85,8 +84,8 @@ def apply_interests(tx: Transaction, matter: str) -> None:
 def request_rulings(tx: Transaction, matter: str) -> None:
     """Send each of a matter's outstanding requests to the people who can now answer it."""
     decisions = tx.matter_decisions(matter)
-    if occasions := decisions or tx.matter_items(matter):
-        forward_requests(tx, occasions[0].body, matter)
+    if decisions or tx.matter_items(matter):
+        forward_requests(tx, matter)
         forward_awaited(tx, decisions)
 
 
@@ -128,7 +127,7 @@ def apply_to_decision(tx: Transaction, decision: Decision) -> None:
                 tx.mark_in_error(conflict, interest.in_error)
             carry_out_ruling(tx, decision, conflict, interest.ruling, by=interest.ruled_by, at=interest.ruled_at)
     if added:
-        forward_requests(tx, decision.body, decision.matter)
+        forward_requests(tx, decision.matter)
     if added and decision.channel is Channel.REMOTE and tx.now() < (decision.closes_at or tx.now()):
         for conflict in tx.conflicts(decision.id):
             if conflict.id in added:
@@ -163,6 +162,3 @@ def store_declaration(tx: Transaction, decision: Decision, conflict: Conflict, r
     facts = {"conflict": conflict.id, "seat": conflict.seat, "kind": conflict.kind}
     data = {**facts, "nature": tx.text(conflict.nature), "asked": ruler.person, "as": ruler.as_what}
     tx.log(decision.body, "slack:conflict:declared", data, decision=decision.id)
-    tx.redraw(decision=decision.id, to=conflict.declared_by)
-    redraw_receipts(tx, decision, conflict)
-    refresh_card(tx, decision)

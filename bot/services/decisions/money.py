@@ -11,7 +11,7 @@ from bot.rules.decision.money import find_money_class, reclassify_as_money
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, parse_amount
-from bot.services.common.messages import announce, get_body, refresh_card
+from bot.services.common.messages import announce, get_body
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -334,5 +334,3 @@ def _announce_class_change(
     people = {person for _, person in list_asked(terms, load_facts(tx, decision))} | {decision.opened_by}
     people = people.union(*in_charge(tx, decision.body, terms)) if "passed" in data else people
     tell_those_who_acted(tx, "rule-changed", decision, data, besides=people, about=flag.id)
-    tx.redraw(decision=decision.id)
-    refresh_card(tx, decision)

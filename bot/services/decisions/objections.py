@@ -9,12 +9,12 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, notify, refresh_card, refresh_notification, refresh_result
+from bot.services.common.messages import announce, notify, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.presence_denied import record_absence
-from bot.services.decisions.ratification import redraw_requests, settle_answer
+from bot.services.decisions.ratification import settle_answer
 from bot.services.decisions.signatory_notices import update_signatories
 from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
@@ -160,10 +160,8 @@ def _announce_objection(tx: Transaction, decision: Decision, vote: RecordedVote,
     data = {"ballot": vote.ballot, "seat": vote.seat, "voided": voided}
     _notify_concerned(tx, decision, vote, about, data)
     refresh_notification(tx, "recorded-receipt", decision, vote.person, about, data=data)
-    refresh_card(tx, decision)
     if decision.state is DecisionState.CLOSED:
         refresh_result(tx, decision)
-        redraw_requests(tx, decision)
 
 
 def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> ObjectionWithdrawn | Refusal:
@@ -208,9 +206,7 @@ def _resume_decision(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, 
     _notify_concerned(tx, decision, vote, f"{about}:withdrawn", {**data, "withdrawn": True})
     receipt = {**data, "received": vote.received.value, "choice": choice.value}
     refresh_notification(tx, "recorded-receipt", decision, vote.person, about, data=receipt)
-    refresh_card(tx, decision)
     refresh_result(tx, decision)
-    redraw_requests(tx, decision)
     ask_signatories(tx, facts)
     settle_answer(tx, facts)
 

@@ -36,7 +36,6 @@ from bot.services.decisions.reopening import (
     tell_those_who_acted,
 )
 from bot.services.decisions.rescinding import check_rescinding, with_original_report
-from bot.services.decisions.retired_messages import retire
 from bot.services.decisions.urgent import declare_registered_interests, told_before
 from bot.services.decisions.withdrawing_actions import withdraw_action
 from bot.services.interests.suggestions import suggest_on
@@ -336,6 +335,4 @@ def take_back(tx: Transaction, decision: Decision, *, by: str, reason: str) -> N
     update_agendas(tx, decision.body)
     announce(tx, "withdrawn", decision, {"by": by, "reason": reason})
     tell_those_who_acted(tx, "withdrawn", decision, {"by": by, "reason": reason})
-    refresh_card(tx, decision)
     send_confidential_copies(tx, decision)
-    retire(tx, load_facts(tx, decision))

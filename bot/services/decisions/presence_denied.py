@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, notify, refresh_card, refresh_notification, refresh_result
+from bot.services.common.messages import announce, notify, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -21,7 +21,7 @@ from bot.services.decisions.meeting_denials import (
     log_denial,
 )
 from bot.services.decisions.presence_counted import counted_as, list_counted_at, said_of, told_of
-from bot.services.decisions.ratification import redraw_requests, settle_answer
+from bot.services.decisions.ratification import settle_answer
 from bot.services.decisions.signatory_notices import update_signatories
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.on_decision import SECRETARIAT
@@ -120,7 +120,6 @@ def apply_to_meeting(tx: Transaction, denial: Denial) -> None:
             facts = load_facts(tx, decision)
             is_news = is_stopped(tx, facts) is not was_stopped or outcome_now(tx, facts) != before
             _process_denial(tx, facts, copies, before, was_stopped=was_stopped, is_news=is_news)
-            tx.redraw(key=f"counted:{ident}:{denial.meeting}:{denial.person}")
 
 
 def _list_changes(tx: Transaction, facts: DecisionFacts, denial: Denial, *, is_late: bool) -> dict[str, Denies]:
@@ -254,9 +253,7 @@ def _process_denial(
         log_denial(tx, decision.body, denial, disputed=_is_disputed(tx, facts))
     _announce_denial(tx, facts, stored[0], is_news=is_news)
     update_signatories(tx, facts, was_stopped=was_stopped)
-    refresh_card(tx, decision)
     refresh_result(tx, decision)
-    redraw_requests(tx, decision)
     ask_signatories(tx, facts)
     settle_answer(tx, facts)
     update_agendas(tx, decision.body)
@@ -284,9 +281,6 @@ def _announce_denial(tx: Transaction, facts: DecisionFacts, denial: Denial, *, i
     about = f"{denied}:{Denies.NOTHING}" if denial.said is Denies.NOTHING else denied
     author = denial.recorded_by or denial.person
     people = sorted({*recorders, *tx.officers(decision.body, SECRETARIAT), denial.person} - {author})
-    for key in (denied, f"{denied}:{Denies.NOTHING}"):
-        for to in ("", *(f":{person}" for person in people)):
-            tx.redraw(key=f"count-denied:{key}{to}")
     if not is_news:
         return
     announce(tx, "count-denied", decision, data, about=about)

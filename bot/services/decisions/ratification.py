@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from itertools import product
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.coming import update_agendas
-from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_card, refresh_result
+from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_result
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.meeting_denials import apply_earlier_denials
 from bot.services.decisions.presence_counted import tell_ratified
@@ -18,14 +17,11 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under, signing_under
 from bot.services.record.awaited_rulings import answered, ask_to_rule
 from bot.services.record.disputes import disputed, is_stopped
-from bot.services.record.entries import hold_entry, redraw_confirmations
+from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import read_held_answer
-from bot.services.record.outcomes import is_unconfirmed
 from bot.services.record.ratification_meetings import (
-    find_acting_chair,
     is_meeting_over,
     list_prompted,
-    recorders,
 )
 from bot.services.record.ratification_votes import hangs, on_record
 from bot.services.record.rules_input import load_facts
@@ -65,8 +61,6 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
         ask_committed(tx, decision)
         if not answer.ratified:
             _send_stop_notices(tx, decision, meeting, meeting.id)
-    redraw_prompts(tx, decision)
-    refresh_card(tx, decision)
     refresh_result(tx, decision)
     for meeting_id in dict.fromkeys((meeting.id, tx.sitting_now(decision.body) or meeting.id)):
         tick(tx, meeting_id, ItemKind.RATIFICATION, decision.id, answer.at)
@@ -80,7 +74,7 @@ def hold_answer(tx: Transaction, decision: Decision, meeting: MeetingFacts, answ
     if not answer.ratified:
         _send_stop_notices(tx, decision, meeting.meeting, entry.id, is_unconfirmed=True)
     tick(tx, entry.meeting, ItemKind.RATIFICATION, decision.id, answer.at)
-    _refresh_held_answer(tx, decision, entry)
+    _refresh_held_answer(tx, decision)
 
 
 def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is_correct: bool) -> None:
@@ -92,28 +86,12 @@ def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is
         answer = read_held_answer(entry)
         waits = hangs(tx, load_facts(tx, decision), entry.vote, ratified=answer.ratified)
         record_answer(tx, decision, meeting, replace(answer, at=tx.now(), waits=waits))
-    _refresh_held_answer(tx, decision, entry)
+    _refresh_held_answer(tx, decision)
 
 
-def _refresh_held_answer(tx: Transaction, decision: Decision, entry: MeetingEntry) -> None:
-    if entry.kind is EntryKind.NOT_RATIFIED:
-        _redraw_stops(tx, decision, entry.id)
-    redraw_requests(tx, decision)
-    refresh_card(tx, decision)
+def _refresh_held_answer(tx: Transaction, decision: Decision) -> None:
     refresh_result(tx, decision)
     update_agendas(tx, decision.body)
-
-
-def redraw_stop_notices(tx: Transaction, decision: Decision, meeting: Meeting) -> None:
-    """Refresh the notices that told people of this meeting's refusal to ratify, after its answer is corrected."""
-    entries = (entry.id for entry in tx.meeting_entries(meeting.id) if entry.about == decision.id)
-    _redraw_stops(tx, decision, meeting.id, *entries)
-
-
-def _redraw_stops(tx: Transaction, decision: Decision, *occasions: str) -> None:
-    with tx.batch_redraws(""):
-        for occasion, person in product(occasions, ("", *_list_stopped(tx, decision))):
-            tx.redraw(key=":".join(filter(None, ("not-ratified", decision.id, occasion, person))))
 
 
 def _list_stopped(tx: Transaction, decision: Decision) -> list[str]:
@@ -178,29 +156,6 @@ def ask_to_record(tx: Transaction, decision: Decision, meeting: Meeting, *, anew
         data["held"] = True
     for person in people:
         notify(tx, "ratification-prompt", decision, person, about, data=data)
-
-
-def redraw_prompts(tx: Transaction, decision: Decision) -> None:
-    """Refresh every prompt that was sent about a decision's ratification."""
-    people = dict.fromkeys((*recorders(tx, decision, tx.terms_on(decision)), *tx.officers(decision.body, SECRETARIAT)))
-    for meeting in tx.meetings(decision.body, after=decision.closed_at):
-        about = _build_prompt_key(decision, meeting, anew=False)
-        acting = find_acting_chair(tx, decision, meeting) if meeting.held_at <= tx.now() else None
-        for prompt, person in product(
-            (about, f"{meeting.id}:{STARTING}", _build_prompt_key(decision, meeting, anew=True)),
-            dict.fromkeys(filter(None, (*people, acting))),
-        ):
-            if tx.posted_at(key := f"ratification-prompt:{prompt}:{person}") is not None:
-                tx.redraw(key=key)
-
-
-def redraw_requests(tx: Transaction, decision: Decision) -> None:
-    """Refresh the requests to sign, ratify or confirm a decision, after its votes have changed."""
-    for person in signing_under(tx, decision.body, tx.terms_on(decision)):
-        tx.redraw(key=f"signature-request:{decision.id}:{person}")
-    redraw_prompts(tx, decision)
-    if is_unconfirmed(tx, decision) and (tabled := tx.tabled(decision.id)) is not None:
-        redraw_confirmations(tx, tabled.meeting)
 
 
 def _build_prompt_key(decision: Decision, meeting: Meeting, *, anew: bool) -> str:

@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Finding, Refusal, Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.services.common.crowds import is_crowd
 from bot.services.common.looking import find_visible_decision
-from bot.services.common.messages import list_deputies, notify, refresh_card, refresh_result
+from bot.services.common.messages import list_deputies, notify, refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.action_during_vote import report_lost_vote
@@ -105,10 +105,6 @@ def redraw_earlier(tx: Transaction, decision: Decision) -> None:
     for version in others:
         if version.state is DecisionState.CLOSED:
             tx.unsettle(version.id)
-            tx.redraw(decision=version.id)
-            if (signature := tx.signature(version.id)) is not None:
-                tx.redraw(key=f"signature-request:{version.id}:{signature.person}")
-            refresh_card(tx, version)
             refresh_result(tx, version)
     if others or decision.correction or decision.hold:
         ask_committed(tx, decision)

@@ -10,7 +10,6 @@ from bot.services.common.messages import notify
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.decisions.casting_vote import follow_step
-from bot.services.people.at_meeting import load_meeting, refresh_panel
 from bot.services.record.outcomes import ended
 from bot.services.record.unchecked_rules import OTHERS, map_rule_confirmers, request_rule_confirmations, select_part
 from storage.facts.stating import RuleAnswer, Verdict
@@ -46,7 +45,8 @@ class RulesAnswered:
 def answer_rules(tx: Transaction, command: AnswerRules) -> RulesAnswered | Refusal | FieldErrors:
     """Record the answer on each result that still waits for this person. Refuse if none does."""
     tabled = tx.tabled(command.decisions[0]) if command.decisions else None
-    meeting = load_meeting(tx, tabled.meeting) if tabled else None  # A meeting is locked before its motions.
+    if tabled is not None:
+        tx.lock_meeting(tabled.meeting)  # A meeting is locked before its motions.
     decisions = [*filter(None, (tx.lock_decision(name, exclusive=True) for name in dict.fromkeys(command.decisions)))]
     if not decisions:
         return refuse_unknown("no-such-decision")
@@ -68,8 +68,6 @@ def answer_rules(tx: Transaction, command: AnswerRules) -> RulesAnswered | Refus
         is_settled = (outcome := ended(tx, decision)) is not None and not outcome.unchecked_rules
         if is_settled and tabled is None and decision.opened_by != tx.act.person:  # An edited card alerts no one.
             notify(tx, "result-notice", decision, decision.opened_by, f"{decision.id}:rules")
-    if meeting is not None:
-        refresh_panel(tx, meeting)
     return RulesAnswered(refs=tuple(decision.ref for decision in answered))
 
 

@@ -11,7 +11,7 @@ from bot.services.alternates.applied_mandates import restore_mandates
 from bot.services.alternates.at_meetings import restore_deputies
 from bot.services.alternates.offers import end_nomination, end_proxy
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import announce, notify, refresh_card, refresh_receipt, refresh_result
+from bot.services.common.messages import announce, notify, refresh_result
 from bot.services.common.permissions import check_timing
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.ratification import settle_answer
@@ -19,8 +19,7 @@ from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
 from bot.services.people.recusals import Recusals, find_stopped_deputies, recusals_on
-from bot.services.people.ruling_requests import redraw_requests
-from bot.services.record.awaited_rulings import awaited, redraw_rulings
+from bot.services.record.awaited_rulings import awaited
 from bot.services.record.outcomes import outcome_now, overtaken
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, OfferState
@@ -51,18 +50,7 @@ def carry_out_ruling(
     restore_mandates(tx, decision, earlier)
     data = {"conflict": conflict.id, "ruling": ruling.value, "voided": list(voided), "of_seat": conflict.seat}
     tx.log(decision.body, "slack:conflict:ruled", data, decision=decision.id)
-    refresh_card(tx, decision)
-    redraw_requests(tx, decision.body, tx.conflicts(decision.id))  # Each shows its effect on the count.
-    redraw_receipts(tx, decision, conflict)
-    tx.redraw(key=f"matter-told:{decision.id}:{conflict.declared_by}")  # A ruling can hide a confidential proposal.
     return voided
-
-
-def redraw_receipts(tx: Transaction, decision: Decision, conflict: Conflict) -> None:
-    """Refresh the receipts of the votes that a ruling on this conflict could void."""
-    for ballot in tx.ballots(decision.id):
-        if ballot.cast_by == conflict.declared_by or ballot.seat == conflict.seat:
-            refresh_receipt(tx, ballot)
 
 
 def withhold(tx: Transaction, decision: Decision, told: str = "") -> tuple[str, ...]:
@@ -98,7 +86,6 @@ def _void_barred_ballots(tx: Transaction, decision: Decision, recusals: Recusals
         if not is_stopped and ballot.seat not in recusals.barred({ballot.seat: ballot.cast_by}, acting=acting):
             continue
         tx.void_ballots(decision.id, ballot.seat, "recused")
-        refresh_receipt(tx, ballot)
         if ballot.cast_by != informed:
             data = {"ballot": ballot.id, "seat": ballot.seat, "why": "recused"}
             notify(tx, "ballot-void", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=data)
@@ -158,8 +145,6 @@ def rule_after_close(tx: Transaction, decision: Decision, conflict: Conflict, ru
     notice = {**data, "by": tx.act.person}
     announce(tx, "ruling-given", decision, notice, about=conflict.id)
     notify(tx, "ruled-after-close", decision, conflict.declared_by, conflict.id, data=notice)
-    redraw_rulings(tx, facts)
-    refresh_card(tx, decision)
     refresh_result(tx, decision)
     redraw_earlier(tx, decision)
     ask_signatories(tx, facts)

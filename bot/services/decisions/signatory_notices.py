@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.common.messages import notify
-from bot.services.decisions.signature import REPEATED, REQUEST
 from bot.services.people.seats import signing_under
 from bot.services.record.disputes import is_stopped
 
@@ -15,7 +14,7 @@ if TYPE_CHECKING:
 
 
 def update_signatories(tx: Transaction, facts: DecisionFacts, *, was_stopped: bool) -> None:
-    """Refresh the record of the signature and, if a dispute has just begun or ended, send a message.
+    """Tell the person who signed that a dispute has just begun or ended.
 
     If the person who signed has left, the current signatories get it too. They also do if the time for a veto passed.
     """
@@ -25,10 +24,6 @@ def update_signatories(tx: Transaction, facts: DecisionFacts, *, was_stopped: bo
         return
     current = signing_under(tx, decision.body, tx.terms_on(decision))
     everyone = sorted({*current, *filter(None, [signer])})
-    for person in everyone:
-        tx.redraw(key=f"{REQUEST}:{decision.id}:{person}")
-        for repeat in range(1, REPEATED + 1):
-            tx.redraw(key=f"{REQUEST}:{decision.id}:{repeat}:{person}")
     if is_stopped(tx, facts) is not was_stopped:
         for person in [signer] if signer is not None and signer in current else everyone:
             notify(tx, "signed-disputed", decision, person, f"{decision.id}:{tx.new_id()}")

@@ -16,7 +16,6 @@ from bot.services.common.messages import (
     get_body,
     is_decided_alone,
     notify,
-    refresh_card,
     refresh_notification,
     refresh_result,
 )
@@ -194,7 +193,6 @@ def ask_anew(tx: Transaction, body: Body) -> None:
         facts = load_facts(tx, decision)
         if Waiting.SIGNATURE in waits_for(tx, facts):
             ask_signatories(tx, facts)
-            refresh_card(tx, decision)
             refresh_result(tx, decision)
 
 
@@ -236,8 +234,4 @@ def redraw_signing(tx: Transaction, facts: DecisionFacts) -> None:
     decision = facts.decision
     for signatory in signatories(tx, tx.terms_on(decision), facts):
         refresh_notification(tx, REQUEST, decision, signatory, decision.id)
-        for repeat in (*range(1, REPEATED + 1), *filter(None, [decision.correction])):
-            tx.redraw(key=f"{REQUEST}:{decision.id}:{repeat}:{signatory}")
-    tx.redraw(key=f"{UNSIGNED}:{decision.id}:{decision.opened_by}")
-    refresh_card(tx, decision)
     refresh_result(tx, decision)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity
-from bot.services.common.messages import refresh_card
 from bot.services.matters.entries import choose_seat
 from bot.services.people.on_decision import get_seat_holders, seats_of
 from bot.services.record.ruling_notices import announce_predecessors_ruling
@@ -57,6 +56,5 @@ def reseat_interests(tx: Transaction, decision: Decision) -> None:
         tx.reseat_conflict(conflict.id, seat, bars_seat=bars_seat)
         data = {"conflict": conflict.id, "of_seat": seat, "bars_seat": bars_seat}
         tx.log(decision.body, "slack:conflict:reseated", data, decision=decision.id)
-        refresh_card(tx, decision)
         if conflict.bars_seat and holders.get(conflict.seat) not in (None, conflict.declared_by):
             announce_predecessors_ruling(tx, decision, conflict, holders[conflict.seat])

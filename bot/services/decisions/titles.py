@@ -9,13 +9,12 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import refresh_card, refresh_result
 from bot.services.common.permissions import check_permission
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.decisions.amounts import money_named, pounds_named
 from bot.services.people.on_decision import offices
 from bot.services.record.rules_input import load_facts
-from storage.facts import Act, DecisionState
+from storage.facts import Act
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -61,7 +60,6 @@ def edit_title(tx: Transaction, command: EditTitle) -> TitleEdited | Refusal | F
     if title != decision.title:
         tx.update_decision(decision.id, title_history="\n".join((*decision.titles, title)))
         tx.log(decision.body, RETITLED, {"ref": decision.ref, "title": tx.text(title)}, decision=decision.id)
-        _refresh_messages(tx, decision)
     return TitleEdited(decision=decision.id, ref=decision.ref)
 
 
@@ -95,10 +93,3 @@ def _list_amounts(title: str) -> list[int | str]:
         amounts.append(pounds_named(written).get(written, written.casefold()))
         title = title.replace(written, " ", 1)
     return [*amounts, *(number for number in _NUMBER.findall(title) if not _YEAR.fullmatch(number))]
-
-
-def _refresh_messages(tx: Transaction, decision: Decision) -> None:
-    refresh_card(tx, decision)
-    tx.redraw(decision=decision.id)
-    if decision.state is DecisionState.CLOSED:
-        refresh_result(tx, decision)

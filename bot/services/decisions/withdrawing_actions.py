@@ -5,13 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.coming import update_agendas
-from bot.services.common.messages import announce, notify, refresh_card, refresh_result
+from bot.services.common.messages import announce, notify, refresh_result
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.reopening import list_everybody, redraw_earlier
-from bot.services.decisions.retired_messages import retire
-from bot.services.decisions.signature import REPEATED, REQUEST, UNSIGNED
+from bot.services.decisions.signature import REQUEST
 from bot.services.people.seats import signing_under
-from bot.services.record.rules_input import load_facts
 from bot.services.record.withdrawn_actions import WITHDRAWN
 
 if TYPE_CHECKING:
@@ -32,9 +30,7 @@ def withdraw_action(tx: Transaction, decision: Decision, *, by: str, reason: str
     withdrawn = tx.decision(decision.id) or decision
     update_agendas(tx, decision.body)
     _tell_everyone(tx, withdrawn, by)
-    refresh_card(tx, withdrawn)
     refresh_result(tx, withdrawn)
-    retire(tx, load_facts(tx, withdrawn))
     redraw_earlier(tx, withdrawn)
     ask_committed(tx, withdrawn)
 
@@ -48,7 +44,3 @@ def _tell_everyone(tx: Transaction, decision: Decision, by: str) -> None:
     announce(tx, "urgent-decided", decision, about=about)
     for person in sorted({*list_everybody(tx, decision), decision.opened_by, *signatories} - {by}):
         notify(tx, "urgent-decided", decision, person, about)
-    for person in signatories:
-        for request in (decision.id, *(f"{decision.id}:{repeat}" for repeat in range(1, REPEATED + 1))):
-            tx.redraw(key=f"{REQUEST}:{request}:{person}")
-    tx.redraw(key=f"{UNSIGNED}:{decision.id}:{decision.opened_by}")

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import notify_about_body, refresh_card, refresh_result
+from bot.services.common.messages import notify_about_body, refresh_result
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
@@ -150,7 +150,6 @@ def _refresh_decision(tx: Transaction, name: str, ident: str) -> None:
     """Refresh the decision's card and result if the duty is an approval, because both show approvals."""
     decision = tx.decision(ident) if name == APPROVAL else None
     if decision is not None:
-        refresh_card(tx, decision)
         refresh_result(tx, decision)
 
 

@@ -26,8 +26,7 @@ def forward_agreement_requests(tx: Transaction, changed: Appointment, *, has_suc
         is_open = sitting.state in (SittingState.CALLED, SittingState.SITTING)
         if not is_open or (meeting := load_meeting(tx, sitting.meeting, lock=False)) is None:
             continue
-        asked = _redraw_agenda_requests(tx, meeting, changed)
-        tx.redraw(key=f"stand-down-asked:{sitting.meeting}:{changed.person}")
+        asked = _list_asked_about_agenda(tx, meeting, changed)
         if has_successor or meeting.meeting.held_at + MEETING_LENGTH <= tx.now():
             continue
         if has_unagreed_changes(tx, meeting) or (asked and sitting.agenda_agreed_at is None):
@@ -38,14 +37,13 @@ def forward_agreement_requests(tx: Transaction, changed: Appointment, *, has_suc
                     tell_at(tx, "stand-down-asked", meeting, person)
 
 
-def _redraw_agenda_requests(tx: Transaction, meeting: MeetingFacts, changed: Appointment) -> set[str]:
-    """Update the requests to those who set the agenda or have held the seat, and return who has one."""
+def _list_asked_about_agenda(tx: Transaction, meeting: MeetingFacts, changed: Appointment) -> set[str]:
+    """Return who has a request to agree the agenda, among those who set it or have held the seat."""
     people = {post.person for post in tx.appointments(changed.body) if post.place == changed.place}
     asked = set()
     for about in asked_about(tx, meeting):
         for person in sorted({*people, *setters(meeting)}):
-            if tx.posted_at(key := f"agenda-asked:{about}:{person}") is not None:
-                tx.redraw(key=key)
+            if tx.posted_at(f"agenda-asked:{about}:{person}") is not None:
                 asked.add(person)
     return asked
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.at_meetings import only_to_attend, put_out
-from bot.services.common.messages import refresh_card, refresh_result
+from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
@@ -91,7 +91,7 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
     elif answer.attends:
         only_to_attend(tx, meeting, answer.seat, answer.person)
     decided = _lock_closed_votes(tx, meeting)
-    recipients = {decision.ref: _refresh_result_notices(tx, decision) for decision in decided}
+    recipients = {decision.ref: _list_told_of_result(tx, decision) for decision in decided}
     settled = [decision.ref for decision in decided if _settle_result(tx, decision)]
     update_agendas(tx, meeting.body.id)
     if answer.sent:
@@ -127,14 +127,11 @@ def _lock_closed_votes(tx: Transaction, meeting: MeetingFacts) -> list[Decision]
     return [decision for decision in decisions if decision is not None and decision.state is DecisionState.CLOSED]
 
 
-def _refresh_result_notices(tx: Transaction, decision: Decision) -> frozenset[str]:
-    """Refresh the direct messages that gave a decision's result, and return their recipients."""
+def _list_told_of_result(tx: Transaction, decision: Decision) -> frozenset[str]:
+    """Return who has a direct message that gives a decision's result."""
     if decision.outcome is None:
         return frozenset()
-    people = find_result_recipients(tx, load_facts(tx, decision), decision.outcome)
-    for person in people:
-        tx.redraw(key=f"result-notice:{decision.id}:{person}")
-    return frozenset(people)
+    return frozenset(find_result_recipients(tx, load_facts(tx, decision), decision.outcome))
 
 
 def _settle_result(tx: Transaction, decision: Decision) -> bool:
@@ -143,7 +140,6 @@ def _settle_result(tx: Transaction, decision: Decision) -> bool:
     before, outcome = outcome_now(tx, replace(facts, sendings=facts.sendings[:-1])), outcome_now(tx, facts)
     if before is None or outcome is None:
         return False
-    refresh_card(tx, decision)
     refresh_result(tx, decision)
     redraw_earlier(tx, decision)
     ask_signatories(tx, facts)  # an alternate who was not sent took no part, so may sign

@@ -14,7 +14,6 @@ from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import (
     load_meeting,
-    refresh_panel,
     refuse_at,
     retell_at,
     tell_at,
@@ -23,7 +22,6 @@ from bot.services.people.at_meeting import (
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.looking_at_meetings import presides_or_will
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_notices import refresh_chair_warning
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, MandateKind, OfferState, SittingState
 from storage.facts.around_meetings import ViewShared
@@ -131,7 +129,6 @@ def welcome_back(tx: Transaction, house: MeetingFacts, seat: str, person: str) -
     if house.holders.get(seat) != person:
         return
     retell_at(tx, "absent-asked", house, person, seat=seat)
-    refresh_chair_warning(tx, house.body, house.meeting.id, person)
 
 
 def _find_officers_to_warn(tx: Transaction, meeting: MeetingFacts, chair: str) -> tuple[str, ...]:
@@ -184,6 +181,4 @@ def share_view(tx: Transaction, command: ShareView) -> ViewGiven | Refusal | Fie
         tell_at(tx, "view-given", meeting, chair, view.id, view=view.id)
     if seat in load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies:
         retell_at(tx, "absent-asked", meeting, person, seat=seat)
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)
     return ViewGiven(meeting=meeting.meeting.id, seat=seat)

@@ -12,7 +12,6 @@ from zlib import crc32
 from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
-from bot.services.alternates.offers import refresh_cover_messages
 from bot.services.common.cover import list_meeting_cover
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
@@ -27,6 +26,7 @@ from bot.services.people.address_checks import request_address_checks
 from bot.services.people.at_meeting import (
     after_votes,
     change,
+    limit_to_own_messages,
     list_notified_seats,
     load_meeting,
     named_for,
@@ -39,7 +39,6 @@ from bot.services.people.at_meeting import (
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
-from bot.services.people.meeting_notices import redraw_invited
 from bot.services.people.proxy_notices import update_proxy_notices
 from bot.services.people.ruling_requests import forward_meeting_requests
 from bot.services.people.stays import NOT_THERE, find_attenders
@@ -128,7 +127,8 @@ def note_self(tx: Transaction, command: NoteSelf) -> Noted | Refusal:
     if seat and is_back:
         welcome_back(tx, meeting, seat, person)
     _start_deputising(tx, meeting, seat, state, now)
-    redraw_invited(tx, meeting, person)
+    if state is PresenceState.EXPECTED and not is_back:
+        limit_to_own_messages(tx, meeting, person)
     return noted(tx, meeting)
 
 
@@ -346,13 +346,12 @@ def _is_member_and_deputy(meeting: MeetingFacts, person: str) -> bool:
 
 
 def noted(tx: Transaction, house: MeetingFacts, *, is_attendance_taken: bool = False) -> Noted:
-    """Refresh the panel, open votes and ties after attendance changes, and return the new attendance summary."""
+    """Post the panel, review open votes and ties after attendance changes, and return the new attendance summary."""
     house = replace(house, there=tx.present_seats(house.meeting.id))
     if house.sitting.state is SittingState.SITTING:
         refresh_panel(tx, house)
     for decision in open_at(tx, house.meeting.id):
         refresh_card(tx, decision)
-        refresh_cover_messages(tx, decision)
     update_proxy_notices(tx, house, is_attendance_taken=is_attendance_taken)
     review_ties(tx, house.meeting.id)
     seats = [seat for seat in house.there if seat in house.holders]

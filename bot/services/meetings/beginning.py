@@ -8,14 +8,12 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.coming import prepared, update_agendas
-from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.standing import complete_welcome
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.ratification import settle_answered_items
 from bot.services.meetings.attendance import Noted, note, noted, own_place
-from bot.services.meetings.consent import refresh_consent_messages
 from bot.services.meetings.hand_over import check_hand_over
 from bot.services.people.at_meeting import (
     after_votes,
@@ -73,7 +71,6 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
     meeting = prepared(tx, meeting, now)
     settle_answered_items(tx, meeting.meeting.id)
     complete_welcome(tx, meeting.meeting.id)
-    refresh_consent_messages(tx, meeting)
     own_seats = {*meeting.seats_of(command.act.person), *named_for(tx, meeting, command.act.person)}
     chair = next(
         (seat for seat in (*meeting.terms.may_preside, meeting.stand_in) if seat in own_seats and command.attends), ""
@@ -97,8 +94,6 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
         meeting = _record_meeting_chair(tx, meeting)
     elif command.attends and dispersed(meeting.terms, meeting.meeting, now) is None:
         note(tx, meeting, *_get_starter_presence(tx, meeting), now)
-    for item in {invitation.item for invitation in tx.invitations(meeting.meeting.id)}:
-        retell_invited(tx, meeting, item)
     return noted(tx, meeting)
 
 

@@ -14,7 +14,6 @@ from bot.services.people.meeting_notices import noticed
 from bot.services.people.short_notice import (
     find_lack_of_consent,
     judge_consent,
-    list_consent_keys,
     map_members,
     read_short_notice,
     tell_about_consent,
@@ -78,12 +77,6 @@ def announce_consent(tx: Transaction, meeting: MeetingFacts) -> None:
         tell_about_consent(tx, meeting, (person for person in short.consenting if person != tx.act.person))
 
 
-def refresh_consent_messages(tx: Transaction, meeting: MeetingFacts) -> None:
-    for key in list_consent_keys(tx, meeting):
-        for person in noticed(tx, meeting):
-            tx.redraw(key=f"{key}:{person}")
-
-
 def answer_short_notice(tx: Transaction, command: AnswerShortNotice) -> ShortNoticeAnswered | Refusal:
     """Give or withdraw the acting member's own consent. If too little remains, ask everyone else for theirs."""
     meeting, person = load_meeting(tx, command.meeting), command.act.person
@@ -99,19 +92,8 @@ def answer_short_notice(tx: Transaction, command: AnswerShortNotice) -> ShortNot
         meeting = change(tx, meeting, consent=" ".join(sorted(seats ^ {seat})))
         data = {"meeting": meeting.meeting.id, "of_seat": seat, "consents": command.consents}
         tx.log(meeting.body.id, "slack:meeting:consent-answered", data)
-        refresh_consent_messages(tx, meeting)
-        _refresh_notices(tx, meeting)
         if find_lack_of_consent(tx, meeting) is not None:
             tell_about_consent(
                 tx, meeting, (other for other in noticed(tx, meeting) if other != person), is_lacking=True
             )
     return ShortNoticeAnswered(meeting=meeting.meeting.id)
-
-
-def _refresh_notices(tx: Transaction, meeting: MeetingFacts) -> None:
-    """Update the notice, and any message about a new date, since they say who consents."""
-    moves = [f"meeting-moved:{move.id}" for move in tx.movings(meeting.meeting.id)[-1:]]
-    for key in (f"meeting-notice:{meeting.meeting.id}", *moves):
-        tx.redraw(key=key)
-        for person in noticed(tx, meeting):
-            tx.redraw(key=f"{key}:{person}")

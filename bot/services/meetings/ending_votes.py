@@ -15,9 +15,8 @@ from bot.services.decisions.meeting_denials import apply_earlier_denials
 from bot.services.decisions.presence_counted import tell_counted
 from bot.services.meetings.closing_checks import check_may_close, not_heard, tell_earlier_voters
 from bot.services.meetings.hand_over import check_chair_is_free
-from bot.services.people.at_meeting import JUST_AFTER, load_meeting, refresh_panel, refuse_at
+from bot.services.people.at_meeting import JUST_AFTER, load_meeting, refuse_at
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.entries import hold_if_unchecked
 from bot.services.record.roll import take_roll
 from bot.services.votes.counts import check_count_stands
@@ -73,11 +72,8 @@ def close_now(tx: Transaction, house: MeetingFacts, decision: Decision, item: Ag
         state = ItemState.DONE  # it goes to the parent committee, not to the next meeting
     if state is not None:
         tx.update_item(item.id, state=state, settled_at=now)
-    redraw_item_requests(tx, house, item.id)
     data = {"meeting": house.meeting.id, "item": item.id, "result": closed.result.value}
     tx.log(house.body.id, "slack:vote:closed", data, decision=decision.id)
-    refresh_panel(tx, house)
-    tx.redraw(key=f"close-request:{decision.id}:{house.presider}")
     apply_earlier_denials(tx, decision.id, house.meeting.id)
     tell_counted(tx, decision.id)
     return closed

@@ -12,7 +12,7 @@ from bot.services.common.cover import list_meeting_cover
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.attendance import Noted, note, noted
 from bot.services.meetings.running import ItemSettled, SettleItem, not_yet, settle_item
-from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from storage.facts import Act, AgendaItem, ItemKind, ItemState, MandateKind, PresenceState
 from storage.facts.around_meetings import NothingDeclared
@@ -114,7 +114,6 @@ def nobody_declares(tx: Transaction, command: NobodyDeclares) -> NobodyDeclared 
             return settled
     elif item is not None and item.state is ItemState.ACCEPTED and not _is_still_to_come(tx, meeting, item):
         note_outcome(tx, meeting, item, ItemState.DONE, item.note)
-    refresh_panel(tx, meeting)
     return NobodyDeclared(meeting=meeting.meeting.id, seats=len(silent))
 
 

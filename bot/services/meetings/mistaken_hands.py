@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.record import Choice
-from bot.services.common.messages import notify, refresh_card, refresh_deputy_vote
+from bot.services.common.messages import notify
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import find_held_batch
 from bot.services.decisions.objections import void_recorded_vote
@@ -52,16 +52,12 @@ def set_aside_hands(tx: Transaction, meeting: str, person: str) -> None:
 
 
 def _set_aside(tx: Transaction, decision: Decision, vote: RecordedVote, why: str, *, is_told: bool) -> None:
-    ballot = tx.live_ballot(decision.id, vote.seat)
     if not void_recorded_vote(tx, decision, vote, why):
         return
     data = {"ballot": vote.ballot, "why": why}
     tx.log(decision.body, "slack:hands:set-aside", {**data, "of_seat": vote.seat}, decision=decision.id)
     if is_told:
         notify(tx, "ballot-void", decision, vote.person, f"{decision.id}:{vote.ballot}", data=data)
-    tx.redraw(key=f"recorded-receipt:{decision.id}:{vote.ballot}:{vote.person}")
-    if ballot is not None:
-        refresh_deputy_vote(tx, ballot)
 
 
 def count_hands(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Counter[Choice] | None:
@@ -101,7 +97,6 @@ def clear_hands(tx: Transaction, command: ClearHands) -> HandsCleared | Refusal:
         for vote in tx.recorded_votes(decision.id):
             _set_aside(tx, decision, vote, MISCOUNTED, is_told=has_receipts and vote.can_be_disputed_by(vote.person))
     tx.update_item(tabled.item, progress="hands")
-    refresh_card(tx, decision)
     return HandsCleared(decision=decision.id)
 
 

@@ -10,7 +10,6 @@ from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.coming import update_agendas
-from bot.services.agenda.invitations import retell_invited
 from bot.services.alternates.mandate_messages import restore_cover_messages
 from bot.services.common.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
@@ -21,7 +20,6 @@ from bot.services.meetings.consent import (
     announce_consent,
     check_reported_consent,
     list_who_can_consent,
-    refresh_consent_messages,
 )
 from bot.services.meetings.venue import VenueChanged, change_venue, check_may_change_venue
 from bot.services.people.at_meeting import (
@@ -34,7 +32,7 @@ from bot.services.people.at_meeting import (
     tell_at,
 )
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_notices import list_told_of_changes, redraw_notices, take_back_notice
+from bot.services.people.meeting_notices import list_told_of_changes
 from bot.services.people.short_notice import map_members, read_short_notice
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
 from storage.facts import Act
@@ -215,7 +213,6 @@ def move_meeting(tx: Transaction, command: MoveMeeting) -> MeetingMoved | VenueC
     was = meeting.meeting.held_at
     meeting = replace(meeting, sitting=replace(meeting.sitting, consent=consent))
     meeting = _apply_move(tx, meeting, chosen.instant, place or meeting.sitting.place, reason, notice_at)
-    refresh_consent_messages(tx, meeting)
     if command.consent:
         announce_consent(tx, meeting)
     return MeetingMoved(meeting=meeting.meeting.id, was=was.isoformat(), held_at=chosen.instant.isoformat())
@@ -271,10 +268,8 @@ def _apply_move(  # noqa: PLR0917 - the fields of one form
         reason=reason,
         at=tx.now(),
     )
-    had_notice = bool(meeting.sitting.called_by)
-    if place != meeting.sitting.place:
-        redraw_notices(tx, meeting)
     tx.move_meeting(meeting.meeting.id, held_at)
+    tx.redate_messages(meeting.meeting.id, held_at)
     tx.add_moving(moved)
     meeting = change(
         tx, meeting, called_by=tx.act.person, called_at=notice_at, place=place, consent=meeting.sitting.consent
@@ -282,14 +277,10 @@ def _apply_move(  # noqa: PLR0917 - the fields of one form
     meeting = replace(meeting, meeting=replace(meeting.meeting, held_at=held_at))
     data = {"meeting": meeting.meeting.id, "was": moved.was.isoformat(), "held_at": held_at.isoformat()}
     tx.log(meeting.body.id, "slack:meeting:moved", {**data, "reason": tx.text(reason)})
-    if had_notice:
-        take_back_notice(tx, meeting)
     restore_cover_messages(tx, meeting.body, meeting.meeting.id)
     announce_at(tx, "meeting-moved", meeting, move_id, moving=move_id)
     for person in list_told_of_changes(tx, meeting):
         tell_at(tx, "meeting-moved", meeting, person, move_id, moving=move_id)
-    for item in {invitation.item for invitation in tx.invitations(meeting.meeting.id)}:
-        retell_invited(tx, meeting, item)
     update_agendas(tx, meeting.body.id)
     name_next_meeting(tx, meeting.body.id)
     return meeting

@@ -14,7 +14,7 @@ from bot.services.alternates.overview import list_officer_roles
 from bot.services.common.cover import ENDED_ON_REQUEST, has_expired, lasts, list_current_cover
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify_about_body, refresh_card, refresh_receipt
+from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import check_role, check_timing, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.meetings.absences import AbsenceRecorded, build_absence, describe_period, store_absence
@@ -226,9 +226,6 @@ def _end_nomination(tx: Transaction, body: Body, nomination: Nomination) -> Find
     if _has_vote(tx, decision):
         return not_met(terms, "cover-in-own-vote", "alternates", ref=decision.ref)
     end_nomination(tx, decision, nomination, ENDED_ON_REQUEST)
-    refresh_card(tx, decision)
-    if (ballot := tx.live_ballot(decision.id, nomination.seat)) is not None:
-        refresh_receipt(tx, ballot)
     return None
 
 

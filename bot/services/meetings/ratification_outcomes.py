@@ -17,7 +17,6 @@ from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.visibility import Shown
-from bot.services.decisions.ratification import redraw_prompts
 from bot.services.meetings.ratification import (
     Checked,
     Ratify,
@@ -273,5 +272,4 @@ def _defer(tx: Transaction, decision: Decision, command: RecordOutcomes) -> None
     )
     note_outcome(tx, facts, item, ItemState.DEFERRED, "")
     update_agendas(tx, decision.body)
-    redraw_prompts(tx, decision)
     refresh_result(tx, decision)

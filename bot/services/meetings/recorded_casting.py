@@ -10,7 +10,7 @@ from bot.rules.facts.record import CastingEnd, Choice
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.casting_vote import end_tie, follow_step
-from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
 from bot.services.record.outcomes import opened_again, outcome_now
@@ -60,7 +60,6 @@ def record_casting_vote(tx: Transaction, command: RecordCastingVote) -> CastingR
         return refuse_at(tx, "casting", voter, meeting)
     if command.choice is Choice.FOR and is_tie_in_doubt(tx, facts):
         return refuse_at(tx, "casting", not_met(meeting.terms, "tie-in-doubt", "conflicts"), meeting)
-    refresh_panel(tx, meeting)
     if command.choice not in (Choice.FOR, Choice.AGAINST):
         return CastingRecorded(decision=motion.id, result=end_tie(tx, facts, CastingEnd.LAPSED, tx.now()))
     add_entry_step(tx, motion, StepKind.CASTING_RECORDED, seat=voter.seat, choice=command.choice)

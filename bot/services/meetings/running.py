@@ -9,10 +9,8 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.meetings import may_close_meeting
 from bot.rules.facts.findings import Finding, Refusal, Result, Waiting
-from bot.services.agenda.agreement import redraw_questions
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.from_below import answer_below
-from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import AFTER_A_VOTE, note_outcome
 from bot.services.agenda.leftovers import next_agenda
 from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
@@ -46,10 +44,8 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
-from bot.services.people.meeting_notices import show_as_over
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, check_times, record_times
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.ruling_requests import redraw_item_requests
 from bot.services.record.entries import hold_appointments, request_confirmations
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import A_WORD, decided_under, ended, led_to, list_motions
@@ -166,8 +162,6 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     meeting = return_seats(tx, change(tx, meeting, item=following), following)
     update_agendas(tx, meeting.body.id)
 
-    refresh_panel(tx, meeting)
-    retell_invited(tx, meeting, item.id)
     return ItemSettled(
         item=item.id,
         meeting=meeting.meeting.id,
@@ -218,9 +212,7 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
     tx.log(meeting.body.id, "slack:agenda:item-taken", {"item": item.id, **({"reopened": True} if is_reopened else {})})
     if is_reopened:
         update_agendas(tx, meeting.body.id)
-        retell_invited(tx, meeting, item.id)
 
-    refresh_panel(tx, meeting)
     return ItemTaken(item=item.id, meeting=meeting.meeting.id)
 
 
@@ -294,10 +286,6 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     answer_below(tx, meeting.body)
 
     refresh_panel(tx, meeting)
-    show_as_over(tx, meeting)
-    redraw_questions(tx, meeting)
-    for item in {invitation.item for invitation in tx.invitations(meeting.meeting.id)}:
-        retell_invited(tx, meeting, item)
     tell_missed(tx, meeting.body, now, after=meeting.meeting.id, votes=False)
     _announce_closure(tx, meeting, command.act.person)
     return MeetingClosed(meeting=meeting.meeting.id)
@@ -317,12 +305,9 @@ def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> No
     """Post a summary in the channel, announce the draft minutes, and send the secretariat the minutes as files."""
     announce_at(tx, "meeting-over", meeting)
     reopened = meeting.sitting.reopened_at
-    if reopened is not None:
-        tx.redraw(key=f"meeting-over:{meeting.meeting.id}")
     release_batches(tx, meeting.meeting.id)
     request_confirmations(tx, meeting.meeting.id)
     retire_past_cover(tx, meeting.body.id, meeting=meeting.meeting.id)
-    redraw_item_requests(tx, meeting)
     secretariat = tx.officers(meeting.body.id, SECRETARIAT)
     for person in dict.fromkeys((closer, *secretariat)):
         (retell_at if reopened else tell_at)(tx, "minutes-ready", meeting, person)

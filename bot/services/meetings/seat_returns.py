@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Ruling
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
-from bot.services.people.at_meeting import open_at, refresh_panel
+from bot.services.people.at_meeting import open_at
 from bot.services.record.outcomes import ended
 from bot.services.record.rules_input import load_facts
 from bot.services.record.ties import find_casting_voter, is_waiting_tie
@@ -33,7 +33,6 @@ def return_seats(tx: Transaction, meeting: MeetingFacts, item: str) -> MeetingFa
     for seat, member in displaced.items():
         if member not in still_replaced and not _has_casting_vote(tx, meeting, seat):
             note(tx, meeting, seat, member, PresenceState.PRESENT, tx.now())
-            refresh_panel(tx, meeting)
     return replace(meeting, there=tx.present_seats(meeting.meeting.id))
 
 

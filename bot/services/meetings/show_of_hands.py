@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import refresh_card
 from bot.services.decisions.closing import Closed
 from bot.services.meetings.closing_checks import check_may_close, just_taken_back, money_taken_back
 from bot.services.meetings.ending_votes import CloseVote, close_vote
@@ -56,7 +55,6 @@ def record_count(tx: Transaction, command: RecordCount) -> HandsRecorded | Refus
             return result
     decision = checked.decision
     store_count(tx, decision, checked.count)
-    refresh_card(tx, decision)
     recorded = HandsRecorded(decision=decision.id, ref=decision.ref, votes=checked.count.total, not_voting=())
     return _close_if_able(tx, recorded, command)
 

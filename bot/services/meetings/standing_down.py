@@ -7,14 +7,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_stand_down, stands_down
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.agreement import redraw_questions
 from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
-from bot.services.decisions.ratification import redraw_prompts
-from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.people.at_meeting import (
     announce_at,
     change,
@@ -26,8 +23,7 @@ from bot.services.people.at_meeting import (
     unfit_at,
 )
 from bot.services.people.meeting_hours import has_day_passed
-from bot.services.people.meeting_notices import list_told_of_changes, show_as_over
-from bot.services.people.ruling_requests import redraw_item_requests
+from bot.services.people.meeting_notices import list_told_of_changes
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
 from storage.facts import Act, Agreement, Consent, SittingState
 from storage.queries.inbox import service_result
@@ -98,16 +94,11 @@ def can_record_not_held(tx: Transaction, meeting: MeetingFacts, person: str) -> 
 
 def _cancel_meeting(tx: Transaction, meeting: MeetingFacts, required: tuple[str, ...]) -> None:
     """Mark the meeting as cancelled and notify everyone."""
-    for decision, _ in find_pending_ratifications(tx, meeting.body.id, tx.now()):
-        redraw_prompts(tx, decision)
     meeting = change(tx, meeting, state=SittingState.STOOD_DOWN)
     reason = tx.text(meeting.sitting.reason)
     tx.log(meeting.body.id, "slack:meeting:stood-down", {"meeting": meeting.meeting.id, "reason": reason})
     announce_at(tx, "meeting-stood-down", meeting)
-    show_as_over(tx, meeting)
-    redraw_questions(tx, meeting)
     retire_past_cover(tx, meeting.body.id, meeting=meeting.meeting.id)
-    redraw_item_requests(tx, meeting)
     for person in list_told_of_changes(tx, meeting):
         tell_at(tx, "meeting-stood-down", meeting, person)
     for seat in required if len(required) > 1 else ():

@@ -45,7 +45,6 @@ from bot.services.people.at_meeting import (
     first_met,
     load_meeting,
     open_at,
-    refresh_panel,
     refuse_at,
     unfit_at,
 )
@@ -272,7 +271,6 @@ def _link_and_put(
     """Join the item to the earlier matter, then check the motion again, because rulings affect the chair and quorum."""
     matter = join_linked(tx, links, item.matter)
     record_links(tx, meeting.body, replace(links, doubts=()), item, command.act.person)
-    refresh_panel(tx, meeting)
     answers = {matter: SAME, **command.same_matter}
     return put_decision(tx, replace(command, same_matter=answers, replaces=command.replaces or links.replaces))
 

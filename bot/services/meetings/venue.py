@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.people.at_meeting import announce_at, change, tell_at, unfit_at
 from bot.services.people.meeting_hours import dispersed
-from bot.services.people.meeting_notices import list_told_of_changes, redraw_notices
+from bot.services.people.meeting_notices import list_told_of_changes
 from bot.services.record.ratification_meetings import has_answered
 from storage.facts.around_meetings import Moving
 from storage.queries.inbox import service_result
@@ -36,7 +36,6 @@ def change_venue(tx: Transaction, meeting: MeetingFacts, place: str, reason: str
     """Store a venue that has been checked, announce it, and correct the messages that gave the old one."""
     ident, held_at, now = meeting.meeting.id, meeting.meeting.held_at, tx.now()
     meeting = change(tx, meeting, place=place, called_at=meeting.sitting.called_at if meeting.stored else now)
-    redraw_notices(tx, meeting)
     fact = Moving(
         team=tx.team, id=tx.new_id(), meeting=ident, was=held_at, held=held_at, moved_by=tx.act.person, reason=reason,
         at=now,

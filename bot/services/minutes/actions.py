@@ -17,7 +17,6 @@ from bot.services.common.visibility import Shown
 from bot.services.people.absent_partners import absent_partners, partner_of
 from bot.services.people.at_meeting import (
     load_meeting,
-    refresh_panel,
     refuse_at,
     retell_at,
     roles_at,
@@ -25,7 +24,7 @@ from bot.services.people.at_meeting import (
     unfit_at,
 )
 from bot.services.people.confidence import is_item_hidden, item_told
-from storage.facts import EVERYONE, Act, ActionPoint, SittingState
+from storage.facts import EVERYONE, Act, ActionPoint
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -135,8 +134,6 @@ def add_action(tx: Transaction, command: AddAction) -> ActionAdded | Refusal | F
 
     if action.owner != EVERYONE:
         tell_at(tx, "action-given", meeting, action.owner, action.id, action=action.id)
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)
     return ActionAdded(action=action.id, meeting=meeting.meeting.id)
 
 

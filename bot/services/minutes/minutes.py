@@ -27,7 +27,6 @@ from bot.services.people.items_done import tick
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time, is_write_up
 from bot.services.people.meeting_notices import list_members_and_deputies
-from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import find_entry
 from storage.facts import Act, ItemKind, MinutesState
@@ -95,7 +94,6 @@ def send_minutes(
         tell_at(tx, "minutes-draft", meeting, person, name_draft(meeting))
     if not told_alone(people):
         announce_at(tx, "minutes-draft", meeting, name_draft(meeting))
-    _refresh_send_prompts(tx, meeting)
     return MinutesSent(meeting=meeting.meeting.id, people=len(people))
 
 
@@ -111,12 +109,6 @@ def name_draft(meeting: MeetingFacts) -> str:
     """Return what the messages that send the draft are about. A reopened meeting's draft is sent afresh."""
     at = meeting.sitting.reopened_at
     return meeting.meeting.id if at is None else f"{meeting.meeting.id}:{at.timestamp():.0f}"
-
-
-def _refresh_send_prompts(tx: Transaction, meeting: MeetingFacts) -> None:
-    """Refresh the prompts to send the minutes, which went to the secretariat and the person who closed the meeting."""
-    for person in {*members(meeting), *tx.officers(meeting.body.id, SECRETARIAT)}:
-        tx.redraw(key=f"minutes-ready:{meeting.meeting.id}:{person}")
 
 
 def approved_already(house: MeetingFacts) -> Finding | None:
@@ -185,7 +177,6 @@ def record_approval(
     if is_outside:
         meeting = change(tx, meeting, approved_outside_at=approving.meeting.held_at)
         tx.log(meeting.body.id, "slack:minutes:approved-outside", data)
-        _refresh_send_prompts(tx, meeting)
     else:
         dated_at = approving.meeting.held_at if is_late else None
         meeting = change(
@@ -195,12 +186,8 @@ def record_approval(
         if store_copies is not None:
             store_copies(tx, meeting.meeting.id)
         announce_at(tx, "minutes-approved", meeting)
-    for person in _list_recipients(tx, meeting):
-        if is_outside:
-            tx.redraw(key=f"minutes-draft:{name_draft(meeting)}:{person}")
-        else:
+        for person in _list_recipients(tx, meeting):
             retell_at(tx, "minutes-draft", meeting, person, name_draft(meeting))
-    tx.redraw(key=f"minutes-draft:{name_draft(meeting)}")
     drop_minutes_items(tx, meeting.body, meeting.meeting.id)
 
 

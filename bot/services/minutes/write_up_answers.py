@@ -10,7 +10,7 @@ from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.decisions.entry_answers import AnswerEntries, EntriesAnswered, answer_entries
 from bot.services.decisions.ratification import release_answer
 from bot.services.minutes.minutes import record_approval, update_draft
-from bot.services.people.at_meeting import load_meeting, refresh_outcomes, refuse_at, roles_at, tell_at
+from bot.services.people.at_meeting import load_meeting, refuse_at, roles_at, tell_at
 from bot.services.record.entries import list_entry_confirmers, list_requests, map_other_entries, request_confirmations
 from bot.services.record.meeting_entries import is_waiting
 from storage.facts import ItemKind, ItemState, SittingState
@@ -51,7 +51,6 @@ def answer_write_up(
         _follow_answer(tx, meeting, entry, store_copies, is_correct=command.is_correct)
     request_confirmations(tx, meeting.meeting.id)
     update_draft(tx, meeting.meeting.id, store_copies)
-    refresh_outcomes(tx, meeting)
     return answered if isinstance(answered, EntriesAnswered) else EntriesAnswered(refs=())
 
 

@@ -70,8 +70,7 @@ def announce_answer(tx: Transaction, address: Address, *, is_confirmed: bool) ->
                 news = {**data, "is_own": person == address.person}
                 notify_about_body(tx, NEWS, body, person, f"{about}:{state}", data=news)
     for nomination in tx.open_nominations_of(address.person) if is_confirmed else ():
-        tx.redraw(key=f"alternate-answered:{nomination.id}:{address.person}")
-        tx.redraw(decision=nomination.decision or "", to=address.person)
+        tx.changed(decision=nomination.decision or "")
 
 
 def _list_members(tx: Transaction, body: Body, address: Address) -> set[str]:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import named_until
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.agenda_posts import list_agenda_posts, redraw_agenda_posts
+from bot.services.common.agenda_posts import list_agenda_posts
 from bot.services.common.cover import is_in_force, lasts, list_accepted_cover, list_meeting_cover, list_register
 from bot.services.common.outside_copies import copy_outside
 from bot.services.common.permissions import PERMISSIONS, check_role, not_met
@@ -201,13 +201,13 @@ def unsettled(items: tuple[AgendaItem, ...]) -> tuple[AgendaItem, ...]:
 
 
 def refresh_panel(tx: Transaction, house: MeetingFacts) -> None:
-    """Queue an update of the meeting's panel in the channel."""
+    """Post the meeting's panel in the channel, or update it without waiting behind redraws."""
     _queue_message(tx, "meeting-panel", house, house.body.channel, house.meeting.id, share=True)
 
 
-def refresh_notice(tx: Transaction, house: MeetingFacts) -> None:
-    """Queue an update of the meeting's notice in the channel."""
-    _queue_message(tx, "meeting-notice", house, house.body.channel, house.meeting.id, share=True)
+def limit_to_own_messages(tx: Transaction, meeting: MeetingFacts, member: str) -> None:
+    """Say that a member's reply about a meeting shows only to them, the channel and the secretariat."""
+    tx.limit_redraws(member, meeting.body.channel, *tx.officers(meeting.body.id, SECRETARIAT))
 
 
 def post_agenda(
@@ -220,7 +220,6 @@ def post_agenda(
     """
     about = f"{house.meeting.id}:{at.isoformat()}"
     posts = " ".join(dict.fromkeys((*list_agenda_posts(house.sitting), at.isoformat())))
-    redraw_papers_offer(tx, house)
     change(tx, house, agenda_posts=posts, agenda_edited_at=None)
     data = {"update": True} if is_update else {"with_papers": True} if with_papers else {}
     announce_at(tx, "agenda", house, about, **data)
@@ -230,29 +229,9 @@ def post_agenda(
     return has_confidential
 
 
-def redraw_agenda(tx: Transaction, house: MeetingFacts) -> None:
-    """Render every posting of the agenda again, so that none still shows an item that is now confidential."""
-    redraw_papers_offer(tx, house)
-    redraw_agenda_posts(tx, house.sitting, (*members(house), *list_meeting_deputies(tx, house)))
-
-
-def refresh_outcomes(tx: Transaction, meeting: MeetingFacts) -> None:
-    """Refresh every message that lists the outcomes of a meeting's items: its panel, its agenda and its summary."""
-    refresh_panel(tx, meeting)
-    with tx.batch_redraws(""):
-        redraw_agenda(tx, meeting)
-        tx.redraw(key=f"meeting-over:{meeting.meeting.id}")
-
-
 def name_papers_offer(meeting: MeetingFacts) -> str:
     """Return the key part of the offer to tell members about papers. There is one after each posting of the agenda."""
     return f"{meeting.meeting.id}:{len((meeting.sitting.agenda_posts or '').split())}"
-
-
-def redraw_papers_offer(tx: Transaction, meeting: MeetingFacts) -> None:
-    if meeting.sitting.agenda_edited_at is not None:
-        for person in dict.fromkeys((*members(meeting), *tx.officers(meeting.body.id, SECRETARIAT))):
-            tx.redraw(key=f"{PAPERS_CHANGED}:{name_papers_offer(meeting)}:{person}")
 
 
 def find_first_agenda_post(meeting: MeetingFacts) -> datetime | None:

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.people.at_meeting import change, load_meeting, refresh_panel, unsettled
-from bot.services.people.ruling_requests import redraw_item_requests
-from storage.facts import ItemKind, ItemState, SittingState
+from bot.services.people.at_meeting import change, load_meeting, unsettled
+from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -22,10 +21,7 @@ def tick(tx: Transaction, sitting: str, kind: ItemKind, about: str, now: datetim
     for item in (items := tx.items(sitting)):
         if item.kind is kind and item.decision == about and item.state is ItemState.ACCEPTED:
             tx.update_item(item.id, state=ItemState.DONE, settled_at=now)
-            redraw_item_requests(tx, meeting, item.id)
             if meeting.sitting.item == item.id:
                 left = [entry for entry in unsettled(items) if entry.id != item.id]
                 following = next((entry for entry in left if entry.place > item.place), left[0] if left else None)
                 meeting = change(tx, meeting, item=following.id if following else "")
-    if meeting.sitting.state is SittingState.SITTING:
-        refresh_panel(tx, meeting)

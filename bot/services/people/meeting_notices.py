@@ -4,33 +4,22 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.meetings import sets_agenda
-from bot.rules.decision.in_person import find_needed_in_person
 from bot.services.common.crowds import told_alone
 from bot.services.common.outside_copies import list_outside
 from bot.services.people.at_meeting import (
     list_meeting_deputies,
     load_meeting,
     members,
-    redraw_agenda,
-    refresh_notice,
-    retell_at,
     tell_at,
 )
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.short_notice import list_consent_keys
 from storage.facts import ItemState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Body
     from storage.transaction import Transaction
-
-
-ASKING = ("meeting-notice", "declare-asked", "invited-to-all")
-"""The message types, each sent once per meeting, that ask about attendance or interests."""
 
 
 def noticed(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
@@ -105,65 +94,3 @@ def day_before(tx: Transaction, house: MeetingFacts) -> str:
     """Return the key prefix for the reminder on the day before a meeting. It changes each time the meeting moves."""
     moved = tx.movings(house.meeting.id)
     return ":".join(["meeting-tomorrow", house.meeting.id, *(move.id for move in moved[-1:])])
-
-
-def take_back_notice(tx: Transaction, house: MeetingFacts) -> None:
-    """Update a meeting's notice in the channel and in direct messages, so that it loses its buttons."""
-    refresh_notice(tx, house)
-    for person in noticed(tx, house):
-        retell_at(tx, "meeting-notice", house, person)
-
-
-def redraw_notices(tx: Transaction, meeting: MeetingFacts) -> None:
-    """Refresh every message that says when and where a meeting is."""
-    ident, people = meeting.meeting.id, noticed(tx, meeting)
-    guests, changes = list_guests(tx, meeting), _list_change_keys(tx, meeting)
-    for key in (f"meeting-notice:{ident}", day_before(tx, meeting), *changes):
-        tx.redraw(key=key)
-        for person in dict.fromkeys((*people, *(guests if key in changes else ()))):
-            tx.redraw(key=f"{key}:{person}")
-    for guest in guests:
-        tx.redraw(key=f"invited-to-all:{ident}:{guest}")
-    for invitation in tx.invitations(ident):
-        tx.redraw(key=f"invited:{invitation.item}:{invitation.person}")
-
-
-def _list_change_keys(tx: Transaction, meeting: MeetingFacts) -> list[str]:
-    changes = tx.date_and_venue_changes(meeting.meeting.id)
-    return [f"{'meeting-moved' if move.is_new_date else 'venue-changed'}:{move.id}" for move in changes]
-
-
-def show_as_over(tx: Transaction, house: MeetingFacts) -> None:
-    """Refresh the messages that were sent before a meeting, to remove actions that are no longer possible."""
-    redraw_notices(tx, house)
-    invited = [
-        f"declare-asked:{house.meeting.id}",
-        f"absent-asked:{house.meeting.id}",
-        f"chair-absent:{house.meeting.id}",
-        f"stand-in-named:{house.meeting.id}",
-        *list_consent_keys(tx, house),
-    ]
-    for key in invited:
-        tx.redraw(key=key)
-        for person in noticed(tx, house):
-            tx.redraw(key=f"{key}:{person}")
-    redraw_agenda(tx, house)
-
-
-def refresh_chair_warning(tx: Transaction, body: Body, meeting: str, member: str) -> None:
-    """If this member could chair a meeting or is needed in person, update any warning to the officers."""
-    terms, holders = tx.terms(body.terms), tx.holders(body.id)
-    if any(holders.get(seat) == member for seat in (*terms.may_preside, *find_needed_in_person(terms))):
-        officers = (holders.get(seat) for seat in (*terms.may_preside, *sets_agenda(terms)))
-        for person in sorted({*filter(None, officers), *tx.officers(body.id, SECRETARIAT)}):
-            tx.redraw(key=f"chair-absent:{meeting}:{person}")
-
-
-def redraw_invited(tx: Transaction, house: MeetingFacts, person: str) -> None:
-    """Refresh a person's messages about a meeting, after they reply on attendance or declare their interests."""
-    keys = [*(f"{kind}:{house.meeting.id}" for kind in ASKING), day_before(tx, house)]
-    keys += [f"meeting-moved:{move.id}" for move in tx.movings(house.meeting.id)]
-    if (agreed := house.sitting.agenda_agreed_at) is not None:
-        keys.append(f"agenda:{house.meeting.id}:{agreed.isoformat()}")
-    for key in keys:
-        tx.redraw(key=f"{key}:{person}")

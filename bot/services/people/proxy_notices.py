@@ -86,4 +86,3 @@ def _send(tx: Transaction, meeting: MeetingFacts, mandate: Mandate, state: str, 
         else {"who": mandate.person, "name": name}
     )
     retell_at(tx, KINDS[mandate.kind], meeting, mandate.given_by, key, state=state, **facts)
-    tx.redraw(key=f"absent-asked:{meeting.meeting.id}:{mandate.given_by}")

@@ -16,10 +16,14 @@ from storage.facts import AgendaItem, Conflict, Decision, DecisionState, InError
 from storage.transaction import Transaction
 
 
-def forward_requests(tx: Transaction, body: str, matter: str) -> None:
+def forward_requests(tx: Transaction, matter: str) -> None:
     """Send a matter's outstanding requests to anyone who can now answer and has not had them. Refresh the others."""
     entries = tx.matter_conflicts(matter)
-    redraw_requests(tx, body, entries)
+    for entry in entries:
+        if isinstance(entry, ItemConflict):
+            tx.changed(meeting=entry.meeting)
+        else:
+            tx.changed(decision=entry.decision)
     on_votes: set[tuple[str, str]] = set()
     for entry in sorted(filter(awaits_answer, entries), key=lambda entry: isinstance(entry, ItemConflict)):
         if isinstance(entry, ItemConflict):
@@ -58,10 +62,10 @@ def forward_body_requests(tx: Transaction, body: str) -> None:
 
 
 def _forward_for(tx: Transaction, votes: Iterable[Decision], meetings: Iterable[str]) -> None:
-    matters = {(vote.body, vote.matter) for vote in votes if tx.conflicts(vote.id)}
+    matters = {vote.matter for vote in votes if tx.conflicts(vote.id)}
     items = (tx.item(entry.item) for meeting in meetings for entry in tx.item_conflicts(meeting))
-    for body, matter in sorted(matters | {(item.body, item.matter) for item in items if item}):
-        forward_requests(tx, body, matter)
+    for matter in sorted(matters | {item.matter for item in items if item}):
+        forward_requests(tx, matter)
 
 
 def send_vote_request(tx: Transaction, decision: Decision, entry: Conflict, person: str, stage: str = "") -> None:
@@ -72,19 +76,6 @@ def send_vote_request(tx: Transaction, decision: Decision, entry: Conflict, pers
 def _make_key(entry: Conflict | ItemConflict, stage: str = "") -> str:
     """A request to withdraw is a new message, because updating an old one notifies no one."""
     return ":".join(filter(None, (entry.id, stage, "in-error" if entry.in_error is InError.ASKED else "")))
-
-
-def redraw_requests(tx: Transaction, body: str, entries: Iterable[Conflict | ItemConflict]) -> None:
-    """Refresh every request and reminder that anyone has been sent about these entries."""
-    ids = {entry.id for entry in entries}
-    for key, data in sorted(tx.ruling_requests(body).items()) if ids else ():
-        if data.get("conflict") in ids:
-            tx.redraw(key=key)
-
-
-def redraw_item_requests(tx: Transaction, meeting: MeetingFacts, item: str | None = None) -> None:
-    """Refresh the requests about an item, or about all of a meeting's items, when it is over."""
-    redraw_requests(tx, meeting.body.id, tx.item_conflicts(meeting.meeting.id, item))
 
 
 def describe_item_request(
@@ -100,6 +91,7 @@ def describe_interest(meeting: MeetingFacts, item: AgendaItem, entry: ItemConfli
     terms = meeting.terms
     return {
         "conflict": entry.id,
+        "meeting_id": meeting.meeting.id,
         "title": item.title,
         "confidential": item.confidential is not None,
         "held_at": meeting.meeting.held_at.isoformat(),

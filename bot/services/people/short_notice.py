@@ -81,17 +81,5 @@ def tell_about_consent(
         tell_at(tx, MESSAGE, meeting, person, about)
 
 
-def list_consent_keys(tx: Transaction, meeting: MeetingFacts) -> list[str]:
-    """Return the key prefixes of all messages about consent to this meeting, at its present and earlier dates."""
-    rule = meeting.terms.meetings.kinds.get(meeting.meeting.kind)
-    if rule is None or rule.short_notice is None:
-        return []
-    return [
-        f"{MESSAGE}:{_name_message(meeting, moves, is_lacking=is_lacking)}"
-        for moves in range(len(tx.movings(meeting.meeting.id)) + 1)
-        for is_lacking in (False, True)
-    ]
-
-
 def _name_message(meeting: MeetingFacts, moves: int, *, is_lacking: bool) -> str:
     return f"{meeting.meeting.id}:{moves}:{'lacking' if is_lacking else 'recorded'}"

@@ -12,7 +12,7 @@ from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.common.to_rule import ToRule
 from bot.services.people.presiding import list_vote_rulers
 from bot.services.people.recusals import list_unanswered
-from bot.services.people.ruling_requests import forward_body_requests, redraw_requests, send_vote_request
+from bot.services.people.ruling_requests import forward_body_requests, send_vote_request
 from bot.services.record.facts import find_stopped_seats
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.ratification_meetings import may_be_asked
@@ -134,11 +134,6 @@ def ask_to_rule(tx: Transaction, facts: DecisionFacts) -> frozenset[str]:
             send_vote_request(tx, facts.decision, conflict, person, "closed" if answer is None else "ratification")
             rulers.add(person)
     return frozenset(rulers)
-
-
-def redraw_rulings(tx: Transaction, facts: DecisionFacts) -> None:
-    """Refresh every ruling request for a decision, because the result decides whether each is still needed."""
-    redraw_requests(tx, facts.decision.body, facts.conflicts)
 
 
 def forward_awaited(tx: Transaction, decisions: Iterable[Decision]) -> None:

@@ -285,7 +285,7 @@ def list_action_request(tx: Transaction, facts: DecisionFacts) -> list[WaitingEn
 def request_action_confirmation(tx: Transaction, action: Decision) -> None:
     """Ask for the cost of a chair's action to be confirmed, and update the requests that were already sent."""
     send_request(tx, REQUEST, action, list_confirmers(tx, load_facts(tx, action)))
-    redraw_requests(tx, action.id)
+    tx.changed(decision=action.id)
 
 
 def list_entry_confirmers(tx: Transaction, entry: MeetingEntry) -> tuple[str, ...]:
@@ -450,23 +450,7 @@ def request_confirmations(tx: Transaction, meeting: str) -> None:
             tx.post(WRITE_UP_REQUEST, body=sitting.body, to=person, key=key, data=data, not_before=entry.at + MAX_HOLD)
         if sitting is not None and sitting.state is not SittingState.SITTING:
             tx.release_messages([key])
-    redraw_confirmations(tx, meeting)
-
-
-def redraw_requests(tx: Transaction, decision: str) -> None:
-    for key in tx.request_data(decision):
-        if key.startswith(REQUEST):
-            tx.redraw(key=key)
-
-
-def redraw_confirmations(tx: Transaction, meeting: str) -> None:
-    for tabled in tx.tabled_at(meeting):
-        redraw_requests(tx, tabled.decision)
-    held = tx.meeting(meeting)
-    for entry in list_entries(tx, held) if held else ():
-        for person in tx.present_seats(meeting, until=entry.at).values():
-            if tx.posted_at(key := f"{WRITE_UP_REQUEST}:{entry.id}:{person}") is not None:
-                tx.redraw(key=key)
+    tx.changed(meeting=meeting)
 
 
 def is_being_written_up(tx: Transaction, decision: Decision) -> bool:

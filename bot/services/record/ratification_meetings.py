@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.meetings import in_time_to_ratify, may_ratify
 from bot.rules.days.dates import DAY
 from bot.rules.days.hours import morning, working_day
-from bot.rules.facts.findings import Waiting
+from bot.rules.facts.findings import Result, Waiting
 from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.matters.interests import list_ruled_out
@@ -255,10 +255,12 @@ def has_answered(tx: Transaction, terms: Terms, meeting: Meeting) -> Finding | N
 
 
 def name_next_meeting(tx: Transaction, body: str) -> None:
-    """Refresh each result that awaits ratification, after a meeting was called, moved, cancelled or closed."""
+    """Refresh each result that names the next meeting, after a meeting was called, moved, cancelled or closed."""
     for decision in tx.decisions(body=body, state=DecisionState.CLOSED, limit=LOOKED_THROUGH):
         outcome = ended(tx, decision)
         waits = outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
         if waits and ratified_since(tx, decision) is None:
             refresh_result(tx, decision)
             retire_outdated_notices(tx, decision)
+        elif outcome is not None and outcome.result is Result.INQUORATE:
+            tx.changed(decision=decision.id)

@@ -6,12 +6,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.editing.between_meetings import is_agreement_rule
-from bot.services.common.messages import refresh_card
 from bot.services.matters.interests import has_interest
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under
 from bot.services.record.disputes import is_disputed
-from bot.services.record.entries import MAX_IN_REQUEST, REQUEST, choose_confirmers, redraw_requests
+from bot.services.record.entries import MAX_IN_REQUEST, REQUEST, choose_confirmers
 from bot.services.record.first_asked import send_request
 from bot.services.record.outcomes import ended, list_motions, opened_again
 
@@ -102,12 +101,11 @@ def request_rule_confirmations(tx: Transaction, decision: Decision) -> None:
         for person in map_rule_confirmers(tx, motion):
             for first in list_held_results(tx, motion, person)[:1]:
                 send_request(tx, REQUEST, first.decision, [person])
-        redraw_requests(tx, motion.id)
+        tx.changed(decision=motion.id)
 
 
 def forward_rule_requests(tx: Transaction, body: str) -> None:
-    """After a change of role, ask those who can now answer, and take the buttons from those who no longer can."""
+    """After a change of role, ask those who can now answer."""
     for decision in tx.unsettled(body):
         if decision.outcome is not None and tx.terms_on(decision).unchecked:
             request_rule_confirmations(tx, decision)
-            refresh_card(tx, decision)

@@ -42,7 +42,7 @@ def _redraw_live_messages(tx: Transaction, body: Body) -> None:
     words back in Slack before the officers had a chance to erase them again.
     """
     for decision in tx.decisions(body=body.id, state=DecisionState.OPEN):
-        tx.redraw_all_about(decision.id, tx.now())
+        tx.changed(decision=decision.id)
     for sitting in tx.sittings(body.id):
         if sitting.closed_at is None:
-            tx.redraw(key=f"meeting-panel:{sitting.meeting}")
+            tx.changed(meeting=sitting.meeting)

@@ -14,7 +14,7 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
 from bot.rules.schema.period_slots import OpenFor
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import announce, notify, refresh_card, send_confidential_copies
+from bot.services.common.messages import announce, notify, send_confidential_copies
 from bot.services.decisions.signature import signatories
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.disputes import waits_for
@@ -85,7 +85,6 @@ def _extend_vote(tx: Transaction, decision: Decision, since: datetime) -> None:
     about = f"{decision.id}:{deadline.isoformat()}"
     announce(tx, NOTICE, extended, data, about=about)
     _ask_again(tx, extended, about)
-    refresh_card(tx, extended)
     send_confidential_copies(tx, extended)
 
 
@@ -136,7 +135,7 @@ def _move_and_notify(
     about = f"{decision.id}:{field}:{deadline.isoformat()}"
     for person in people:
         notify(tx, NOTICE, decision, person, about, data=data)
-    tx.redraw_all_about(decision.id, tx.now())
+    tx.changed(decision=decision.id)
 
 
 def _move_deadline(tx: Transaction, decision: Decision, field: str, deadline: datetime) -> dict[str, str]:

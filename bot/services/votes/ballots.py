@@ -10,14 +10,12 @@ from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel, Choice
 from bot.services.alternates.deputy_votes import can_replace_deputy_vote, tell_member_covered
-from bot.services.alternates.offers import end_proxies_by, refresh_cover_messages
+from bot.services.alternates.offers import end_proxies_by, list_cover_parties
 from bot.services.common.crowds import is_crowd
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import (
     notify,
     refresh_card,
-    refresh_disputed_receipts,
-    refresh_receipt,
 )
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
@@ -105,14 +103,24 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
         )
     )
     tx.answer_in_place(f"receipt:{decision.id}:{ballot.id}:{person}", decision.id, command.asked_at)
-    with tx.batch_redraws(decision.id):
-        if previous is None and not is_crowd(terms.voters):
-            refresh_cover_messages(tx, decision, right.seat)
-        if right.capacity is Capacity.ALTERNATE:
-            apply_deputy_limit(tx, decision)
-        else:
-            ask_freed_deputies(tx, decision)
-        return _log_and_notify(tx, decision, ballot, previous)
+    _limit_redraws(tx, decision, terms, ballot, previous)
+    if right.capacity is Capacity.ALTERNATE:
+        apply_deputy_limit(tx, decision)
+    else:
+        ask_freed_deputies(tx, decision)
+    return _log_and_notify(tx, decision, ballot, previous)
+
+
+def _limit_redraws(
+    tx: Transaction, decision: Decision, terms: Terms, ballot: CastBallotFact, previous: CastBallotFact | None
+) -> None:
+    """Apart from the card, a ballot changes only the messages of the people who could vote in its seat."""
+    people = set() if previous is None else {previous.cast_by}
+    if ballot.cast_by not in people and not is_crowd(terms.voters):
+        people |= list_cover_parties(tx, decision, ballot.seat)
+    if previous is None and decision.channel is Channel.MEETING:  # A disputed receipt asks its member to vote again.
+        people |= {vote.person for vote in tx.recorded_votes(decision.id) if vote.seat == ballot.seat}
+    tx.limit_redraws(*people)
 
 
 def check_ballot(
@@ -199,17 +207,10 @@ def _log_and_notify(
     receipt_data = {**facts, "replaced": replaced.value if replaced else None, "stands": ballot.live}
     notify(tx, "receipt", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=receipt_data)
     if ballot.live:
-        tell_member_covered(tx, decision, ballot, is_first=previous is None)
-    if previous is None:
-        tx.redraw(decision=decision.id, to=ballot.cast_by)
-        if decision.channel is Channel.MEETING:
-            refresh_disputed_receipts(tx, (vote for vote in tx.recorded_votes(decision.id) if vote.seat == ballot.seat))
-    elif ballot.live:
-        refresh_receipt(tx, previous)
-        if previous.cast_by != ballot.cast_by:
-            data = {"ballot": previous.id, "seat": previous.seat, "why": "member-voted"}
-            notify(tx, "ballot-void", decision, previous.cast_by, f"{decision.id}:{previous.id}", data=data)
-            refresh_cover_messages(tx, decision, ballot.seat)
+        tell_member_covered(tx, decision, ballot)
+    if previous is not None and ballot.live and previous.cast_by != ballot.cast_by:
+        data = {"ballot": previous.id, "seat": previous.seat, "why": "member-voted"}
+        notify(tx, "ballot-void", decision, previous.cast_by, f"{decision.id}:{previous.id}", data=data)
     closes_at = (call_vote_if_opposed(tx, decision) if ballot.choice is Choice.AGAINST else None) or decision.closes_at
     return BallotCast(
         decision=decision.id,

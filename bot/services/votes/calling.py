@@ -12,7 +12,7 @@ from bot.rules.decision.without_a_vote import is_opposed
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import EDITION, THIRD_EDITION, Capacity, Channel
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import announce, notify, refresh_card, refresh_receipt, send_confidential_copies
+from bot.services.common.messages import announce, notify, send_confidential_copies
 from bot.services.common.outside_copies import select_outside
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
@@ -191,8 +191,6 @@ def _start_vote(tx: Transaction, decision: Decision, *, seat: str = "", person: 
 
     announce(tx, "vote-opened", called, {"by": person, **passed_by(tx, terms, decision, called)})
     _ask_everyone(tx, terms, called)
-    tx.redraw(decision=decision.id)
-    refresh_card(tx, called)
     send_confidential_copies(tx, called)
     return deadline
 
@@ -211,8 +209,6 @@ def _ask_everyone(tx: Transaction, terms: Terms, decision: Decision) -> None:
         notify(tx, "vote-asked", decision, person, f"{decision.id}:{seat}", data={"seat": seat})
     for proxy in unused_proxies(facts):
         notify(tx, "proxy-reminder", decision, proxy.holder_person, f"{proxy.id}:called", data={"proxy": proxy.id})
-    for ballot in facts.ballots:
-        refresh_receipt(tx, ballot)
 
 
 def _record_call(tx: Transaction, decision: Decision, *, seat: str, person: str) -> None:

@@ -11,9 +11,9 @@ from bot.rules.decision.stages import can_block
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
 from bot.services.alternates.deputy_votes import can_replace_deputy_vote, tell_member_covered
-from bot.services.alternates.offers import refresh_cover_messages
+from bot.services.alternates.offers import list_cover_parties
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, notify, refresh_card, refresh_deputy_vote, refresh_notification
+from bot.services.common.messages import announce, notify, refresh_card, refresh_notification
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -142,7 +142,6 @@ def _store_answer(tx: Transaction, decision: Decision, terms: Terms, statement: 
     previous = _find_answer(tx, decision, statement.seat)
     if previous is not None:
         tx.end_statement(previous.id, "superseded")
-        refresh_deputy_vote(tx, previous)
     tx.add_statement(statement)
     apply_deputy_limit(tx, decision)
     tell_member_covered(tx, decision, statement)
@@ -150,8 +149,7 @@ def _store_answer(tx: Transaction, decision: Decision, terms: Terms, statement: 
     data = {**facts, "answer": statement.kind.value}
     logged_text = tx.text(statement.words) if statement.words else None
     tx.log(decision.body, "slack:consensus:answered", {**data, "words": logged_text}, decision=decision.id)
-    tx.redraw(decision=decision.id, to=statement.person)
-    refresh_cover_messages(tx, decision, statement.seat)
+    tx.limit_redraws(*list_cover_parties(tx, decision, statement.seat))
     refresh_card(tx, decision)
     notify(tx, "consensus-receipt", decision, statement.person, statement.id, data=data)
     presiding = presider(tx, decision, terms)
@@ -197,13 +195,9 @@ def move_to_vote(tx: Transaction, command: MoveToVote) -> VoteOpened | Refusal:
     )
     tx.add_step(step)
     tx.log(decision.body, "slack:vote:opened", {"seat": presiding.seat}, decision=decision.id)
-    tx.redraw(decision=decision.id)
-    refresh_cover_messages(tx, decision)
 
     announce(tx, "vote-opened", decision, {"by": command.act.person})
-    refresh_card(tx, decision)
     for answer in tx.statements(decision.id):
-        refresh_deputy_vote(tx, answer)
         if answer.kind in {Said.CONCERN, Said.BLOCK} and answer.person != presiding.person:
             refresh_notification(
                 tx, "concern-raised", decision, presiding.person, answer.id, data={"statement": answer.id}

@@ -14,10 +14,9 @@ from bot.services.alternates.offers import (
     end_proxies_by,
     nominations_for,
     proxies_of,
-    refresh_proxy_messages,
 )
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify, refresh_card
+from bot.services.common.messages import notify
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -141,7 +140,6 @@ def _store_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, instru
         decision=decision.id,
     )
     notify(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
-    refresh_card(tx, decision)
     return ProxyGiven(
         proxy=proxy.id,
         decision=decision.id,
@@ -204,11 +202,8 @@ def answer_proxy(tx: Transaction, command: AnswerProxy) -> ProxyAnswered | Refus
     tx.log(decision.body, "slack:proxy:answered", {**data, "grantor": proxy.grantor}, decision=decision.id)
 
     notify(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "seat": proxy.grantor})
-    refresh_proxy_messages(tx, proxy)
-    tx.redraw(decision=decision.id, to=proxy.lodged_by)
     if command.accept and proxy.instruction is None:
         notify(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
-    refresh_card(tx, decision)
     call_vote_if_opposed(tx, decision)
     return ProxyAnswered(
         proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor, accepted=command.accept
@@ -234,5 +229,4 @@ def revoke_proxy(tx: Transaction, command: RevokeProxy) -> ProxyRevoked | Refusa
         return refuse(tx, "proxy-revocation", finding, decision)
 
     end_proxies(tx, decision, proxy.grantor, "revoked")
-    refresh_card(tx, decision)
     return ProxyRevoked(proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor)

@@ -8,8 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel, Choice
-from bot.services.alternates.offers import refresh_absence_warning
-from bot.services.common.messages import notify, refresh_card, refresh_receipt
+from bot.services.common.messages import notify, refresh_card
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -77,9 +76,8 @@ def cast_for_proxy(tx: Transaction, command: CastForProxy) -> ProxyVoteCast | Re
             action_ts=command.act.action_ts,
         )
     )
-    with tx.batch_redraws(decision.id):
-        refresh_absence_warning(tx, proxy)
-        return _log_proxy_vote(tx, decision, vote, prior.choice if prior is not None and vote.live else None)
+    tx.limit_redraws(proxy.lodged_by)
+    return _log_proxy_vote(tx, decision, vote, prior.choice if prior is not None and vote.live else None)
 
 
 def _log_proxy_vote(tx: Transaction, decision: Decision, vote: ProxyVote, replaced: Choice | None) -> ProxyVoteCast:
@@ -88,9 +86,6 @@ def _log_proxy_vote(tx: Transaction, decision: Decision, vote: ProxyVote, replac
     tx.log(decision.body, "slack:proxy:voted", logged, decision=decision.id)
     receipt = {**facts, "replaced": replaced.value if replaced else None}
     notify(tx, "proxy-receipt", decision, vote.cast_by, f"{decision.id}:{vote.id}", data=receipt)
-    tx.redraw(decision=decision.id, to=vote.cast_by)
-    tx.redraw(key=f"proxy-ballot:{vote.proxy}:{vote.cast_by}")
-    refresh_holder_receipt(tx, decision, vote.seat, vote.cast_by)
     refresh_card(tx, decision)
     call_vote_if_opposed(tx, decision)
     return ProxyVoteCast(
@@ -103,13 +98,6 @@ def _log_proxy_vote(tx: Transaction, decision: Decision, vote: ProxyVote, replac
         replaced=replaced,
         stands=vote.live,
     )
-
-
-def refresh_holder_receipt(tx: Transaction, decision: Decision, grantor: str, holder: str) -> None:
-    """Refresh the receipt for the holder's own vote, which offers the proxy until it is cast."""
-    _, own_ballot = tx.live_ballots_for(decision.id, grantor, holder)
-    if own_ballot is not None:
-        refresh_receipt(tx, own_ballot)
 
 
 def check_proxy_vote(

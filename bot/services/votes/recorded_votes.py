@@ -9,7 +9,7 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, notify, refresh_card
+from bot.services.common.messages import announce, notify
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.write_ups import Batch, queue_receipts
@@ -170,7 +170,6 @@ def _store_and_announce(
 ) -> VoteRecorded:
     store_recorded_vote(tx, decision, vote, choice, reason=reason)
     ask_freed_deputies(tx, decision)
-    refresh_card(tx, decision)
     facts = {"ballot": vote.ballot, "of_seat": vote.seat, "received": vote.received.value}
     about = f"{decision.id}:{vote.ballot}"
     announce(tx, "vote-recorded", decision, {"seat": vote.seat, "by": vote.recorded_by, **facts}, about=about)

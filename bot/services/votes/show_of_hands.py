@@ -17,9 +17,8 @@ from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT, needs_re
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice, Record
 from bot.services.alternates.deputy_votes import tell_member_covered
-from bot.services.alternates.offers import refresh_cover_messages
 from bot.services.common.fields import FieldErrors
-from bot.services.common.messages import refresh_card, refresh_notification
+from bot.services.common.messages import refresh_notification
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.write_ups import Batch, find_held_batch
@@ -30,7 +29,7 @@ from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.votes.ballots import check_ballot
 from bot.services.votes.calling import call_vote_if_opposed
-from bot.services.votes.proxy_votes import check_proxy_vote, refresh_holder_receipt
+from bot.services.votes.proxy_votes import check_proxy_vote
 from bot.services.votes.recorded_votes import has_objected, store_recorded_vote
 from storage.facts import Act, CastBallotFact, ProxyVote, ReceivedBy, RecordedVote
 from storage.queries.inbox import service_result
@@ -210,7 +209,6 @@ def store_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusa
     votes = [store_hand(tx, decision, voter, choice, batch) for voter, choice in hands.votes.items()]
     data = {"ballots": votes, "not_voting": list(hands.not_voting)}
     tx.log(decision.body, "slack:hands:recorded", data, decision=decision.id)
-    refresh_card(tx, decision)
     call_vote_if_opposed(tx, decision)
     return HandsRecorded(decision=decision.id, ref=decision.ref, votes=len(votes), not_voting=hands.not_voting)
 
@@ -405,12 +403,10 @@ def store_hand(
     vote = _build_vote(decision, voter, choice, tx.new_ballot_ref(), at or tx.now())
     if isinstance(vote, ProxyVote):
         tx.add_proxy_vote(vote)
-        refresh_holder_receipt(tx, decision, voter.seat, voter.person)
         refresh_notification(tx, "proxy-ballot", decision, voter.person, voter.proxy, data={"proxy": voter.proxy})
     else:
         tx.add_ballot(vote)
         tell_member_covered(tx, decision, vote)
-        refresh_cover_messages(tx, decision, voter.seat)
     recorded = RecordedVote(
         team=decision.team,
         decision=decision.id,
@@ -424,5 +420,4 @@ def store_hand(
         proxy=voter.proxy or None,
     )
     store_recorded_vote(tx, decision, recorded, choice, voter.capacity, batch=batch)
-    tx.redraw(decision=decision.id, to=voter.person)
     return vote.id

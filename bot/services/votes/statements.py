@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.looking import get_viewer_roles
-from bot.services.common.messages import notify, refresh_card
+from bot.services.common.messages import notify
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.on_decision import Right, check_alternate_confirmed, right_to_vote
@@ -83,7 +83,6 @@ def lack_authority(tx: Transaction, command: LackAuthority) -> Stated | Refusal:
         _end_statements(tx, existing, "taken-back")
         data = {"statement": existing[0].id, "seat": right.seat}
         tx.log(decision.body, "slack:authority:given", data, decision=decision.id)
-        refresh_card(tx, decision)
         return Stated(statement="", decision=decision.id, ref=decision.ref, seat=right.seat, kind=Said.LACKS_AUTHORITY)
     return state(tx, decision, statement_of(tx, decision, right, Said.LACKS_AUTHORITY, ""))
 
@@ -203,7 +202,6 @@ def state(tx: Transaction, decision: Decision, statement: Statement) -> Stated:
     tx.log(
         decision.body, "slack:statement:made", {**data, "choice": choice, "words": logged_text}, decision=decision.id
     )
-    refresh_card(tx, decision)
     notify(tx, "statement-receipt", decision, statement.person, statement.id, data=facts)
     presiding = presider(tx, decision, tx.terms_on(decision))
     if presiding is not None and presiding.person != statement.person:

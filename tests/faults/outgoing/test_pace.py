@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import secrets
 from itertools import pairwise
 from types import SimpleNamespace
 from unittest.mock import AsyncMock, patch
 
 import pytest
 
-from bot.delivery import rate_limit
+from bot.delivery import outbox, rate_limit
 from storage.facts import Act
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 from tests.services.world import Query
@@ -27,7 +28,8 @@ async def test_a_conversation_gets_a_message_a_second_a_direct_one_too(database_
         assert office.errors["ratelimited"] == 0
 
 
-async def test_a_busy_card_is_drawn_less_than_fifty_times_a_minute(database_url):
+async def test_a_busy_card_is_drawn_less_than_fifty_times_a_minute(database_url, monkeypatch):
+    monkeypatch.setattr(outbox, "hash_message", lambda _message: secrets.token_hex())  # Each rendering differs.
     async with post_office(database_url) as office:
         since = office.slack.world.clock()
         for times in range(1, 5):
@@ -65,6 +67,7 @@ async def test_delivery_pauses_after_an_empty_claim_only_while_a_channel_is_held
 
 
 async def test_who_has_just_tapped_sees_their_message_change_at_once(database_url, monkeypatch):
+    monkeypatch.setattr(outbox, "hash_message", lambda _message: secrets.token_hex())  # Each rendering differs.
     monkeypatch.setattr(rate_limit, "MAX_UPDATES", 1)
     async with post_office(database_url) as office:
         keys = {f"k{n}": person for n, person in enumerate(PEOPLE[:4])}

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import secrets
 
 import pytest
 
+from bot.delivery import outbox
 from bot.rules.facts.record import Choice
 from bot.services.bodies.channels import ChannelBack, channel_back
 from bot.services.votes.ballots import CastBallot, cast_ballot
@@ -40,7 +42,8 @@ async def test_of_two_votes_in_a_second_one_receipt_is_in_force(database_url):
 
 @pytest.mark.parametrize("which", ["key", "decision", "to"])
 @pytest.mark.parametrize("reminder", [False, True])
-async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(database_url, which, reminder):
+async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(database_url, monkeypatch, which, reminder):
+    monkeypatch.setattr(outbox, "hash_message", lambda _message: secrets.token_hex())  # Each rendering differs.
     async with post_office(database_url) as office:
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="latency", seconds=0.5, count=1)
@@ -52,7 +55,7 @@ async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(datab
         asked = {"key": {"key": "k"}, "decision": {"decision": office.decision}}
         await _redraw(office, **asked.get(which, {"decision": office.decision, "to": PEOPLE[0]}))
         await office.idle()
-        drawn = [entry.method for entry in office.slack.ledger.find("chat.*", since=since)]
+        drawn = [entry.method for entry in office.slack.ledger.find("chat.*", since=since) if entry.channel != CHANNEL]
         assert drawn == ["chat.postMessage", "chat.update"]
 
 

@@ -53,6 +53,8 @@ async def test_receipts_and_offers_are_drawn_anew_and_no_message_is_added(world,
     drawn = {(p["kind"], p["to"]) for key, p in after.items() if p["version"] > before[key]["version"]}
     assert drawn == {
         ("alternate-answered", PEOPLE["dental"]),  # The member was told that their deputy would vote.
+        ("proxy-offer", PEOPLE["pharmacy"]),
+        ("proxy-offer", PEOPLE["lead"]),
         ("receipt", PEOPLE["gp"]),
         ("receipt", PEOPLE["nursing"]),
         ("alternate-offer", COLLEAGUE),  # A named deputy's has Decline.

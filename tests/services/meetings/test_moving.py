@@ -47,14 +47,14 @@ async def test_agenda_apologies_guests_and_what_was_declared_go_with_it(world):
     await world.do(invite, Invite, LEAD, item=(await matters(world, meeting))[0].id, person=COLLEAGUE)
     for one in ("lead", "development-manager"):
         await agree(world, meeting, one)
-    before = await look(world, meeting)
+    before, (invitation,) = await look(world, meeting), await world.parcels("invited")
     await move(world, meeting)
     after = await look(world, meeting)
     assert (after.items, after.presences) == (before.items, before.presences)
     assert (after.around.nothing, after.sitting.agenda_agreed_at) == (("dental",), before.sitting.agenda_agreed_at)
     assert COLLEAGUE in {parcel["to"] for parcel in await world.parcels("meeting-moved")}
     (invited,) = await world.parcels("invited")
-    assert invited["version"] == 1
+    assert invited["version"] == invitation["version"] + 1
 
 
 async def test_too_short_a_notice_is_refused_at_the_date_with_the_earliest_day(world):

@@ -95,8 +95,9 @@ async def test_a_guest_for_the_whole_meeting_hears_of_every_change(world):
     meeting = await called(world)
     await world.do(invite_guest, InviteGuest, LEAD, meeting=meeting, person=COLLEAGUE)
     await world.do(invite_guest, InviteGuest, LEAD, meeting=meeting, name="Ann Rees, Age Cymru")
+    (invitation,) = await world.parcels("invited-to-all")
     await change_venue(world, meeting)
-    assert [message["version"] for message in await world.parcels("invited-to-all")] == [1]
+    assert [message["version"] for message in await world.parcels("invited-to-all")] == [invitation["version"] + 1]
     await move(world, meeting)
     await world.do(stand_down, StandDown, LEAD, meeting=meeting, reason="Snow")
     for kind in ("venue-changed", "meeting-moved", "meeting-stood-down"):

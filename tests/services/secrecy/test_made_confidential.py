@@ -49,4 +49,4 @@ async def test_earlier_notices_are_replaced_and_the_result_stays(room):
 
     shown = await act(keep_confidential, KeepConfidential, LEAD, item=item, reason="")
     assert any(text.startswith("Signature declined") and "Zebra" in text for text in shown)
-    assert shown.count(PLACEHOLDER) == 2, "Old news is not written again from today’s facts."
+    assert shown.count(PLACEHOLDER) == 3, "Old news is not written again from today’s facts."

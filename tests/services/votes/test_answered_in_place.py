@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from bot.rules.facts.record import Choice
@@ -48,9 +50,18 @@ async def test_only_the_question_to_the_voter_gives_its_place_up(world, who):
     assert found["reminder"][1]
 
 
+async def test_a_request_that_only_waits_to_be_redrawn_is_replaced(either):
+    decision, place = await asked(either)
+    await either.store.run(lambda tx, _: tx.changed(decision=decision), Query(act=either.act("")))
+    await either.do(cast_ballot, CastBallot, GP, decision=decision, choice=Choice.FOR, asked_at=place)
+    found = await places(either, GP)
+    assert (found["receipt"], found["reminder"]) == ((*place, "pending"), ("", "", "sent"))
+
+
 async def test_a_request_that_is_being_updated_is_not_replaced(either):
     decision, place = await asked(either)
     await either.store.run(lambda tx, _: tx.redraw(decision=decision), Query(act=either.act("")))
+    assert GP in {message.to for message in await either.store.claim(100, either.now + timedelta(days=30), 60)}
     await either.do(cast_ballot, CastBallot, GP, decision=decision, choice=Choice.FOR, asked_at=place)
     found = await places(either, GP)
     assert (found["receipt"], found["reminder"][:2]) == (("", "", "pending"), place)

@@ -106,17 +106,17 @@ async def test_a_declaration_takes_the_button_from_the_suggestion_to_declare(wor
     await delivered(world, "reminder")
     said = {"decision": decision, "kind": "personal", "nature": "Kin"}
     await world.do(declare_conflict, DeclareConflict, PEOPLE["gp"], **said)
-    assert [to for kind, to in await redrawn(world) if kind == "reminder"] == [PEOPLE["gp"]] * 2
+    assert (await redrawn(world)).count(("reminder", PEOPLE["gp"])) == 2
 
 
-async def test_a_first_vote_takes_the_buttons_from_the_reminder_and_a_changed_one_leaves_it(either):
+async def test_a_vote_redraws_only_the_voters_own_reminders(either):
     world = either
     decision = await reminded(world)
     await delivered(world, "reminder")
     await world.vote(decision, "gp")
     assert [to for kind, to in await redrawn(world) if kind == "reminder"] == [PEOPLE["gp"]] * 2
     await world.vote(decision, "gp", Choice.AGAINST)
-    assert [to for kind, to in await redrawn(world) if kind == "reminder"] == []
+    assert [to for kind, to in await redrawn(world) if kind == "reminder"] == [PEOPLE["gp"]] * 2
 
 
 async def test_a_receipt_follows_what_becomes_of_its_vote(either):
@@ -139,12 +139,12 @@ async def test_a_receipt_follows_what_becomes_of_its_vote(either):
 async def test_the_question_about_the_agenda_is_settled_by_each_answer(world):
     meeting = await called(world)
     await agree(world, meeting, "lead")
-    assert len(await delivered(world, "agenda-asked")) == 1
+    (first,) = await delivered(world, "agenda-asked")
     await agree(world, meeting, "development-manager")
     assert await redrawn(world) == [("agenda-asked", DEVELOPMENT_MANAGER)]
     world.now += timedelta(days=8)
     await add(world, meeting)
-    assert len(await delivered(world, "agenda-asked")) == 2
+    assert len({*await delivered(world, "agenda-asked")} - {first}) == 2
     await agree(world, meeting, "lead")
     assert ("agenda-asked", LEAD) in await redrawn(world)
 

@@ -1,0 +1,153 @@
+"""Messages follow their subject: a transaction marks the sent messages about whatever it has changed.
+
+Marking is cheap and generous. Delivery renders each marked message again, and edits it only if it is now different.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from sqlalchemy import bindparam, case, func, literal_column, or_, select, text, union, union_all, update
+
+from storage import tables as t
+from storage.database.batch_reads import among, listed
+from storage.database.connection import DbConnection, Prepared
+from storage.facts.acts import Redraw
+from storage.queries.outbox import IS_SENT_OR_WAITING, TABLE, build_redraw_values
+
+HISTORY = frozenset(
+    {
+        *("refusal", "private-answer"),  # the answer to one press
+        *("file", "minutes-copy", "guest-in", "guest-out"),  # not messages that can be edited
+        *("money-said", "vote-opened", "restore-deadline", "entry-refused"),  # news that later facts would make false
+    }
+)
+"""The kinds of message that do not follow their subject. Every other kind does, including a new one."""
+MAX_RECEIPTS = 300
+"""If more people than this have receipts for a vote, a change to the whole vote leaves their receipts alone."""
+COMMITTEE_TABLES = frozenset({"absences", "appointments", "bodies", "mandates"})
+"""The tables that say who takes part. A change to one reaches all the committee's unfinished business."""
+PARTY_COLUMNS = ("person", "given_by", "holder_person", "lodged_by", "nominated_by", "declared_by", "member", "owner")
+"""The columns that name the people whom a row is about."""
+
+_o, _team = TABLE.c, bindparam("by_team")
+_decisions, _items, _tabled, _answers = (
+    t.table_of(table).c for table in (t.Decisions, t.AgendaItems, t.TabledDecisions, t.Ratifications)
+)
+
+
+def _prepare_related() -> Prepared:
+    """Build the query for the decisions and meetings whose messages show something of these ones."""
+    is_decision, is_meeting = literal_column("'decision'"), literal_column("'meeting'")
+    changed = t.table_of(t.Decisions).alias("changed").c
+    matters = select(changed.matter).where(changed.team == _team, among(changed.id, "decisions"))
+    business = union_all(
+        select(_tabled.decision).where(_tabled.team == _team, among(_tabled.meeting, "meetings")),
+        select(_items.decision).where(_items.team == _team, among(_items.meeting, "meetings")),
+    )
+    decisions = select(is_decision, _decisions.id).where(_decisions.team == _team)
+    return Prepared(
+        union(
+            decisions.where(_decisions.matter.in_(matters)),
+            decisions.where(_decisions.id.in_(business), _decisions.unsettled.is_(True)),
+            select(is_meeting, _items.meeting).where(_items.team == _team, _items.matter.in_(matters)),
+            select(is_meeting, _tabled.meeting).where(_tabled.team == _team, among(_tabled.decision, "decisions")),
+            select(is_meeting, _answers.meeting).where(_answers.team == _team, among(_answers.decision, "decisions")),
+        )
+    )
+
+
+_SELECT_RELATED = _prepare_related()
+_follows = text(f"kind NOT IN ({', '.join(map(repr, sorted(HISTORY)))})")
+_is_receipt = _o.kind == literal_column("'receipt'")
+_to_party = among(_o.to, "by_people")
+_OWN: Any = literal_column(str(Redraw.OWN.value))
+
+
+def _prepare_mark_all() -> Prepared:
+    numbers = select(_o.number).where(_o.team == _team).correlate(None)
+    crowded = (
+        select(_o.decision)
+        .where(_o.team == _team, among(_o.decision, "by_decisions"), _is_receipt)
+        .group_by(_o.decision)
+        .having(func.count(_o.to.distinct()) > literal_column(str(MAX_RECEIPTS)))
+        .correlate(None)
+    )
+    of_decisions = numbers.where(among(_o.decision, "by_decisions"), _follows)
+    marked = union_all(  # A union, because each part has its own index.
+        of_decisions.where(or_(~_is_receipt, _to_party, _o.decision.not_in(crowded))),
+        numbers.where(among(_o.meeting, "by_meetings"), _follows),
+        numbers.where(among(_o.key, "by_keys")),
+    )
+    to_channel = text("""substr("to", 1, 1) IN ('C', 'G')""")
+    others: Any = literal_column(str(Redraw.OTHERS.value))
+    redraw = case((or_(_to_party, to_channel, among(_o.key, "by_keys")), _OWN), else_=others)
+    return Prepared(update(TABLE).where(_o.number.in_(marked), IS_SENT_OR_WAITING).values(build_redraw_values(redraw)))
+
+
+_MARK_ALL = _prepare_mark_all()
+_MARK_OWN = {
+    name: Prepared(
+        update(TABLE)
+        .where(_o.team == _team, _o[name] == bindparam("by_subject"), _to_party, _follows, IS_SENT_OR_WAITING)
+        .values(build_redraw_values(_OWN))
+    )
+    for name in ("decision", "meeting")
+}
+
+
+@dataclass(slots=True)
+class Changes:
+    """The subjects that a transaction has changed, the people whom the change is about, and single messages by key."""
+
+    decisions: set[str] = field(default_factory=set)
+    meetings: set[str] = field(default_factory=set)
+    bodies: set[str] = field(default_factory=set)
+    people: set[str] = field(default_factory=set)
+    keys: set[str] = field(default_factory=set)
+
+    def add(self, facts: Mapping[str, Any]) -> None:
+        """Note the decision, meeting and people that an audit event's data or a row refers to."""
+        self.decisions.update(_pick(facts, "decision"))
+        self.meetings.update(_pick(facts, "meeting"))
+        self.people.update(_pick(facts, *PARTY_COLUMNS))
+
+    def add_row(self, table: str, row: Mapping[str, Any]) -> None:
+        own_column = {"decisions": "decision", "meetings": "meeting", "bodies": "body"}.get(table)
+        facts = {**row, own_column: row["id"]} if own_column else row
+        self.add(facts)
+        if table in COMMITTEE_TABLES:
+            self.bodies.add(facts["body"])
+
+
+def _pick(facts: Mapping[str, Any], *names: str) -> Iterable[str]:
+    return (value for name in names if (value := facts.get(name)) and isinstance(value, str))
+
+
+def mark_all(link: DbConnection, team: str, changes: Changes) -> None:
+    """Mark every message about the changed subjects, and about the other business that shows something of them."""
+    subjects = {"decision": set(changes.decisions), "meeting": set(changes.meetings)}
+    if changes.decisions or changes.meetings:
+        wanted = {"decisions": listed(changes.decisions), "meetings": listed(changes.meetings)}
+        for name, ident in link.rows(_SELECT_RELATED, by_team=team, **wanted):
+            subjects[name].add(ident)
+    elif not changes.keys:
+        return
+    values = {"by_decisions": subjects["decision"], "by_meetings": subjects["meeting"], "by_keys": changes.keys}
+    _mark(link, _MARK_ALL, team, changes, **{name: listed(sorted(ids)) for name, ids in values.items()})
+
+
+def mark_own(link: DbConnection, team: str, changes: Changes) -> None:
+    """Mark only the messages that `changes.people` have about the changed subjects."""
+    for name, subjects in (("decision", changes.decisions), ("meeting", changes.meetings)):
+        for subject in sorted(subjects):
+            _mark(link, _MARK_OWN[name], team, changes, by_subject=subject)
+
+
+def _mark(link: DbConnection, statement: Prepared, team: str, changes: Changes, **values: str) -> None:
+    """On PostgreSQL this is written after the audit log's head is locked, so two transactions cannot deadlock."""
+    people = listed(sorted(changes.people))
+    link.at_the_end(("mark", team, repr([people, values])), statement, by_team=team, by_people=people, **values)
+    link.posted = True
