@@ -35,6 +35,7 @@ from storage.database import sqlite_file
 from storage.store import Store
 from tests.databases import sqlite_url
 from tests.log_guard import is_fault
+from tests.simulation.fresh_messages import FreshMessages
 from tests.simulation.invariants import check_money, check_permissions_to_spend
 from tests.simulation.parts import MARKER, Meeting, Parts
 from tests.simulation.screens import HOME, MODAL, Button, Screen, Screens, list_buttons
@@ -89,6 +90,8 @@ class Effects:
 
 class CheckedSteps:
     """A workspace in which every step is logged and checked."""
+
+    messages: FreshMessages
 
     def __init__(
         self, workspace: Workspace, desk: HandlerContext, database: sqlite3.Connection, logs: list[Any], parts: Parts
@@ -340,6 +343,7 @@ async def open_checked_workspace(folder: Path, *, with_email: bool = False) -> A
                 parts.meetings[key] = Meeting(body, datetime.fromisoformat(held_at).replace(tzinfo=UTC))
             steps = CheckedSteps(workspace, create_app.call_args.args[0], database, logs, parts)
             _watch(steps, stack)
+            steps.messages = FreshMessages(steps, stack)
             world, announce = workspace.slack.world, workspace.slack.world.announce
             # Only Quorate posts here, and it ignores the events for its own messages.
             world.announce = lambda event: None if event["type"] == "message" else announce(event)

@@ -63,6 +63,7 @@ async def explore(seed: int, committee: str, length: int, memory: Memory, folder
                 for end in (length / 4, length):  # The first is before the clock moves and overtakes any request.
                     while len(steps.log) < end:
                         await users.act(len(steps.log) / length)
+                    await steps.messages.check()
                     await finish_everything(users)
                     await steps.check_money()
             except Exception as error:  # noqa: BLE001  the other sequences can still run

@@ -1,0 +1,88 @@
+"""Check that every message that was sent about a decision or a meeting equals a fresh rendering."""
+
+from __future__ import annotations
+
+import json
+from contextlib import ExitStack
+from datetime import datetime
+from difflib import ndiff
+from typing import TYPE_CHECKING, Any
+from unittest.mock import patch
+
+from bot.delivery import outbox
+from bot.delivery.audiences import Audiences
+from bot.delivery.facts import load_message_data
+from bot.delivery.sending import Sender
+from bot.services.people.seated import SeatedQuery
+from bot.text import tongues
+from bot.views.components.blocks import Message
+from bot.views.decisions.withheld import render_withheld
+from bot.views.messages import render
+from storage.facts import Act, OutboxMessage
+from storage.facts.acts import WITHHELD
+from storage.queries.redraws import HISTORY
+
+if TYPE_CHECKING:
+    from tests.simulation.checked_steps import CheckedSteps
+
+
+_SENT = "SELECT team, key, sent_channel, sent_ts FROM outbox WHERE sent_ts <> '' AND state = 'sent' ORDER BY number"
+
+
+class FreshMessages:
+    """Remembers what was last sent to each place in Slack, and when each message was last rendered."""
+
+    def __init__(self, steps: CheckedSteps, stack: ExitStack) -> None:
+        self._steps, self._store = steps, steps.desk.store
+        self._sent: dict[tuple[str, str], Message] = {}
+        self._rendered_at: dict[str, datetime] = {}
+        self.compared = 0
+        send = Sender.send
+
+        async def send_and_remember(sender: Sender, parcel: OutboxMessage, message: Message, *args: Any) -> Any:
+            place = await send(sender, parcel, message, *args)
+            self._sent[place] = message
+            return place
+
+        async def load_and_remember(store: Any, parcel: OutboxMessage, **options: Any) -> Any:
+            self._rendered_at[parcel.key] = steps.now()
+            return await load_message_data(store, parcel, **options)
+
+        stack.enter_context(patch.object(Sender, "send", send_and_remember))
+        stack.enter_context(patch.object(outbox, "load_message_data", load_and_remember))
+
+    async def check(self) -> None:
+        """Report each outdated message. One that only the passing of time has changed is not a fault."""
+        for team, key, *place in self._steps.database.execute(_SENT).fetchall():
+            sent = self._sent.get((place[0], place[1]))
+            if sent is None:
+                continue
+            query = SeatedQuery(act=Act(team=team, person=""), body="")
+            parcel = await self._store.read(lambda tx, _query, key=key: tx.parcel(key), query)
+            if not self._must_follow(parcel):
+                continue
+            self.compared += 1
+            fresh = await self._render(parcel, self._steps.now())
+            if fresh not in (None, sent) and await self._render(parcel, self._rendered_at[key]) != sent:
+                self._steps.report(f"outdated message: {parcel.kind}", f"{key}\n{_describe_change(sent, fresh)}")
+
+    def _must_follow(self, parcel: OutboxMessage) -> bool:
+        """Someone who has lost their part in a committee keeps their messages as they were."""
+        has_subject = parcel.decision or parcel.data.get("meeting") or parcel.data.get("meeting_id")
+        if parcel.kind in HISTORY or parcel.sent_hash == WITHHELD or not has_subject:
+            return False
+        participants = self._steps.parts.list_participants(parcel.body)
+        return parcel.to[0] in "CG" or not participants.isdisjoint({(parcel.to, ""), (parcel.to, parcel.decision)})
+
+    async def _render(self, parcel: OutboxMessage, now: datetime) -> Message | None:
+        with patch.object(self._store, "_clock", return_value=now):
+            audience = await Audiences().read(self._store, parcel)
+            about, language = await load_message_data(self._store, parcel, language=audience.language)
+        languages = tuple(words.at(now).for_zones(audience.zones) for words in tongues(language))
+        withheld = render_withheld(parcel.kind, about, languages) if parcel.to[0] in "CG" else None
+        return withheld or render(parcel.kind, about, parcel.data, languages, again=True)
+
+
+def _describe_change(sent: Message, fresh: Message) -> str:
+    before, after = (json.dumps([shown.text, shown.blocks], indent=0).splitlines() for shown in (sent, fresh))
+    return "\n".join([line[:300] for line in ndiff(before, after) if line[0] in "+-" and len(line) > 30][:6])
