@@ -36,7 +36,7 @@ from storage.facts import Body, Decision, DecisionState
 from storage.transaction import Transaction
 
 CAN_START = "Spending can start"
-CARRIED = ("Carried and final", "Carried on ", "Decided by chair’s action", "not yet final")
+CARRIED = ("Carried and final", "Carried on ", "Chair’s action taken", "not yet final")
 """Under these headlines, a result with a cost allows spending unless it says otherwise."""
 ENGLISH = words("en")
 NO_BUDGET = "No budget"

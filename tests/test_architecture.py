@@ -229,7 +229,7 @@ INTEREST_READERS = {
     *("interests/register", "interests/publication_notices", "duties/reading_ahead", "people/missed"),
     *("read_models/items", "read_models/minutes_editions", "read_models/outside"),
     *("common/batch_reads", "registers/doubtful_results"),
-    *("registers/decisions", "registers/interests", "registers/overlooked_rulings", "registers/taking_part"),
+    *("record/status_facts", "registers/interests", "registers/overlooked_rulings", "registers/taking_part"),
 }
 
 

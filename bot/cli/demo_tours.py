@@ -15,7 +15,7 @@ from bot.rules.facts.record import Channel
 from bot.services.console.steps import find_step
 from bot.services.matters.interests import list_interests
 from bot.services.people.at_meeting import load_meeting
-from bot.services.read_models.register_lines import outcome_of
+from bot.services.record.status_facts import read_outcome
 from bot.slack_simulator.errors import DeskError
 from storage.database.failures import NotStoredError
 from storage.facts import Decision, OfferState
@@ -96,7 +96,7 @@ class TourCast:
 def _describe_decision(tx: Transaction, decision: Decision) -> dict[str, object]:
     facts: dict[str, object] = {"title": decision.title, "state": decision.state, "closes_at": decision.closes_at}
     facts["voters"] = " ".join(f"{ballot.cast_by}:{ballot.choice}" for ballot in tx.ballots(decision.id))
-    if (outcome := outcome_of(tx, decision)) is not None:
+    if (outcome := read_outcome(tx, decision)) is not None:
         facts |= {"result": outcome.result, "for": outcome.votes_for}
         facts |= {"needed": outcome.needed, "base": outcome.base}
     if (signature := tx.signature(decision.id)) is not None:

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.rules.facts.findings import Outcome
 from bot.services.read_models.decision import DecisionBrief
 from bot.text import Words, own
 from bot.views.components.blocks import Block, Message
 from bot.views.decisions.layout import Quote, compose, get_cost
 from bot.views.decisions.next_steps import NextSteps
-from bot.views.decisions.status import get_headline
+from bot.views.decisions.status import get_headline, label_status
 from bot.views.decisions.titles import by_names
 from bot.views.votes.decided import render_proposal, render_sections
 
@@ -48,3 +50,13 @@ def veto_open(brief: DecisionBrief, words: Words) -> str:
 
 def quoting(before: str, text: str, after: str, *rows: Block) -> Message:
     return compose(before, "", Quote(text), after, *rows)
+
+
+def ending(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
+    """Describe a decision's result and what it still awaits."""
+    return label_status(replace(brief, outcome=outcome).status, words)
+
+
+def short_ending(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
+    """Return a decision's result as a short heading."""
+    return get_headline(brief, outcome, words).text

@@ -405,3 +405,8 @@ result-count-unusable = Dim penderfyniad: nid yw’r cyfrif yn ei setlo
 result-not-confirmed = Dim penderfyniad: cofnod heb ei gadarnhau
 result-undetermined-heading-confirmation = I’w gadarnhau
 waits-confirmation = cadarnhad bod y cofnod yn gywir
+
+# Statuses that 0.3.0 gave as "Final", or as awaiting only ratification.
+waits-approval = cymeradwyaeth sefydliad aelod
+status-stopped = { $status }. Peidiwch â gwario na gweithredu arno
+status-unauthorised = Terfynol, ond nid oes gwariant wedi’i awdurdodi

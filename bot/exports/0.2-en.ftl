@@ -408,3 +408,8 @@ result-count-unusable = No decision: the count does not settle it
 result-not-confirmed = No decision: not confirmed
 result-undetermined-heading-confirmation = To be confirmed
 waits-confirmation = confirmation of the record
+
+# Statuses that 0.3.0 gave as "Final", or as awaiting only ratification.
+waits-approval = approval by a member’s organisation
+status-stopped = { $status }. Do not spend or act on it
+status-unauthorised = Final, but no spending is authorised

@@ -17,6 +17,7 @@ from bot.services.decisions.vote_reminders import OPENED
 from bot.services.duties.duty import OF_THE_TERMS
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief
+from bot.services.record.decision_status import IN_FORCE, MayAct
 from bot.services.reminders.calendar_invitations import INVITING
 from bot.services.reminders.digests import DigestBrief
 from bot.services.reminders.emails import OUTAGES, WELCOME, Trouble
@@ -38,6 +39,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
     from datetime import datetime
 
+    from bot.rules.facts.findings import Outcome
     from bot.services.people.seated import Seated
     from bot.services.read_models.ruling_request import ItemRequest
     from bot.services.reminders.digests import DigestLine
@@ -118,8 +120,7 @@ class Email:
 def describe_news(kind: str, about: Subject, data: Data) -> str:
     """Return what an update must change before it is emailed, or "" if this update is never emailed."""
     if kind == "result-notice" and isinstance(about, DecisionBrief) and about.outcome is not None:
-        waits, signed = sorted(about.outcome.waiting_for), about.signature and about.signature.signed
-        return f"{about.outcome.result} {waits} {signed} {about.dispute is None or about.dispute.stands}"
+        return _summarise_result(about, about.outcome)
     if kind == "person-alert":
         return Trouble.RESUMED.value if data.get("trouble") == Trouble.RESUMED else ""
     if kind not in ASKED_AGAIN | TOLD_AGAIN or (message := render(kind, about, data, (words(),))) is None:
@@ -130,6 +131,14 @@ def describe_news(kind: str, about: Subject, data: Data) -> str:
     is_over |= kind == "casting-request" and isinstance(about, DecisionBrief) and about.casting_voter is None
     is_asking = not is_over and any(block["type"] == "actions" for block in message.blocks)
     return re.split(r": |\n", message.text)[0] if is_asking else ""
+
+
+def _summarise_result(brief: DecisionBrief, outcome: Outcome) -> str:
+    """Sent emails are stored with a hash of this, so it must stay the same for a result whose status is unchanged."""
+    waits, signed, status = sorted(outcome.waiting_for), brief.signature and brief.signature.signed, brief.status
+    summary = f"{outcome.result} {waits} {signed} {brief.dispute is None or brief.dispute.stands}"
+    is_held = status.state in IN_FORCE and status.may_act in (MayAct.NOT_YET, MayAct.STOP)
+    return f"{summary} {status.may_act}" if is_held else summary
 
 
 def write_text(kind: str, about: Subject, data: Data, words: Words) -> str | None:

@@ -67,18 +67,23 @@ _PUBLIC_FIELDS = {
     """,
     "DecisionLine": """
         decision terms outcome dispute withheld meeting agreed again signature ratification dated_at ratified_at
+        conditions
     """,
     "ItemBrief": """
         item put about minutes_of minutes_approved open_corrections minutes_sent ratification answered dispute
         disputed_at invited declared recused quorum asks out_of_reach in_dispute unnamed chair possible_chairs
         needs_hand_over minutes_amended is_delegated unconfirmed unconfirmed_entry minutes_outside settlements
-        rule_answers terms is_declined awaits_signature lost_quorum
+        rule_answers terms outcome conditions is_declined awaits_signature lost_quorum
     """,
     "PutBrief": """
         decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few rescinds terms
-        rule_answers later_outcome
+        rule_answers later_outcome conditions
     """,
     "Answered": "answer meeting vote finding people",
+    "Conditions": """
+        is_chairs_action is_delegated is_declined needs_approval awaits_chair has_waiting_refusal has_casting_lapsed
+        loses_ties
+    """,
     "ConflictBrief": """
         id seat declared_by kind declared_at ruling ruled_by ruled_at asked asked_as of_member raised_by in_error rulers
     """,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
@@ -16,6 +16,7 @@ from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.people.places import roles_in
 from bot.services.record.budgets import BudgetBrief, budgets_now, budgets_of, sum_unbudgeted
 from bot.services.record.chosen_budget import MoveBrief, describe_body_moves
+from bot.services.record.status_facts import read_status
 from bot.services.record.totals import Coverage
 from storage.facts import Act, Budget
 from storage.queries.inbox import service_result
@@ -106,11 +107,19 @@ def _brief(tx: Transaction, body: Body, person: str, *, only_recent: bool) -> Bu
         has_older=len(budgets) < sum(entry.adds_to is None for entry in tx.budgets(body.id)),
         body=body,
         terms=terms,
-        budgets=budgets,
+        budgets=tuple(_add_statuses(tx, budget) for budget in budgets),
         may_enter=may_enter,
         unbudgeted=sum_unbudgeted(tx, budgets, reader=person),
         moves=describe_body_moves(tx, body.id, person) if budgets else (),
     )
+
+
+def _add_statuses(tx: Transaction, budget: BudgetBrief) -> BudgetBrief:
+    """A status is read from the stored decision, because the one in the brief has the amount that counts."""
+    in_force = (tx.decision(ident) for ident, state in budget.states.items() if state.is_in_force)
+    statuses = {decision.id: read_status(tx, decision) for decision in in_force if decision}
+    in_doubt = frozenset(ident for ident, status in statuses.items() if status.is_in_doubt)
+    return replace(budget, statuses=statuses, in_doubt=in_doubt)
 
 
 def enter_budget(tx: Transaction, command: EnterBudget) -> BudgetEntered | FieldErrors | Refusal:

@@ -19,10 +19,11 @@ from bot.services.decisions.signature import ask_signatories
 from bot.services.people.presiding import Presider, presider
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.entries import request_action_confirmation, request_confirmations
-from bot.services.record.facts import CASTING_ENDS, DecisionFacts, get_entry
+from bot.services.record.facts import CASTING_ENDS, DecisionFacts
 from bot.services.record.first_asked import send_request
 from bot.services.record.outcomes import A_WORD, opened_again, outcome_now, overtaken
 from bot.services.record.rules_input import load_facts
+from bot.services.record.status_facts import is_awaiting_chair, wants_confirmation
 from bot.services.record.ties import (
     compute_casting_deadline,
     find_casting_end,
@@ -155,10 +156,7 @@ def ask_to_confirm(tx: Transaction, decision: Decision, terms: Terms, outcome: O
 
 def awaits_chair(tx: Transaction, decision: Decision, terms: Terms, outcome: Outcome | None) -> bool:
     """Return whether the terms require the chair's confirmation, and it is due. An unconfirmed record comes first."""
-    if not wants_confirmation(terms, outcome):
-        return False
-    steps = tx.steps(decision.id)
-    return get_entry(steps) is None and all(step.kind is not StepKind.CONFIRMED for step in steps)
+    return wants_confirmation(terms, outcome) and is_awaiting_chair(terms, outcome, tx.steps(decision.id))
 
 
 def _request_casting_vote(tx: Transaction, decision: Decision) -> None:
@@ -250,11 +248,6 @@ def follow_step(tx: Transaction, decision: Decision, person: str) -> Result:
     ask_to_rule(tx, facts)
     update_agendas(tx, decision.body)
     return outcome.result if outcome else Result.TIED
-
-
-def wants_confirmation(terms: Terms, outcome: Outcome | None) -> bool:
-    """Return whether the terms require the chair to confirm this outcome, after a vote or a consensus round."""
-    return terms.confirmation is not None and outcome is not None and outcome.present is not None
 
 
 def give_casting_vote(tx: Transaction, command: GiveCastingVote) -> CastingGiven | Refusal:

@@ -1,4 +1,4 @@
-"""Count a committee's decisions that still await a signature, ratification or confirmation."""
+"""Count a committee's decisions that are disputed, or that still await a step."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.services.record.disputes import waits_for
-from bot.services.record.rules_input import load_facts
+from bot.services.record.decision_status import APPROVAL, State
+from bot.services.record.status_facts import read_status
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -23,16 +23,18 @@ class Awaited:
     declined: int = 0
     """Decisions whose signature was declined. They are not among the unsigned."""
     unconfirmed: int = 0
+    disputed: int = 0
+    unapproved: int = 0
 
 
 def count_awaited(tx: Transaction, body: str) -> Awaited:
     closed = (decision for decision in tx.unsettled(body) if decision.current_state is DecisionState.CLOSED)
-    waits = [(facts, waits_for(tx, facts)) for facts in (load_facts(tx, decision) for decision in closed)]
-    to_sign = [facts for facts, steps in waits if Waiting.SIGNATURE in steps and facts.decision.veto_until is None]
-    declined = sum(facts.signature is not None and not facts.signature.signed for facts in to_sign)
+    statuses = [read_status(tx, decision) for decision in closed]
     return Awaited(
-        unsigned=len(to_sign) - declined,
-        unratified=sum(Waiting.RATIFICATION in steps for _, steps in waits),
-        declined=declined,
-        unconfirmed=sum(Waiting.CONFIRMATION in steps for _, steps in waits),
+        unsigned=sum(status.needs_signature for status in statuses),
+        unratified=sum(Waiting.RATIFICATION in status.steps for status in statuses),
+        declined=sum(status.state is State.DECLINED for status in statuses),
+        unconfirmed=sum(Waiting.CONFIRMATION in status.steps for status in statuses),
+        disputed=sum(status.is_disputed or status.is_ratification_disputed for status in statuses),
+        unapproved=sum(APPROVAL in status.steps for status in statuses),
     )

@@ -54,9 +54,8 @@ class CommitteeSummary:
     @property
     def has_problem(self) -> bool:
         overdue = (self.overdue_signatures, self.overdue_ratifications, self.overdue_reviews, self.overdue_tasks)
-        return bool(
-            self.without_minutes or self.unsent_minutes or self.awaited.declined or self.vacancies or any(overdue)
-        )
+        stopped = self.awaited.declined + self.awaited.disputed
+        return bool(self.without_minutes or self.unsent_minutes or stopped or self.vacancies or any(overdue))
 
 
 def _get_name(duty: Duty) -> str:

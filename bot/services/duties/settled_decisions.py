@@ -5,13 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result
-from bot.services.decisions.casting_vote import awaits_chair
-from bot.services.record.approvals import approvals_missing
-from bot.services.record.disputes import is_disputed
-from bot.services.record.outcomes import opened_again, outcome_now
-from bot.services.record.rules_input import load_facts
+from bot.services.record.decision_status import State
+from bot.services.record.outcomes import opened_again
 from bot.services.record.spending import is_committed_amount_due
+from bot.services.record.status_facts import read_status
 from storage.facts import Act, DecisionState
 
 if TYPE_CHECKING:
@@ -35,15 +32,13 @@ def is_settled(tx: Transaction, decision: Decision) -> bool:
     """
     if decision.state is not DecisionState.CLOSED:
         return decision.state is DecisionState.WITHDRAWN and not is_committed_amount_due(tx, decision)
-    facts = load_facts(tx, decision)
-    if awaits_chair(tx, decision, tx.terms_on(decision), decision.outcome):
+    status = read_status(tx, decision)
+    if status.is_disputed or status.conditions.awaits_chair or is_committed_amount_due(tx, decision):
         return False
-    if is_committed_amount_due(tx, decision) or is_disputed(tx, decision):
-        return False
-    outcome = outcome_now(tx, facts)
-    if outcome is None or opened_again(tx, decision):
+    if opened_again(tx, decision):
         return True
-    return not (outcome.waiting_for or outcome.result is Result.DISPUTED or approvals_missing(tx, decision))
+    has_tasks = bool(status.steps) or status.conditions.needs_approval or status.conditions.has_casting_lapsed
+    return not has_tasks and status.state not in (State.DISPUTE_PROCEDURE, State.REPLACED)
 
 
 def settle_decision(tx: Transaction, command: SettleDecision) -> bool:

@@ -7,7 +7,9 @@ from enum import StrEnum
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
+from bot.services.record.decision_status import NO_CONDITIONS, Conditions, DecisionStatus, derive_status
 from bot.services.record.periods import NO_PERIODS, Periods
+from bot.services.record.status_facts import is_awaiting_chair, loses_ties
 from storage.facts import (
     Body,
     Budget,
@@ -305,6 +307,27 @@ class DecisionBrief:
     """The results whose rules the reader is asked about in the same request as this one, which is among them."""
 
     @property
+    def status(self) -> DecisionStatus:
+        return derive_status(self.state, self.outcome, self.dispute, self.conditions)
+
+    @property
+    def conditions(self) -> Conditions:
+        """What `read_conditions` reads, which the brief already has in more detail."""
+        terms = self.terms
+        return Conditions(
+            is_chairs_action=bool(terms.channels[self.channel].alone),
+            is_delegated=terms.is_urgent_delegated,
+            is_spending=bool(self.amount_pence) or (terms.classes[self.decision_class].financial and not self.rescinds),
+            is_unauthorised=self.spending is not None and self.spending.is_unauthorised,
+            is_declined=self.signature is not None and not self.signature.signed,
+            needs_approval=bool(self.approvals),
+            awaits_chair=is_awaiting_chair(terms, self.announced, self.steps),
+            has_waiting_refusal=self.waiting_answer is not None and self.waiting_answer.kind == "not-ratified",
+            has_casting_lapsed=self.casting_by == "",
+            loses_ties=loses_ties(terms),
+        )
+
+    @property
     def needs_signature(self) -> bool:
         return self.terms.classes[self.decision_class].needs_signature and not self.rescinds
 
@@ -354,5 +377,10 @@ class RegisterLine:
     corrected_as: str | None = None
     is_confidential: bool = False
     is_unauthorised: bool = False
-    """It passed as an ordinary decision, and a member named a cost only afterwards."""
+    """This repeats one of the `conditions`, for programs that were written before them."""
     withdrawal: Withdrawal | None = None
+    conditions: Conditions = NO_CONDITIONS
+
+    @property
+    def status(self) -> DecisionStatus:
+        return derive_status(self.state, self.outcome, self.dispute, self.conditions)

@@ -7,7 +7,6 @@ from itertools import dropwhile, islice
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.facts.findings import Result
 from bot.services.common.batch_reads import read_bodies
 from bot.services.common.looking import can_see_in_body
 from bot.services.common.visibility import Shown
@@ -15,11 +14,12 @@ from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.read_models.register_lines import build_lines
 from bot.services.read_models.search_terms import Term, fold, parse_search, read_imported_result
-from storage.facts import Act, DecisionState
+from bot.services.record.decision_status import IN_FORCE, SUPERSEDED, State
+from storage.facts import Act
 from storage.facts.decision_search import LogOutcome
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Container, Iterable, Iterator, Sequence
+    from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
     from datetime import date
 
     from bot.services.read_models.decision import RegisterLine
@@ -30,6 +30,24 @@ if TYPE_CHECKING:
 
 PAGE = 10
 MAX_BATCH = 200
+_UNSETTLED = (
+    State.TIED,
+    State.MEMBER,
+    State.RULING,
+    State.SIGNATURE,
+    State.CONFIRMATION,
+    State.DECLINED,
+    State.DISPUTED,
+)
+_OUTCOMES: Mapping[State, tuple[LogOutcome, ...]] = {
+    State.OPEN: (LogOutcome.OPEN,),
+    State.WITHDRAWN: (LogOutcome.WITHDRAWN,),
+    State.NOT_RATIFIED: (LogOutcome.NOT_RATIFIED,),
+    **dict.fromkeys(IN_FORCE, (LogOutcome.CARRIED,)),
+    **dict.fromkeys(_UNSETTLED, (LogOutcome.NOT_FINAL,)),
+    **dict.fromkeys(SUPERSEDED, (LogOutcome.REPLACED,)),
+}
+"""A decision in any other state is found as not carried."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -177,20 +195,11 @@ def _matches(
 
 
 def list_outcomes(line: RegisterLine) -> set[LogOutcome]:
-    """Return the outcomes under which a line is found. One that is replaced, disputed or declined is not carried."""
-    outcome, dispute = line.outcome, line.dispute
-    if outcome is None:
-        corrected = {LogOutcome.REPLACED} if line.corrected_as else set()
-        return {LogOutcome.OPEN if line.state is DecisionState.OPEN else LogOutcome.WITHDRAWN, *corrected}
-    is_stopped = dispute is not None and not dispute.stands
-    is_replaced = dispute is not None and is_stopped and bool(dispute.rescinded or dispute.overtaken)
-    is_declined = any(finding.code == "signature-declined" for finding in outcome.findings)
-    has_passed = outcome.result in (Result.CARRIED, Result.NOT_RATIFIED)
-    applies = {
-        LogOutcome.CARRIED: outcome.result is Result.CARRIED and not (is_stopped or is_declined),
-        LogOutcome.NOT_FINAL: bool(outcome.waiting_for or is_stopped) and not is_replaced,
-        LogOutcome.NOT_CARRIED: not (has_passed or outcome.waiting_for),
-        LogOutcome.NOT_RATIFIED: outcome.result is Result.NOT_RATIFIED,
-        LogOutcome.REPLACED: is_replaced,
-    }
-    return {name for name, is_so in applies.items() if is_so}
+    """Return the outcomes under which a line is found."""
+    status = line.status
+    outcomes = set(_OUTCOMES.get(status.state, (LogOutcome.NOT_CARRIED,)))
+    if status.steps:
+        outcomes.add(LogOutcome.NOT_FINAL)
+    if line.corrected_as:
+        outcomes.add(LogOutcome.REPLACED)
+    return outcomes

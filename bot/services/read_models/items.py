@@ -6,7 +6,6 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from bot.rules.facts.findings import Waiting
 from bot.services.agenda.items import is_withdrawn, not_in_notice
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import DECIDED
@@ -17,10 +16,11 @@ from bot.services.read_models.decision import Via
 from bot.services.read_models.seats import seat_briefs
 from bot.services.record.awaited_rulings import answered
 from bot.services.record.budgets import funding_of
+from bot.services.record.decision_status import NO_CONDITIONS, Conditions, DecisionStatus, derive_status
 from bot.services.record.dispute_stage import dispute_before
-from bot.services.record.disputes import dispute_of, dispute_on
+from bot.services.record.disputes import dispute_on
 from bot.services.record.meeting_entries import find_entry, is_waiting
-from bot.services.record.outcomes import ended, find_rescinded, opened_again, outcome_now, put_before, settled_by
+from bot.services.record.outcomes import ended, find_rescinded, opened_again, put_before, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
 from bot.services.record.ratification_meetings import answer_at
 from bot.services.record.roll import find_unconfirmed_at, take_roll
@@ -28,6 +28,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.settlements import Settlement, list_settlements
 from bot.services.record.spending import find_spending_status
 from bot.services.record.spending_reports import with_cost
+from bot.services.record.status_facts import read_conditions, read_outcome
 from bot.services.record.unnamed_counts import map_count_voters
 from bot.services.record.voteless import find_voteless_present
 from storage.facts import DecisionState, ItemKind, ItemState, MinutesState, SittingState, StepKind
@@ -109,6 +110,11 @@ class PutBrief:
     """Those under which it was put."""
     later_outcome: Outcome | None = None
     """The outcome now, if the announced one was still waiting for something, such as a signature."""
+    conditions: Conditions = NO_CONDITIONS
+
+    @property
+    def status(self) -> DecisionStatus:
+        return derive_status(self.decision.current_state, self.current_outcome, self.dispute, self.conditions)
 
     @property
     def is_open(self) -> bool:
@@ -116,7 +122,7 @@ class PutBrief:
 
     @property
     def current_outcome(self) -> Outcome | None:
-        """The outcome that messages and screens give. The minutes give `outcome`, which is as it was announced."""
+        """The outcome now. `outcome` is what the meeting resolved, before any signature or veto."""
         return self.later_outcome or self.outcome
 
 
@@ -138,7 +144,7 @@ class ItemBrief:
     answered: Answered | None = None
     """A meeting's answer on ratification, if the answer had to wait for a ruling."""
     dispute: Dispute | None = None
-    """The dispute about the decision to ratify."""
+    """The dispute about `about`."""
     disputed_at: datetime | None = None
     invited: tuple[str, ...] = ()
     """Who was invited for this item."""
@@ -177,9 +183,8 @@ class ItemBrief:
     replaceable: tuple[Decision, ...] = ()
     """The decisions in force that a new motion can replace. Only filled in for the form that puts one."""
     is_declined: bool = False
-    """The signatory has declined to sign the decision that is to be ratified."""
     awaits_signature: bool = False
-    """The decision to ratify has been neither signed nor declined."""
+    """These two repeat parts of `status`: the signatory has declined, or has yet to answer."""
     minutes_amended: bool = False
     """A correction to those minutes was accepted."""
     is_delegated: bool = False
@@ -198,6 +203,17 @@ class ItemBrief:
     """The answers on the result to be confirmed."""
     terms: Terms | None = None
     """Those under which that result was reached."""
+    outcome: Outcome | None = None
+    """The current outcome of `about`."""
+    conditions: Conditions = NO_CONDITIONS
+
+    @property
+    def status(self) -> DecisionStatus | None:
+        """The status of `about`, or None if the item is not about a decision."""
+        if self.about is None:
+            return None
+        outcome = self.outcome or (self.about.outcome if self.about.withdrawn_at is None else None)
+        return derive_status(self.about.current_state, outcome, self.dispute, self.conditions)
 
     @property
     def answer(self) -> Ratification | None:
@@ -237,8 +253,7 @@ class ItemBrief:
     @property
     def is_disputed(self) -> bool:
         """Whether its last motion's result turns on something that a member disputes, and no new vote has begun."""
-        dispute = self.put[-1].dispute if self.put else None
-        return dispute is not None and not dispute.stands and not dispute.again
+        return bool(self.put) and self.put[-1].status.is_disputed
 
     @property
     def decided(self) -> bool:
@@ -290,6 +305,7 @@ def _find_decliner(tx: Transaction, decision: Decision, outcome: Outcome | None)
 
 def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decision: Decision) -> PutBrief:
     running, outcome = decision.state is DecisionState.OPEN, ended(tx, decision)
+    current = read_outcome(tx, decision)
     has_count = tx.unnamed_count(decision.id) is not None
     by_show_of_hands = not has_count and any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id))
     return PutBrief(
@@ -303,7 +319,8 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         voted=_count_votes(tx, decision),
         quorum=quorum_on(tx, meeting, decision) if running else None,
         outcome=outcome,
-        later_outcome=outcome_now(tx, load_facts(tx, decision)) if outcome and outcome.waiting_for else None,
+        later_outcome=current if outcome and outcome.waiting_for else None,
+        conditions=read_conditions(tx, decision, current),
         proxies=_find_counted_proxies(tx, decision, outcome),
         by_show_of_hands=by_show_of_hands,
         hands=_list_hands(tx, decision, tabled, outcome) if by_show_of_hands else (),
@@ -386,6 +403,7 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
                 about=noted and with_cost(tx, noted),
                 funding=funding,
                 spending=spending,
+                **_describe_standing(tx, noted),
                 is_delegated=noted is not None and tx.terms_on(noted).is_urgent_delegated,
             )
         case "ratification":
@@ -399,16 +417,14 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
                 ratification=answer_at(tx, item.meeting, facts) if facts else None,
                 answered=answered(tx, facts) if facts else None,
                 unconfirmed_entry=_find_unconfirmed_entry(tx, item),
-                is_declined=facts is not None and facts.signature is not None and not facts.signature.signed,
-                awaits_signature=facts is not None and _is_unsigned(tx, facts),
-                dispute=dispute_of(tx, facts) if facts else None,
-                disputed_at=_find_dispute_time(tx, about) if about else None,
+                **_describe_standing(tx, about),
                 funding=_find_funding(tx, about, item.meeting) if about else None,
                 voted_undeclared=_list_undeclared_voters(facts) if facts else frozenset(),
             )
         case "standing" if held := tx.decision(item.decision):
             answers, terms = load_facts(tx, held).rule_answers, tx.terms_on(held)
-            return ItemBrief(item=item, put=motions, about=with_cost(tx, held), rule_answers=answers, terms=terms)
+            about, standing = with_cost(tx, held), _describe_standing(tx, held)
+            return ItemBrief(item=item, put=motions, about=about, rule_answers=answers, terms=terms, **standing)
         case "minutes":
             return _describe_minutes_item(tx, item, motions)
     return ItemBrief(item=item, put=motions, in_dispute=dispute_before(tx, put_before(tx, item)))
@@ -424,12 +440,20 @@ def _find_unconfirmed_entry(tx: Transaction, item: AgendaItem) -> MeetingEntry |
     return entry if entry is not None and is_waiting(tx, entry) else None
 
 
-def _is_unsigned(tx: Transaction, facts: DecisionFacts) -> bool:
-    """Return whether a signature is really awaited. The rules report the same wait during a veto period."""
-    outcome = outcome_now(tx, facts)
-    if outcome is None or Waiting.SIGNATURE not in outcome.waiting_for:
-        return False
-    return tx.signature(facts.decision.id) is None and not any(finding.code == "veto" for finding in outcome.findings)
+def _describe_standing(tx: Transaction, decision: Decision | None) -> dict[str, Any]:
+    """Return the fields that give the status of the earlier decision that an item is about."""
+    if decision is None:
+        return {}
+    outcome, dispute = read_outcome(tx, decision), dispute_on(tx, decision)
+    conditions = read_conditions(tx, decision, outcome)
+    return {
+        "outcome": outcome,
+        "conditions": conditions,
+        "is_declined": conditions.is_declined,
+        "awaits_signature": derive_status(decision.current_state, outcome, None, conditions).needs_signature,
+        "dispute": dispute,
+        "disputed_at": _find_dispute_time(tx, decision),
+    }
 
 
 def _find_funding(tx: Transaction, decision: Decision, meeting: str) -> FundingBrief | None:

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
     from bot.services.minutes.stored import Copy, Edition, StoredMinutes
     from bot.services.read_models.items import ItemBrief
+    from bot.services.record.decision_status import Conditions
     from bot.services.record.disputes import Dispute
     from storage.facts import Decision, Sitting
     from storage.transaction import Transaction
@@ -123,10 +124,15 @@ def list_results(items: Iterable[ItemBrief]) -> dict[str, str]:
     for item in items:
         for put in item.put:
             result = put.outcome.result.value if put.outcome is not None else "none"
-            results[put.decision.id] = f"{result} {_summarise_dispute(put.dispute)}"
+            results[put.decision.id] = f"{result} {_summarise_dispute(put.dispute)}{_mark_approval(put.conditions)}"
         if item.about is not None and item.answer is not None:
             results[item.about.id] = f"{item.answer.ratified} {_summarise_dispute(item.dispute)}"
     return results
+
+
+def _mark_approval(conditions: Conditions) -> str:
+    """A member can say that their organisation must approve after the draft has been sent."""
+    return " unapproved" if conditions.needs_approval else ""
 
 
 def _summarise_dispute(dispute: Dispute | None) -> str:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
 from bot.services.people.confidence import decision_told
 from bot.services.record.chosen_budget import (
@@ -16,8 +15,6 @@ from bot.services.record.chosen_budget import (
     find_motion_preset,
     list_offered_budgets,
 )
-from bot.services.record.disputes import dispute_on, has_objection, is_disputed
-from bot.services.record.meeting_entries import has_waiting_refusal
 from bot.services.record.outcomes import can_replace, get_closing_order, list_versions
 from bot.services.record.spending import list_commitments
 from bot.services.record.spending_reports import find_spending_word
@@ -28,6 +25,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.ledger import State
+    from bot.services.record.decision_status import DecisionStatus
     from bot.services.record.spending import Commitment
     from bot.services.record.totals import Spending
     from storage.facts import Body, Budget, Decision, Meeting
@@ -47,8 +45,10 @@ class BudgetBrief:
     """These two have the IDs with those `states`, for programs that were written before it."""
     states: Mapping[str, State] = field(default_factory=dict)
     """The state of each of them, by ID."""
+    statuses: Mapping[str, DecisionStatus] = field(default_factory=dict)
+    """The status of those that the ledger has in force, by ID. Only filled in for the page that lists them."""
     in_doubt: frozenset[str] = frozenset()
-    """The IDs of those among them that are disputed or to be confirmed."""
+    """The IDs of those in `statuses` that are disputed or to be confirmed, for programs that were written before it."""
     reduced_to: Mapping[str, int] = field(default_factory=dict)
     """The cost in pence, by ID, of those in force for which more than their cost counts."""
     left_out: tuple[Decision, ...] = ()
@@ -263,7 +263,6 @@ def _build_brief(tx: Transaction, budget: Budget, entries: Iterable[Budget], spe
         refused=frozenset(commitment.decision.id for commitment in own if commitment.refused),
         replaced=frozenset(commitment.decision.id for commitment in own if commitment.replaced),
         states={commitment.decision.id: commitment.state for commitment in own},
-        in_doubt=frozenset(commitment.decision.id for commitment in own if _is_in_doubt(tx, commitment)),
         reduced_to={
             line.decision.id: cost
             for line in own
@@ -271,21 +270,3 @@ def _build_brief(tx: Transaction, budget: Budget, entries: Iterable[Budget], spe
         },
         left_out=tuple(decision for decision in spending.left_out if could_draw_on(tx, decision, budget)),
     )
-
-
-def _is_in_doubt(tx: Transaction, commitment: Commitment) -> bool:
-    """Return whether a decision in force is stopped because its result or its ratification is in doubt."""
-    decision = commitment.decision
-    return commitment.state.is_in_force and (
-        decision.hold is not None or is_disputed(tx, decision) or _is_ratification_in_doubt(tx, decision)
-    )
-
-
-def _is_ratification_in_doubt(tx: Transaction, decision: Decision) -> bool:
-    """Every balance asks this of every decision, so the usual cases must not read any meeting."""
-    if decision.outcome is None or Waiting.RATIFICATION not in decision.outcome.waiting_for:
-        return False
-    if tx.ratification(decision.id) is None:
-        return has_waiting_refusal(tx, decision)
-    dispute = dispute_on(tx, decision) if has_objection(tx, decision) else None
-    return dispute is not None and bool(dispute.fallen)

@@ -11,10 +11,11 @@ from bot.services.common.redaction import redact
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_dates import date_decision, date_ratification, read_dates
 from bot.services.people.room import is_agreed
+from bot.services.record.decision_status import NO_CONDITIONS, Conditions, DecisionStatus, derive_status
 from bot.services.record.disputes import dispute_on, list_successors
-from bot.services.record.outcomes import get_closing_order, outcome_now
-from bot.services.record.rules_input import load_facts
+from bot.services.record.outcomes import get_closing_order
 from bot.services.record.spending_reports import with_cost
+from bot.services.record.status_facts import read_conditions, read_outcome
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -52,6 +53,14 @@ class DecisionLine:
     ratification: Ratification | None = None
     dated_at: datetime | None = None
     ratified_at: datetime | None = None
+    conditions: Conditions = NO_CONDITIONS
+
+    @property
+    def status(self) -> DecisionStatus:
+        conditions = self.conditions
+        if self.signature is not None and not self.signature.signed:  # A line may be built without its conditions.
+            conditions = replace(conditions, is_declined=True)
+        return derive_status(self.decision.current_state, self.outcome, self.dispute, conditions)
 
     @property
     def at(self) -> datetime:
@@ -70,9 +79,10 @@ class DecisionLine:
 
     @property
     def waits(self) -> frozenset[Waiting]:
-        """What it still waits for. This is empty once it is replaced, and while it is disputed."""
-        stands = not self.again and (self.dispute is None or self.dispute.stands)
-        return self.outcome.waiting_for if self.outcome is not None and stands else frozenset()
+        """The outstanding steps that the rules engine asks for. `status` has them all."""
+        if self.outcome is None or not self.outcome.waiting_for or self.again:
+            return frozenset()
+        return self.outcome.waiting_for.intersection(self.status.steps)
 
     @property
     def about_money(self) -> bool:
@@ -109,11 +119,12 @@ def _build_full_line(tx: Transaction, decision: Decision) -> DecisionLine:
     if decision.state is not DecisionState.CLOSED:
         return DecisionLine(decision=decision, terms=terms, outcome=None, dated_at=date_decision(tx, decision))
     tabled, again = tx.tabled(decision.id), list_successors(tx, decision)
-    answer = tx.ratification(decision.id)
+    answer, outcome = tx.ratification(decision.id), read_outcome(tx, decision)
     return DecisionLine(
         decision=with_cost(tx, decision),
         terms=terms,
-        outcome=_find_outcome(tx, decision),
+        outcome=outcome,
+        conditions=read_conditions(tx, decision, outcome),
         dispute=dispute_on(tx, decision),
         meeting=tabled.meeting if tabled is not None else "",
         agreed=tabled is not None and is_agreed(tx, decision, tabled),
@@ -123,43 +134,6 @@ def _build_full_line(tx: Transaction, decision: Decision) -> DecisionLine:
         dated_at=date_decision(tx, decision),
         ratified_at=date_ratification(tx, answer) if answer is not None else None,
     )
-
-
-FOLLOWING = frozenset({Waiting.SIGNATURE, Waiting.RATIFICATION})
-
-
-def _find_outcome(tx: Transaction, decision: Decision) -> Outcome | None:
-    """Return a decision's current outcome, replaying the rules only when necessary.
-
-    A register can have thousands of decisions. If one was only signed or ratified since its close, the announced
-    outcome is adjusted instead.
-    """
-    announced = decision.outcome if decision.withdrawn_at is None else None
-    if announced is None or not announced.waiting_for:
-        return announced
-    answer = tx.ratification(decision.id)
-    refused = answer is not None and not answer.ratified
-    if (
-        refused
-        or announced.result is not Result.CARRIED
-        or announced.waiting_for - FOLLOWING
-        or _is_in_doubt(tx, decision)
-    ):
-        return outcome_now(tx, load_facts(tx, decision))
-    signature = tx.signature(decision.id)
-    if decision.unopposed_at is not None or (signature is not None and not signature.signed):
-        return outcome_now(tx, load_facts(tx, decision))
-    met = {Waiting.SIGNATURE} if signature is not None and signature.signed else set()
-    met |= {Waiting.RATIFICATION} if answer is not None else set()
-    return replace(announced, waiting_for=announced.waiting_for - met)
-
-
-def _is_in_doubt(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a ruling, denial or deputy's confirmation could have changed which votes count."""
-    if tx.conflicts(decision.id) or tx.denials(decision.id):
-        return True
-    tabled = tx.tabled(decision.id)
-    return tabled is not None and bool(tx.sendings(tabled.meeting))
 
 
 def reveals_confidential(lines: Iterable[DecisionLine]) -> bool:

@@ -156,7 +156,6 @@ report-paper-attention = Materion sydd angen sylw
 report-paper-no-attention = Ni chodwyd dim.
 report-paper-decided = Penderfyniadau ers yr adroddiad diwethaf
     .about = Penderfyniadau ers yr adroddiad diwethaf, yn eu trefn
-report-paper-result = { $result }. { $status }
 report-paper-money = Cyllid a phryderon
     .about = Cyllidebau, gyda’r symiau a benderfynwyd a’r symiau sy’n weddill
 report-paper-no-budgets = Nid oes cyllideb wedi’i chofnodi.

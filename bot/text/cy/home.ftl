@@ -40,6 +40,8 @@ committee-unsent-minutes = { $count ->
   }
 committee-declined = Llofnodion a wrthodwyd: { $count }
 committee-unconfirmed = Canlyniadau i’w gwirio: { $count }
+committee-disputed = Canlyniadau mewn anghydfod: { $count }
+committee-unapproved = Penderfyniadau’n aros am gymeradwyaeth: { $count }
 committee-overspent = { $budget }: { $amount } dros y gyllideb
 committee-signatures = Llofnodion hwyr: { $count }
 committee-ratifications = Cadarnhau’n hwyr: { $count }

@@ -6,18 +6,15 @@ card-again-ended = Nid yw’r penderfyniad hwnnw mewn grym mwyach.
 minute-balances-at-close = Dyma’r balansau ar ddiwedd y cyfarfod.
 minute-committed-later = Ar ôl y cyfarfod y cofnodwyd swm a ddangosir fel un a ymrwymwyd eisoes, felly nid yw’r balansau yn ei adlewyrchu.
 budget-used = { $state ->
-    [awaiting-signature] { $title }: { $amount }, yn aros am lofnod ({ $ref })
-    [in-doubt] { $title }: { $amount }, yn destun anghydfod neu i’w gadarnhau ({ $ref })
     [not-ratified] { $title }: { $amount }, heb ei gadarnhau ond yn cyfrif fel gwariant ({ $ref })
     [replaced] { $title }: { $amount }, wedi’i ddisodli ond yn cyfrif fel gwariant ({ $ref })
     [rescinded] { $title }: { $amount }, wedi’i ddiddymu ond yn cyfrif fel gwariant ({ $ref })
     [withdrawn] { $title }: { $amount }, wedi’i dynnu’n ôl ond yn cyfrif fel gwariant ({ $ref })
-    [declined] { $title }: { $amount }, heb ei lofnodi ond yn cyfrif fel gwariant ({ $ref })
+    [declined] { $title }: { $amount }, llofnod wedi’i wrthod ond yn cyfrif fel gwariant ({ $ref })
     [fallen] { $title }: { $amount }, heb ei dderbyn mwyach ond yn cyfrif fel gwariant ({ $ref })
    *[other] { $title }: { $amount } ({ $ref })
  }
 budget-used-reduced = { $title }: { $amount } yn cyfrif fel gwariant, er mai { $cost } yw’r gost bellach ({ $ref })
-    .in-doubt = { $title }: { $amount } yn cyfrif fel gwariant. { $cost } yw’r gost bellach, ac mae’n destun anghydfod neu i’w gadarnhau ({ $ref })
 committed-because = { $ended ->
     [not-ratified] Ni chafodd hyn ei gadarnhau.
     [replaced] Cafodd hyn ei ddisodli gan benderfyniad sy’n costio llai.

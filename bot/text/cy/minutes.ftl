@@ -147,6 +147,7 @@ minute-views-on-all = Anfonodd { $who } y sylwadau hyn ar yr agenda gyfan:
 minute-left-off = Gadawodd { $who } yr eitem hon oddi ar yr agenda: { $title }.
 minute-result-resolved = PENDERFYNWYD
 minute-result-not-carried = GWRTHODWYD
+minute-result-not-agreed = DIM CYTUNDEB
 minute-result-not-ratified = HEB EI GADARNHAU
 minute-result-no-decision = DIM PENDERFYNIAD
 minute-result-noted = NODWYD
@@ -185,6 +186,11 @@ minute-signed = Llofnod ({ CAP($chair) }):
 ## Disputes, signatures and corrections
 
 paper-short-unsigned = Cadarnhawyd, yn aros am lofnod:
+paper-short-provisional = Cadarnhawyd, heb fod yn derfynol eto:
+paper-short-unauthorised = Derbyniwyd, ond nid oes gwariant wedi’i awdurdodi:
+paper-short-awaited = Yn aros am y canlyniad:
+paper-short-unsignable = Gwrthodwyd llofnodi:
+paper-short-not-agreed = Dim cytundeb:
 paper-short-unconfirmed = I’w gadarnhau:
 paper-short-disputed = Mewn anghydfod:
 paper-short-replaced = Disodlwyd:
@@ -192,6 +198,7 @@ paper-short-reopened = Wedi’i ailagor:
 paper-short-referred = Cyfeiriwyd:
 paper-short-vetoed = Rhoddwyd feto:
 minute-log-unsigned = Cadarnhawyd, yn aros am lofnod
+minute-log-provisional = Cadarnhawyd, heb fod yn derfynol eto
 minute-log-reopened = Cadarnhawyd, yna disodlwyd
 minute-awaits-signature = Roedd yn dal i aros am lofnod.
 minute-show-of-hands = Pleidleisiwyd drwy godi dwylo.

@@ -524,7 +524,6 @@ item-voted = drwy bleidlais
 
 result-in-dispute = Dan anghydfod (cyhoeddwyd: “{ $result }”)
 result-in-dispute-unconfirmed = Dan anghydfod, ac i’w gadarnhau
-result-overtaken-by = Wedi’i ailagor fel { $ref } (cyhoeddwyd: “{ $result }”).
 result-overtaken = Wedi’i ailagor (cyhoeddwyd: “{ $result }”)
 votes-objected = { $count ->
     [one] Mae { $seats } wedi gwrthwynebu’r bleidlais a gofnodwyd ar ran yr aelod.
@@ -560,6 +559,7 @@ dispute-ends-meeting = { $count ->
  }
 dispute-again = Wedi’i ailagor fel { $ref }.
 overtaken-by = Mae { $ref } wedi disodli’r penderfyniad hwn.
+result-replaced-by = Disodlwyd gan { $ref }
 there-on-word = Yn bresennol yn ôl y cofnod: { $there }. Heb bleidleisio, a rhywun arall wedi nodi eu bod yno: { $count }. Os yw hyn yn anghywir, teipiwch /quorate object { $ref }
     .away = Yn bresennol yn ôl y cofnod: { $there }. Heb bleidleisio, a rhywun arall wedi nodi eu bod yno: { $count }. Os yw hyn yn anghywir, dywedwch wrth yr ysgrifennydd. Cyfeirnod: { $ref }.
 agreed-on-word = Mae { $who } wedi cofnodi bod pawb yn cytuno. { $noted ->

@@ -137,6 +137,7 @@ role-alternate-chair = { $chair } arall
 role-alternate = { $alternate } i’r { $chair }
 role-secretariat = yr ysgrifennydd
 waits-signature = llofnod
+waits-approval = cymeradwyaeth sefydliad aelod
 waits-ratification = y cadarnhad yn y cyfarfod nesaf
 waits-casting-vote = pleidlais fwrw
 waits-confirmation = cadarnhad o’r canlyniad

@@ -156,7 +156,6 @@ report-paper-attention = Matters for attention
 report-paper-no-attention = Nothing was raised.
 report-paper-decided = Decisions since the last report
     .about = Decisions since the last report, in date order
-report-paper-result = { $result }. { $status }
 report-paper-money = Finance and concerns
     .about = Budgets, with the amounts decided and remaining
 report-paper-no-budgets = No budget has been entered.

@@ -61,6 +61,14 @@ committee-unconfirmed = { $count ->
     [one] 1 result to confirm
    *[other] { $count } results to confirm
   }
+committee-disputed = { $count ->
+    [one] 1 result disputed
+   *[other] { $count } results disputed
+ }
+committee-unapproved = { $count ->
+    [one] 1 decision awaiting approval
+   *[other] { $count } decisions awaiting approval
+ }
 committee-overspent = { $budget }: { $amount } over budget
 committee-signatures = { $count ->
     [one] 1 signature overdue

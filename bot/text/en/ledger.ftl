@@ -6,18 +6,15 @@ card-again-ended = That decision is no longer in force.
 minute-balances-at-close = These balances are as at the close of the meeting.
 minute-committed-later = An amount shown as already committed was recorded after the meeting, so the balances do not reflect it.
 budget-used = { $state ->
-    [awaiting-signature] { $title }: { $amount }, awaiting signature ({ $ref })
-    [in-doubt] { $title }: { $amount }, disputed or to be confirmed ({ $ref })
     [not-ratified] { $title }: { $amount }, not ratified but counted as committed ({ $ref })
     [replaced] { $title }: { $amount }, replaced but counted as committed ({ $ref })
     [rescinded] { $title }: { $amount }, rescinded but counted as committed ({ $ref })
     [withdrawn] { $title }: { $amount }, withdrawn but counted as committed ({ $ref })
-    [declined] { $title }: { $amount }, not signed but counted as committed ({ $ref })
+    [declined] { $title }: { $amount }, signature declined but counted as committed ({ $ref })
     [fallen] { $title }: { $amount }, no longer carried but counted as committed ({ $ref })
    *[other] { $title }: { $amount } ({ $ref })
  }
 budget-used-reduced = { $title }: { $amount } counted as committed, although its cost is now { $cost } ({ $ref })
-    .in-doubt = { $title }: { $amount } counted as committed. Its cost is now { $cost }, and it is disputed or to be confirmed ({ $ref })
 committed-because = { $ended ->
     [not-ratified] This was not ratified.
     [replaced] This was replaced by a decision that costs less.

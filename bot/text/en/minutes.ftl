@@ -152,6 +152,7 @@ minute-views-on-all = { CAP($who) } sent these views on the whole agenda:
 minute-left-off = Left off the agenda by { $who }: { $title }.
 minute-result-resolved = RESOLVED
 minute-result-not-carried = NOT CARRIED
+minute-result-not-agreed = NOT AGREED
 minute-result-not-ratified = NOT RATIFIED
 minute-result-no-decision = NO DECISION
 minute-result-noted = NOTED
@@ -190,6 +191,11 @@ minute-signed = Signed ({ CAP($chair) }):
 ## Disputes, signatures and corrections
 
 paper-short-unsigned = Ratified, awaiting signature:
+paper-short-provisional = Ratified, not yet final:
+paper-short-unauthorised = Carried, but no spending is authorised:
+paper-short-awaited = Result awaited:
+paper-short-unsignable = Signature declined:
+paper-short-not-agreed = Not agreed:
 paper-short-unconfirmed = To be confirmed:
 paper-short-disputed = Disputed:
 paper-short-replaced = Replaced:
@@ -197,6 +203,7 @@ paper-short-reopened = Reopened:
 paper-short-referred = Referred:
 paper-short-vetoed = Vetoed:
 minute-log-unsigned = Ratified, awaiting signature
+minute-log-provisional = Ratified, not yet final
 minute-log-reopened = Ratified, then replaced
 minute-awaits-signature = It still awaited a signature.
 minute-show-of-hands = A show of hands was taken.

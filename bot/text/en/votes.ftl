@@ -558,7 +558,6 @@ item-voted = by a vote
 
 result-in-dispute = Disputed (announced as “{ $result }”)
 result-in-dispute-unconfirmed = Disputed, and to be confirmed
-result-overtaken-by = Reopened as { $ref } (announced as “{ $result }”).
 result-overtaken = Reopened (announced as “{ $result }”)
 votes-objected = { $count ->
     [one] { $seats } says the vote recorded for them is incorrect.
@@ -594,6 +593,7 @@ dispute-ends-meeting = { $count ->
  }
 dispute-again = Reopened as { $ref }.
 overtaken-by = This decision has been replaced by { $ref }.
+result-replaced-by = Replaced by { $ref }
 there-on-word = { $there } recorded as present. { $count } of them did not vote and { $count ->
     [one] was
    *[other] were

@@ -134,6 +134,7 @@ role-alternate-chair = alternate { $chair }
 role-alternate = the { $chair }’s { $alternate }
 role-secretariat = the secretary
 waits-signature = a signature
+waits-approval = approval by a member’s organisation
 waits-ratification = ratification at the next meeting
 waits-casting-vote = a casting vote
 waits-confirmation = confirmation

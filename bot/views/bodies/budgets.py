@@ -25,6 +25,7 @@ from bot.views.components.files import file_button
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
 from bot.views.decisions.funding import describe_coverage, describe_move, describe_unbudgeted, facts_of, qualify
+from bot.views.decisions.status import describe_status
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -113,10 +114,13 @@ def _list_spending(brief: BudgetBrief, words: Words) -> list[str]:
 def _describe_spending(brief: BudgetBrief, used: Decision, words: Words) -> str:
     facts = {"ref": used.ref, "title": own(used.title, NAME), "amount": words.money(used.amount_pence or 0)}
     if used.id in brief.reduced_to:
-        key = "budget-used-reduced.in-doubt" if used.id in brief.in_doubt else "budget-used-reduced"
-        return words.say(key, cost=words.money(brief.reduced_to[used.id]), **facts)
-    state = "in-doubt" if used.id in brief.in_doubt else str(brief.states.get(used.id, ""))
-    return words.say("budget-used", state=state, **facts)
+        line = words.say("budget-used-reduced", cost=words.money(brief.reduced_to[used.id]), **facts)
+    else:
+        line = words.say("budget-used", state=str(brief.states.get(used.id, "")), **facts)
+    status = brief.statuses.get(used.id)
+    if status is None or status.is_final:
+        return line
+    return words.say("pair", first=words.say("full-stop", sentence=line), second=describe_status(status, words))
 
 
 def _list_moves(moves: Sequence[MoveBrief], words: Words) -> list[str]:

@@ -11,10 +11,9 @@ from bot.views.components.message_data import text_of
 from bot.views.corrections.overview import render_waiting
 from bot.views.corrections.wording import MAX_NAME, MAX_QUOTED, describe_change, get_correcting, name_person
 from bot.views.decisions import buttons
-from bot.views.decisions.hindrances import ending
 from bot.views.decisions.layout import Heading, compose, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
-from bot.views.decisions.status import involves_spending
+from bot.views.decisions.status import involves_spending, name_status
 from bot.views.meetings.meeting import heading, render_message
 
 if TYPE_CHECKING:
@@ -92,7 +91,7 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
     elif outcome is None:
         lines = [words.say("correct-was-not-put")]
     else:
-        now = words.say("full-stop", sentence=ending(brief, outcome, words))
+        now = words.say("full-stop", sentence=name_status(brief.status, words))
         ratified = words.say("corrected-ratified") if brief.ratification and outcome.result == "carried" else ""
         lines = [strong(now), ratified, *NextSteps(brief, outcome, words).list_lines()]
     is_fallen = text_of(data, "was") == "carried" and (outcome is None or outcome.result != "carried")

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Result
 from bot.services.record.chosen_budget import MoveBrief, has_choice
+from bot.services.record.decision_status import SUPERSEDED, State
 from bot.services.record.totals import Coverage
 from bot.text import own, own_lines, person
 from bot.views.components import form
@@ -53,7 +55,7 @@ def left_after(brief: DecisionBrief, words: Words) -> str:
     funding, outcome = brief.funding, brief.outcome
     if funding is None or funding.after is None or outcome is None or outcome.result is not Result.CARRIED:
         return ""
-    if (brief.spending and brief.spending.declined) or (brief.dispute and brief.dispute.overtaken):
+    if brief.status.state in (State.DECLINED, *SUPERSEDED):
         return ""
     balance = words.say("result-budget", budget=own(funding.name, NAME), left=_format_balance(funding.after, words))
     return qualify(balance, funding.coverage_after, words)
@@ -195,6 +197,11 @@ def add_status(text: str, status: SpendingStatus | None, words: Words) -> str:
     """Follow a result, which has no full stop, with what `describe_status` says."""
     detail = describe_status(status, words)
     return words.say("pair", first=words.say("full-stop", sentence=text), second=detail) if detail else text
+
+
+def add_amounts(text: str, status: SpendingStatus | None, words: Words) -> str:
+    """Follow a decision's status with only what the ledger adds to it, which is the money already spent."""
+    return add_status(text, status and replace(status, declined=False, is_unauthorised=False), words)
 
 
 def project(words: Words, typed: Mapping[str, str]) -> Block:

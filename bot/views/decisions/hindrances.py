@@ -4,15 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeGuard
 
-from bot.rules.facts.findings import Result, Waiting
 from bot.text import Words, holder_of, own
-from bot.text.words import is_signature_declined
 from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
-    from bot.rules.facts.findings import Outcome
     from bot.rules.terms.parts import Terms
     from bot.services.read_models.decision import DecisionBrief
+    from bot.services.record.decision_status import DecisionStatus
     from bot.services.record.disputes import Dispute
 
 
@@ -28,21 +26,11 @@ def is_stopped(brief: DecisionBrief) -> bool:
 
 def has_waiting_refusal(brief: DecisionBrief) -> bool:
     """Return whether a meeting's refusal to ratify is recorded, and is still to be confirmed."""
-    return brief.waiting_answer is not None and brief.waiting_answer.kind == "not-ratified"
+    return brief.conditions.has_waiting_refusal
 
 
 def _is_open(dispute: Dispute | None) -> TypeGuard[Dispute]:
     return dispute is not None and not dispute.stands
-
-
-def ending(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
-    """Describe a decision's result and what it still awaits, or say that the result is disputed."""
-    return ended_as(outcome, brief.dispute, words)
-
-
-def ended_as(outcome: Outcome, dispute: Dispute | None, words: Words) -> str:
-    """Describe an outcome and what it still awaits, or say that it is disputed if `dispute` is open."""
-    return _describe_disputed(outcome, dispute, words) if _is_open(dispute) else words.result(outcome)
 
 
 def way_out(dispute: Dispute | None, words: Words) -> str:
@@ -50,43 +38,11 @@ def way_out(dispute: Dispute | None, words: Words) -> str:
     if not _is_open(dispute) or dispute.rescinded:
         return ""
     if dispute.again:
-        return words.say("dispute-again", ref=dispute.again)
+        return describe_successor(dispute, words)
     return words.say(
         "dispute-ends-meeting" if dispute.ratifiable else "dispute-ends",
         count=len({*dispute.seats, *(denial.seat for denial in dispute.denials)}),
     )
-
-
-def short_ending(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
-    """Return a decision's result as a short heading, or say that it is disputed."""
-    return (ended_as if is_signature_declined(outcome) else in_few_words)(outcome, brief.dispute, words)
-
-
-def in_few_words(outcome: Outcome, dispute: Dispute | None, words: Words) -> str:
-    """Return an outcome in a few words for a table cell, or say that it is disputed."""
-    if dispute is not None and dispute.rescinded:
-        return words.say("result-rescinded")
-    return _describe_disputed(outcome, dispute, words) if _is_open(dispute) else words.heading(outcome)
-
-
-def _describe_disputed(outcome: Outcome, dispute: Dispute, words: Words) -> str:
-    if dispute.rescinded:
-        return words.say("result-rescinded-by", ref=dispute.again)
-    if Waiting.CONFIRMATION in outcome.waiting_for and not dispute.overtaken:
-        return words.say("result-in-dispute-unconfirmed")
-    how = "result-overtaken" if dispute.overtaken else "result-in-dispute"
-    return words.say(how, result=_name_announced(outcome, words))
-
-
-def _name_announced(outcome: Outcome, words: Words) -> str:
-    return words.heading(outcome) if outcome.result is Result.UNDETERMINED else words.say(f"result-{outcome.result}")
-
-
-def describe_in_log(outcome: Outcome, dispute: Dispute | None, words: Words) -> str:
-    """Describe an outcome for a row of the decision log, with what settles any dispute."""
-    if _is_open(dispute) and dispute.overtaken and dispute.again and not dispute.rescinded:
-        return words.say("result-overtaken-by", ref=dispute.again, result=_name_announced(outcome, words))
-    return f"{ended_as(outcome, dispute, words)}. {way_out(dispute, words)}".strip()
 
 
 def describe_successor(dispute: Dispute, words: Words) -> str:
@@ -139,3 +95,8 @@ def nobody_signs(brief: DecisionBrief, words: Words) -> str:
     people = brief.unsigned.people
     who = by_names(brief, people, words, of_choices=True)
     return words.say("nobody-signs", body=own(brief.unsigned.body, 100), who=who, count=len(people))
+
+
+def describe_settling(status: DecisionStatus, dispute: Dispute | None, words: Words) -> list[str]:
+    """Say how a dispute can be settled, if it still has to be. This follows `explain_status`."""
+    return [way_out(dispute, words)] if status.is_disputed else []

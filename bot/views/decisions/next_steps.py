@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING
 
 from bot.interview.summary import list_left_to_people
 from bot.rules.facts.findings import Result, Waiting
+from bot.services.record.decision_status import MayAct, State, derive_status
 from bot.text import body_words, holder_of, strong
-from bot.views.decisions.hindrances import is_stopped, nobody_signs, objections
+from bot.views.decisions.hindrances import nobody_signs, objections
 from bot.views.decisions.layout import get_committee_word
 from bot.views.decisions.periods import left_to_above
-from bot.views.decisions.status import choose_casting_key, find_status, involves_spending, is_declined, is_unconfirmed
+from bot.views.decisions.status import choose_casting_key, describe_hold, involves_spending
 from bot.views.decisions.titles import by_names, presiding
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
 
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.record.awaited_rulings import Answered
+    from bot.services.record.decision_status import DecisionStatus
     from bot.text import Words
 
 MAX_CONFIRMERS = 2
@@ -36,6 +38,10 @@ class NextSteps:
     words: Words
     in_document: bool = False
 
+    @property
+    def status(self) -> DecisionStatus:
+        return derive_status(self.brief.state, self.outcome, self.brief.dispute, self.brief.conditions)
+
     def list_lines(self) -> list[str]:
         """Return the lines for a screen: the instruction in bold, then the remarks and the numbered steps."""
         steps = self.list_steps()
@@ -49,25 +55,14 @@ class NextSteps:
 
     def get_instruction(self) -> str:
         """Say whether money can be spent or action taken. Empty if the headline leaves no doubt."""
-        brief, outcome = self.brief, self.outcome
-        status, money = find_status(brief, outcome), "yes" if involves_spending(brief) else "no"
-        if brief.rescinds:
+        status = self.status
+        if self.brief.rescinds:
             return self._describe_rescission(status)
-        if status == "not-ratified":
+        if status.state is State.NOT_RATIFIED:
             return self.words.say("not-ratified-what")
-        if status in {"declined", "vetoed", "not-confirmed", "count-unusable", "without-notice"} or is_stopped(brief):
-            return self.words.say("hold-stop", money=money)
-        if status == "unauthorised":
-            return self.words.say("hold-stop", money="yes")
-        if status == "confirmation":
-            return self.words.say("hold-yet", money=money)
-        if Waiting.SIGNATURE in outcome.waiting_for:
-            return self.words.say("hold-veto" if brief.periods.veto_until else "hold-signature", money=money)
-        if outcome.result is not Result.CARRIED:
-            return ""
-        if brief.approvals or outcome.waiting_for - {Waiting.RATIFICATION}:
-            return self.words.say("hold-yet", money=money)
-        return self._allow(money)
+        if status.allows_action:
+            return self._allow("yes" if involves_spending(self.brief) else "no")
+        return describe_hold(status, self.words)
 
     def _allow(self, money: str) -> str:
         """Say what may be done about a carried decision that waits at most for ratification."""
@@ -78,16 +73,16 @@ class NextSteps:
         day = self._get_ratification_day()
         return self.words.say("provisional-until" if day else "provisional", money=money, date=day)
 
-    def _describe_rescission(self, status: str) -> str:
+    def _describe_rescission(self, status: DecisionStatus) -> str:
         """Say what has become of the earlier decision. A rescission itself never lets anything start."""
         earlier, words = self.brief.in_place_of, self.words
-        if earlier is None or not earlier.halted or status == "replaced":
+        if earlier is None or not earlier.halted or status.state is State.REPLACED:
             return ""
-        if status == "not-ratified":
+        if status.state is State.NOT_RATIFIED:
             return words.say("rescission-not-ratified", ref=earlier.ref)
         if self.outcome.result is not Result.CARRIED:
             return ""
-        if is_stopped(self.brief) or self.brief.approvals:
+        if not status.allows_action:
             return words.say("rescission-in-doubt", ref=earlier.ref)
         if not self.outcome.waiting_for:
             return words.say("rescission-final", ref=earlier.ref)
@@ -123,7 +118,7 @@ class NextSteps:
             steps += self._list_rule_steps()
         elif Waiting.CONFIRMATION in waits:
             steps.append(self._describe_confirmation())
-        if self.outcome.result is Result.CARRIED and is_unconfirmed(brief):
+        if self.outcome.result is Result.CARRIED and brief.conditions.awaits_chair:
             steps.append(self.words.say("step-confirm", who=presiding(brief, self.words)))
         if Waiting.SIGNATURE in waits and brief.unsigned is None:
             steps.append(self._describe_signature())
@@ -142,20 +137,20 @@ class NextSteps:
         return self.words.say("step-authority" if brief.terms.deferral else "step-approval", seats=seats) + cited
 
     def _describe_ending(self) -> str:
-        brief, words, status = self.brief, self.words, find_status(self.brief, self.outcome)
-        if status == "tied":
+        brief, words, state = self.brief, self.words, self.status.state
+        if state is State.TIED:
             who = by_names(brief, [brief.casting_by], words) if brief.casting_by else presiding(brief, words)
             deadline = describe_casting_deadline(brief, words, in_document=self.in_document)
             holder = words.say("next-casting-on-hold" if brief.is_casting_on_hold else "next-casting-vote", who=who)
             return f"{holder} {deadline}".strip()
-        if status == "tie-falls":
+        if state is State.TIE_FALLS:
             why = self._find_tie_end()
             key = choose_casting_key("next-tie-falls", brief) if why == "unused" else "next-tie-falls"
             return words.say(key, why=why, **body_words(brief.terms))
-        if status == "declined" and brief.signature is not None:
+        if state is State.DECLINED and brief.signature is not None:
             day = (words.date if self.in_document else words.past)(brief.signature.at, brief.zone)
             return words.say("next-signature-declined", who=by_names(brief, [brief.signature.person], words), date=day)
-        if status == "unauthorised":
+        if state is State.UNAUTHORISED:
             return words.say("next-unauthorised")
         if self.outcome.lacks_notice:
             return words.say("next-without-notice")
@@ -172,7 +167,7 @@ class NextSteps:
                     else "next-cost-refused"
                 )
             )
-        if status == "invalid":
+        if state is State.INVALID:
             unmet = next((finding for finding in self.outcome.findings if finding.met is False), None)
             return words.finding(unmet, brief.terms, marked=True) if unmet else words.say("next-incomplete")
         key, meeting = f"next-if-{self.outcome.result}", brief.referred_to
@@ -234,7 +229,7 @@ class NextSteps:
 
     def _describe_signature(self) -> str:
         brief, words = self.brief, self.words
-        if is_declined(brief, self.outcome):
+        if self.status.state is State.DECLINED:
             return ""
         signatories = by_names(brief, brief.signatories, words, of_choices=True)
         who = signatories if brief.signatories else words.say("step-signatory")
@@ -251,7 +246,7 @@ class NextSteps:
             if any(conflict.asked for conflict in brief.conflicts):
                 return [words.say("step-ratification-ruling", ruling=step) for step in self._list_ruling_steps()]
             return [words.say("step-ratify-again", seats=on_whom(brief, brief.answered, words))]
-        if self.outcome.waiting_for == {Waiting.RATIFICATION} and not (brief.approvals or is_stopped(brief)):
+        if self.status.may_act is MayAct.PROVISIONALLY:
             return []  # The instruction gives the date.
         day = self._get_ratification_day()
         return [words.say("step-ratify-on" if day else "step-ratify", body=get_committee_word(brief, words), date=day)]

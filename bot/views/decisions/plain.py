@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.text import Words, clean, plainly
@@ -9,11 +10,11 @@ from bot.views.components.clauses import clauses
 from bot.views.decisions.card import history
 from bot.views.decisions.conflicts import declared, declared_line
 from bot.views.decisions.funding import left_after
-from bot.views.decisions.hindrances import ending
 from bot.views.decisions.money import money_line, money_said
 from bot.views.decisions.presence import did_not_answer, not_there
 from bot.views.decisions.result import choices, readings, reasons, uncounted
 from bot.views.decisions.rule import carries
+from bot.views.decisions.status import describe_status
 from bot.views.decisions.tallies import tally
 from bot.views.decisions.wording import following, headings, kind, quorum_so_far, until, withdrawn
 
@@ -46,7 +47,8 @@ def _describe_closed(explanation: Explanation, words: Words) -> list[str]:
     brief, outcome = explanation.brief, explanation.outcome
     if outcome is None:
         return []
-    output = [f"{ending(brief, outcome, words)}.", *history(brief, words), ""]
+    status = replace(brief, outcome=outcome).status
+    output = [describe_status(status, words, in_record=True), *history(brief, words), ""]
     sections = (
         ("result-why", [*filter(None, [tally(brief, outcome, words)]), *reasons(brief, outcome, words)]),
         ("rule-spending", [*filter(None, [money_said(brief, words)])]),

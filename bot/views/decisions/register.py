@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.services.common.redaction import redact
 from bot.text import HOME_ZONE, Words, own, stress, strong
 from bot.views.components.blocks import (
     TEXT_IN_MESSAGE,
@@ -22,8 +24,9 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.files import as_a_file
 from bot.views.decisions.funding import left_of, list_balances
-from bot.views.decisions.hindrances import describe_in_log
+from bot.views.decisions.hindrances import describe_settling
 from bot.views.decisions.layout import join_facts
+from bot.views.decisions.status import describe_status
 from bot.views.decisions.wording import describe_withdrawn_action
 
 if TYPE_CHECKING:
@@ -67,7 +70,9 @@ def register(
 
 def _summarise(line: RegisterLine, words: Words) -> str:
     """Write a decision's line in the notification, which has only the reference and state of a confidential one."""
-    return words.say("colon", label=line.ref, said=state(line, words)) if line.is_confidential else entry(line, words)
+    if not line.is_confidential:
+        return entry(line, words)
+    return words.say("colon", label=line.ref, said=state(replace(line, conditions=redact(line.conditions)), words))
 
 
 def _render_closing(
@@ -130,8 +135,7 @@ def entry(line: RegisterLine, words: Words) -> str:
 def state(line: RegisterLine, words: Words) -> str:
     """Describe a log entry's state: its deadline if open, or else how and when it ended and what it awaits."""
     if line.outcome is not None:
-        ended = describe_in_log(line.outcome, line.dispute, words)
-        ended = f"{ended} {words.say('money-unauthorised')}" if line.is_unauthorised else ended
+        ended = " ".join((describe_status(line.status, words), *describe_settling(line.status, line.dispute, words)))
         return (
             ended if line.closed_at is None else f"{ended} {_say_with_date('register-closed', line.closed_at, words)}"
         )

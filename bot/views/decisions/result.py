@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
+from bot.services.record.decision_status import State, has_casting_vote
 from bot.text import Words, body_words, holder_of, own, own_lines
 from bot.views.components.blocks import (
     Message,
@@ -18,7 +19,7 @@ from bot.views.decisions.details import kept
 from bot.views.decisions.entries import list_entry_buttons
 from bot.views.decisions.layout import Quote, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
-from bot.views.decisions.status import choose_casting_key, find_status, get_headline, has_casting_vote, is_declined
+from bot.views.decisions.status import choose_casting_key, get_headline
 from bot.views.decisions.tallies import describe_figures
 from bot.views.decisions.ties import (
     describe_declined_casting,
@@ -67,7 +68,7 @@ def result(brief: DecisionBrief, words: Words) -> Message:
         *list_notes(brief, outcome, words),
         describe_downtime(brief, words),
         *NextSteps(brief, outcome, words).list_lines(),
-        *([] if is_declined(brief, outcome) else list_completed_steps(brief, words)),
+        *([] if brief.status.state is State.DECLINED else list_completed_steps(brief, words)),
         actions("explain", *row),
         facts=[get_cost(brief, words), describe_figures(brief, outcome, words), name_cost_confirmer(brief, words)],
     )
@@ -88,7 +89,7 @@ def list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str
     """Give the reason for a result that the headline and figures do not account for."""
     if has_casting_vote(outcome) and Waiting.CONFIRMATION in outcome.waiting_for:
         return [words.say("result-casting-recorded")]
-    if has_casting_vote(outcome) and find_status(brief, outcome) != "casting-vote":
+    if has_casting_vote(outcome) and brief.status.state is not State.CASTING_VOTE:
         return [words.say(choose_casting_key("result-on-casting-vote", brief), **body_words(brief.terms))]
     is_short = outcome.present is not None and outcome.quorum is not None and outcome.present < outcome.quorum
     has_enough = outcome.needed is not None and outcome.votes_for >= outcome.needed

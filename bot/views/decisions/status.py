@@ -1,99 +1,109 @@
-"""A closed decision's status: its headline, and whether it can be acted on. Every screen reads it from here."""
+"""The words for a decision's status. Every screen, message and paper starts from the same headline."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result, Waiting
+from bot.rules.facts.findings import Waiting
+from bot.services.record.decision_status import (
+    FINAL,
+    NOT_FINAL,
+    SUPERSEDED,
+    MayAct,
+    State,
+    derive_status,
+)
 from bot.text import body_words
-from bot.text.urgent import choose_urgent_key
+from bot.text.urgent import choose_variant
 from bot.views.decisions.layout import Heading
-from bot.views.decisions.ties import TIES, explain_tie, is_casting_not_given
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
     from bot.services.read_models.decision import DecisionBrief
+    from bot.services.record.decision_status import DecisionStatus
     from bot.text import Words
 
+_AWAITED = (State.TIED, State.RULING, State.MEMBER, State.SIGNATURE, State.CONFIRMATION)
 _ICONS = {
-    **dict.fromkeys(("final", "casting-vote", "chairs-action"), "✅"),
-    **dict.fromkeys(("not-final", "chairs-action-not-final", "tied", "ruling", "member", "signature"), "⏳"),
-    "confirmation": "⏳",
-    "unauthorised": "⚠️",
-    **dict.fromkeys(("not-confirmed", "count-unusable", "without-notice"), "⚠️"),
-    **dict.fromkeys(("not-carried", "tie-falls", "no-consensus"), "❌"),
-    **dict.fromkeys(("inquorate", "disputed", "replaced", "deferred", "dispute-procedure", "invalid"), "⚠️"),
-    **dict.fromkeys(("declined", "vetoed", "not-ratified", "rescinded"), "🛑"),
+    **dict.fromkeys(FINAL, "✅"),
+    **dict.fromkeys((*NOT_FINAL, *_AWAITED), "⏳"),
+    **dict.fromkeys((State.NOT_CARRIED, State.REFERRED, State.TIE_FALLS, State.NO_CONSENSUS), "❌"),
+    **dict.fromkeys((State.DECLINED, State.VETOED, State.NOT_RATIFIED, State.RESCINDED), "🛑"),
 }
-_BY_RESULT = {
-    Result.INQUORATE: "inquorate",
-    Result.NO_CONSENSUS: "no-consensus",
-    Result.REFERRED: "not-carried",
-    Result.DISPUTED: "dispute-procedure",
-    Result.DEFERRED: "deferred",
-    Result.NOT_RATIFIED: "not-ratified",
-    Result.VETOED: "vetoed",
+"""Any other state has a warning sign."""
+_KEYS = {
+    State.OPEN: "paper-vote-open",
+    State.WITHDRAWN: "result-withdrawn",
+    State.REFERRED: "outcome-is-not-carried",
+    State.CASTING_VOTE: "outcome-is-casting-vote.other",
 }
 
 
 def get_headline(brief: DecisionBrief, outcome: Outcome, words: Words) -> Heading:
-    status = find_status(brief, outcome)
-    key = choose_urgent_key(f"outcome-is-{status}", brief.terms)
-    key = choose_casting_key(key, brief) if status == "casting-vote" else key
-    return Heading(words.say(key, **body_words(brief.terms)), _ICONS[status])
+    """Return the heading of a result. Only here does a casting vote say that it was the Chair's."""
+    status = derive_status(brief.state, outcome, brief.dispute, brief.conditions)
+    text = _name_state(status, words)
+    if status.state is State.CASTING_VOTE:
+        text = words.say(choose_casting_key("outcome-is-casting-vote", brief), **body_words(brief.terms))
+    return Heading(text, _ICONS.get(status.state, "⚠️"))
 
 
-def find_status(brief: DecisionBrief, outcome: Outcome) -> str:
-    """Return one of the keys of `_ICONS`."""
-    if brief.dispute is not None and not brief.dispute.stands:
-        return "rescinded" if brief.dispute.rescinded else "replaced" if brief.dispute.overtaken else "disputed"
-    if outcome.result is Result.CARRIED:
-        return _find_carried_status(brief, outcome)
-    if outcome.result is Result.UNDETERMINED:
-        return _find_undetermined_status(brief, outcome)
-    if outcome.result is Result.TIED:
-        return "tied" if outcome.waiting_for and brief.casting_by != "" else "tie-falls"
-    if any(
-        finding.code in {"class-not-here", "urgent-authority"} and finding.met is False for finding in outcome.findings
-    ):
-        return "invalid"
-    return _BY_RESULT.get(outcome.result) or ("tie-falls" if _fell_on_tie(brief, outcome) else "not-carried")
+def name_status(status: DecisionStatus, words: Words) -> str:
+    """Name a status in a few words, without a full stop."""
+    if status.successor and status.state in SUPERSEDED:
+        key = "result-rescinded-by" if status.state is State.RESCINDED else "result-replaced-by"
+        return words.say(key, ref=status.successor)
+    return _name_state(status, words)
 
 
-def _find_undetermined_status(brief: DecisionBrief, outcome: Outcome) -> str:
-    if is_declined(brief, outcome):
-        return "declined"
-    if outcome.count_problem is not None:
-        return "count-unusable"
-    if outcome.lacks_notice:
-        return "without-notice"
-    waits = (Waiting.MEMBER, Waiting.RULING, Waiting.CONFIRMATION, Waiting.SIGNATURE)
-    awaited = (wait.value for wait in waits if wait in outcome.waiting_for)
-    return next(awaited, "not-confirmed" if outcome.is_refused_entry else "invalid")
+def _name_state(status: DecisionStatus, words: Words) -> str:
+    key = _KEYS.get(status.state, f"outcome-is-{status.state}")
+    return words.say(choose_variant(key, is_delegated=status.conditions.is_delegated))
 
 
-def _find_carried_status(brief: DecisionBrief, outcome: Outcome) -> str:
-    if is_declined(brief, outcome):
-        return "declined"
-    if brief.spending is not None and brief.spending.is_unauthorised:
-        return "unauthorised"
-    is_pending = bool(outcome.waiting_for or brief.approvals) or is_unconfirmed(brief)
-    if brief.terms.channels[brief.channel].alone:
-        return "chairs-action-not-final" if is_pending else "chairs-action"
-    return "not-final" if is_pending else "casting-vote" if has_casting_vote(outcome) else "final"
+def describe_status(status: DecisionStatus, words: Words, *, in_record: bool = False) -> str:
+    """Give the headline and `explain_status` as whole sentences."""
+    headline = words.say("full-stop", sentence=name_status(status, words))
+    return " ".join((headline, *explain_status(status, words, in_record=in_record)))
 
 
-def _fell_on_tie(brief: DecisionBrief, outcome: Outcome) -> bool:
-    """An equal vote is not the reason if one more vote in favour would still have been too few."""
-    if is_casting_not_given(outcome):
-        return True
-    is_tie = any(finding.code in TIES for finding in explain_tie(brief.terms, outcome))
-    is_close = outcome.needed is None or outcome.needed <= outcome.votes_for + 1
-    return is_tie and is_close and not has_casting_vote(outcome)
+def label_status(status: DecisionStatus, words: Words) -> str:
+    """Describe a status for a cell of a paper's table, without a final full stop."""
+    return describe_status(status, words, in_record=True).removesuffix(".")
 
 
-def has_casting_vote(outcome: Outcome) -> bool:
-    return any(finding.code == "casting-vote" and finding.met is not None for finding in outcome.findings)
+def explain_status(status: DecisionStatus, words: Words, *, in_record: bool = False) -> list[str]:
+    """List the sentences that follow a headline. With `in_record`, as in minutes, none of them is an instruction."""
+    sentences = []
+    if status.successor and status.state is State.DISPUTED:
+        sentences.append(words.say("overtaken-by", ref=status.successor))
+    if status.state is State.REFERRED:
+        sentences.append(words.say("standing-referred"))
+    if status.is_ratification_disputed:
+        sentences.append(words.say("standing-ratification-disputed"))
+    if status.conditions.has_waiting_refusal and status.state not in SUPERSEDED:
+        sentences.append(words.say("standing-refusal-unconfirmed"))
+    elif status.steps and (status.state in NOT_FINAL or status.state is State.TIED):
+        sentences.append(words.say("standing-awaits", steps=words.listing(name_steps(status, words))))
+    if not in_record:
+        sentences.append(describe_hold(status, words))
+    return [sentence for sentence in sentences if sentence]
+
+
+def name_steps(status: DecisionStatus, words: Words) -> list[str]:
+    steps = ("veto" if step is Waiting.SIGNATURE and status.is_veto_open else step for step in status.steps)
+    return [words.say(f"waits-{step}") for step in steps]
+
+
+def describe_hold(status: DecisionStatus, words: Words) -> str:
+    """Say that no one may spend or act. Empty if they may, or if nothing has passed."""
+    keys = {
+        MayAct.STOP: "hold-stop",
+        MayAct.NOT_YET: "hold-yet",
+        MayAct.ONCE_SIGNED: "hold-veto" if status.is_veto_open else "hold-signature",
+    }
+    is_spending = status.conditions.is_spending or status.conditions.is_unauthorised
+    return words.say(keys[status.may_act], money="yes" if is_spending else "no") if status.may_act in keys else ""
 
 
 def choose_casting_key(key: str, brief: DecisionBrief) -> str:
@@ -101,16 +111,5 @@ def choose_casting_key(key: str, brief: DecisionBrief) -> str:
     return f"{key}.other" if brief.has_casting_passed else key
 
 
-def is_declined(brief: DecisionBrief, outcome: Outcome) -> bool:
-    return Waiting.SIGNATURE in outcome.waiting_for and brief.signature is not None and not brief.signature.signed
-
-
-def is_unconfirmed(brief: DecisionBrief) -> bool:
-    """Return whether the Chair has yet to confirm that the vote was in order, where the rules ask for that."""
-    was_voted = brief.announced is not None and brief.announced.present is not None
-    is_confirmed = any(step.kind == "confirmed" for step in brief.steps)
-    return brief.terms.confirmation is not None and was_voted and not is_confirmed
-
-
 def involves_spending(brief: DecisionBrief) -> bool:
-    return bool(brief.amount_pence) or (brief.terms.classes[brief.decision_class].financial and not brief.rescinds)
+    return brief.conditions.is_spending

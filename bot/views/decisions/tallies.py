@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_present, count_proxy_votes
+from bot.services.record.decision_status import State
 from bot.text import holder_of, own
-from bot.views.decisions.status import find_status
 from bot.views.decisions.ties import TIES
 
 if TYPE_CHECKING:
@@ -42,7 +42,7 @@ def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, ne
         return words.say("figures-agreed", agree=outcome.votes_for, concerns=concerns)
     counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
     figures = words.say("figures-votes", **counts)
-    if needed and explains_result(outcome) and find_status(brief, outcome) != "tie-falls":
+    if needed and explains_result(outcome) and brief.status.state is not State.TIE_FALLS:
         return words.say("figures-needed", figures=figures, needed=outcome.needed)
     return figures
 

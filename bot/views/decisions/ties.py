@@ -5,7 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Finding, Result
+from bot.rules.facts.findings import Finding
+from bot.services.record.decision_status import is_equal_vote
+from bot.services.record.status_facts import loses_ties
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
@@ -60,9 +62,7 @@ def explain_tie(terms: Terms, outcome: Outcome) -> tuple[Finding, ...]:
 def _find_lost_tie(terms: Terms, outcome: Outcome) -> tuple[Finding, ...]:
     """Return a finding for an equal vote under terms that have no way to break a tie, unless a veto lost it."""
     votes, section = outcome.votes_for, terms.tie
-    is_equal = outcome.result is Result.LOST and votes == outcome.votes_against > 0
-    is_vetoed = any(finding.code == "ceiling" and finding.met is False for finding in outcome.findings)
-    if not is_equal or is_vetoed or section.casting_vote or section.otherwise != "lost":
+    if not (is_equal_vote(outcome) and loses_ties(terms)):
         return ()
     return (Finding(code="tie", clause=section.clause, facts={"for": votes, "against": votes}),)
 

@@ -151,7 +151,7 @@ def list_office_seats(brief: DecisionBrief, office: str) -> tuple[str, ...]:
 def following(brief: DecisionBrief, outcome: Outcome, words: Words) -> tuple[str, ...]:
     """List what happens next, for a document or the command line."""
     sentences = NextSteps(brief, outcome, words, in_document=True).list_sentences()
-    if outcome.waiting_for or brief.approvals or in_dispute(brief) or brief.rescinds:
+    if brief.status.steps or brief.approvals or in_dispute(brief) or brief.rescinds:
         return tuple(sentences)
     if outcome.result is Result.CARRIED:
         return (*sentences, words.say("next-nothing-carried"))

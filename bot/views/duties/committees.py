@@ -64,10 +64,12 @@ def _describe_meeting(meeting: Meeting, summary: CommitteeSummary, words: Words)
     return words.say(key, moment=words.deadline(meeting.held_at, summary.zone))
 
 
-def _describe_awaited(summary: CommitteeSummary, words: Words) -> list[str]:
+def _describe_awaited(summary: CommitteeSummary, words: Words, unconfirmed_entries: int = 0) -> list[str]:
     """Describe the decisions that are not yet final, unless the warnings already count them all as overdue."""
     unsigned, unratified = summary.awaited.unsigned, summary.awaited.unratified
     counts = {
+        "committee-unconfirmed": summary.awaited.unconfirmed + unconfirmed_entries,
+        "committee-unapproved": summary.awaited.unapproved,
         "committee-unsigned": unsigned if unsigned > summary.overdue_signatures else 0,
         "home-to-ratify": unratified if unratified > summary.overdue_ratifications else 0,
     }
@@ -84,6 +86,7 @@ def _describe_problems(summary: CommitteeSummary, words: Words, *more: str) -> s
         if starts
     ]
     counts = {
+        "committee-disputed": summary.awaited.disputed,
         "committee-declined": summary.awaited.declined,
         "committee-signatures": summary.overdue_signatures,
         "committee-ratifications": summary.overdue_ratifications,
@@ -104,13 +107,13 @@ def _describe_counts(counts: dict[str, int], words: Words) -> list[str]:
 def render_page(page: CommitteePage, words: Words) -> Block:
     """Render a committee's page: how it stands, and a button for each of its screens."""
     summary, body = page.summary, page.summary.body
-    unconfirmed = summary.awaited.unconfirmed + page.unconfirmed_entries
-    counts = _describe_counts({"committee-open": page.open_votes, "committee-unconfirmed": unconfirmed}, words)
+    counts = _describe_counts({"committee-open": page.open_votes}, words)
+    counts += _describe_awaited(summary, words, page.unconfirmed_entries)
     overspent = (
         words.say("committee-overspent", budget=own(name, MAX_COMMITTEE_LENGTH), amount=words.money(pence))
         for name, pence in page.overspent[:MAX_ON_HOME]
     )
-    standing = [join_facts(*counts, *_describe_awaited(summary, words)), _describe_problems(summary, words, *overspent)]
+    standing = [join_facts(*counts), _describe_problems(summary, words, *overspent)]
     blocks = [header(own(body.name, MAX_COMMITTEE_LENGTH)), *_render_meetings(page, words)]
     blocks += [section(*standing)] if any(standing) else []
     for block_id, places in _PLACES.items():

@@ -27,6 +27,6 @@ def unsigned(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> 
     )
     if brief.signature is not None and brief.signature.signed:
         lead, detail = words.say("unsigned-signed", who=waiting_for([brief.signature.person], words)), ""
-    elif brief.outcome is None or Waiting.SIGNATURE not in brief.outcome.waiting_for:
+    elif Waiting.SIGNATURE not in brief.status.steps:
         lead, detail = words.say("unsigned-over"), ""
     return render_notice(brief, words, [lead, detail])

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
+from bot.services.record.decision_status import SUPERSEDED
 from bot.text import Words, own
 from bot.text.urgent import choose_variant
 from bot.views.components import form
@@ -61,9 +62,8 @@ def render_ties(brief: MeetingBrief, words: Words) -> list[Block]:
 
 
 def _lapses_at_close(put: PutBrief) -> bool:
-    is_overtaken = put.dispute is not None and put.dispute.overtaken
     is_tie = put.outcome is not None and Waiting.CASTING_VOTE in put.outcome.waiting_for
-    return is_tie and put.decision.casting_until is not None and not is_overtaken
+    return is_tie and put.decision.casting_until is not None and put.status.state not in SUPERSEDED
 
 
 def render_log(brief: MeetingBrief, words: Words) -> list[Block]:
@@ -104,7 +104,7 @@ def _describe_prior(entry: ItemBrief, about: Decision, words: Words) -> str:
         return words.say(key, decision=named) if entry.item.state in ("accepted", "done") else ""
     if entry.answer is None:
         return ""
-    status = name_ratification(entry, entry.answer, entry.dispute, words)
+    status = name_ratification(entry, entry.answer, words)
     return words.say("full-stop", sentence=words.say("colon", label=status, said=named))
 
 

@@ -11,7 +11,7 @@ from bot.views.components.earlier import marked
 from bot.views.decisions.conflicts import interests
 from bot.views.decisions.one_line import put_line
 from bot.views.decisions.wording import reason_kept
-from bot.views.meetings.result_status import name_current_ratification
+from bot.views.meetings.result_status import name_ratification
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
@@ -115,7 +115,8 @@ def describe_outcome(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Describe an item's outcome in a few words. For a ratification, say how it stands now."""
     if one.answer is None or one.item.state != "done":
         return state_of_item(one.item, brief, words)
-    status = name_current_ratification(one, one.answer, words)
+    status = name_ratification(one, one.answer, words)
+    status = words.say("paper-short-declined", title=status) if one.is_declined else status
     return status[:1].lower() + status[1:]
 
 

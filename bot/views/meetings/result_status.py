@@ -1,59 +1,54 @@
-"""How a meeting's result or ratification stands. The agenda, the minutes and the financial log share these answers."""
+"""Name a meeting's answer on ratification, from the status of its decision. Agendas, minutes and logs share this."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from storage.facts.record_corrections import Hold
+from bot.services.record.decision_status import State
 
 if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief
-    from bot.services.record.disputes import Dispute
     from bot.text import Words
     from storage.facts import Ratification
 
+_IN_DOUBT = {State.CONFIRMATION: "unconfirmed", State.NOT_CONFIRMED: "undecided"}
+"""The states that a correction can leave, whichever way the meeting answered."""
+_AFTER_RATIFYING = {
+    State.DISPUTED: "disputed",
+    State.REPLACED: "replaced",
+    State.RESCINDED: "rescinded",
+    State.VETOED: "vetoed",
+}
 _NAMES = {
     "ratified": "paper-ratified",
     "unsigned": "minute-log-unsigned",
+    "provisional": "minute-log-provisional",
     "disputed": "status-disputed",
-    "reopened": "minute-log-reopened",
+    "replaced": "minute-log-reopened",
     "rescinded": "minute-log-rescinded",
-    "refused": "ended-not-ratified",
-    "unconfirmed": "result-undetermined-heading-confirmation",
-    "undecided": "result-not-confirmed",
+    "vetoed": "outcome-is-vetoed",
+    "refused": "outcome-is-not-ratified",
+    "unconfirmed": "outcome-is-confirmation",
+    "undecided": "outcome-is-not-confirmed",
 }
 
 
-def classify_dispute(dispute: Dispute | None) -> str:
-    """Return "disputed", "reopened" or "rescinded" if a result cannot be relied on, and otherwise ""."""
-    if dispute is None or dispute.stands:
-        return ""
-    return "rescinded" if dispute.rescinded else "reopened" if dispute.overtaken else "disputed"
-
-
-def classify_ratification(item: ItemBrief, answer: Ratification, dispute: Dispute | None) -> str:
-    """Classify a meeting's ratification as ratified, refused, unsigned, disputed, reopened or rescinded."""
-    if dispute is not None and dispute.fallen == answer.meeting:
+def classify_ratification(item: ItemBrief, answer: Ratification) -> str:
+    """Return one of the keys of `_NAMES`."""
+    status = item.status
+    if item.dispute is not None and item.dispute.fallen == answer.meeting:
         return "disputed"
+    if status is not None and status.state in _IN_DOUBT:
+        return _IN_DOUBT[status.state]
     if not answer.ratified:
         return "refused"
-    return classify_dispute(dispute) or ("unsigned" if item.awaits_signature else "ratified")
+    if status is None or status.state is State.DECLINED:
+        return "ratified"
+    if status.state in _AFTER_RATIFYING:
+        return _AFTER_RATIFYING[status.state]
+    return "unsigned" if status.needs_signature else "provisional" if status.steps else "ratified"
 
 
-def name_ratification(item: ItemBrief, answer: Ratification, dispute: Dispute | None, words: Words) -> str:
-    """Name the status of a meeting's ratification in a few words, starting with a capital."""
-    return words.say(_NAMES[classify_ratification(item, answer, dispute)])
-
-
-def classify_current_ratification(item: ItemBrief, answer: Ratification) -> str:
-    """Classify a ratification as it stands now. A correction can also leave it unconfirmed, or undecided."""
-    status, hold = classify_ratification(item, answer, item.dispute), item.about.hold if item.about else None
-    if hold is None or status not in ("ratified", "unsigned", "refused"):
-        return status
-    return "undecided" if hold is Hold.REFUSED else "unconfirmed"
-
-
-def name_current_ratification(item: ItemBrief, answer: Ratification, words: Words) -> str:
-    """Name how a ratification stands now, and say if the signatory has declined."""
-    name = words.say(_NAMES[classify_current_ratification(item, answer)])
-    return words.say("paper-short-declined", title=name) if item.is_declined else name
+def name_ratification(item: ItemBrief, answer: Ratification, words: Words) -> str:
+    """Name how a ratification stands in a few words, starting with a capital."""
+    return words.say(_NAMES[classify_ratification(item, answer)])

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 from bot.text import holder_of, own, person, strong
 from bot.views.components.blocks import TEXT_IN_MESSAGE, Block, Message, button, section, weight
-from bot.views.decisions.hindrances import ended_as
 from bot.views.decisions.layout import MAX_NAME, compose, join_facts
+from bot.views.decisions.status import name_status
 from bot.views.meetings.meeting import render_message
 from bot.views.minutes.drafted import render_summary
 
@@ -60,9 +60,9 @@ def _render_row(
     motion, label = put.decision, words.say("title-object")
     title = words.called(own(motion.title, SHORT_TITLE if is_short else MAX_TITLE))
     cost = words.money(motion.amount_pence) if motion.amount_pence else ""
-    result = ended_as(put.current_outcome, put.dispute, words) if put.current_outcome is not None else ""
+    result = "" if put.is_open else name_status(put.status, words)
     is_withdrawn = put.outcome is None and not put.is_open
-    facts = "" if is_short else join_facts(cost, words.say("result-withdrawn") if is_withdrawn else result, motion.ref)
+    facts = "" if is_short else join_facts(cost, result, motion.ref)
     lines = [_describe(brief, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
     lines += [words.say(OBJECTIONS[entry.objection]) for entry in entries if entry.objection]
     can_object = not is_withdrawn and any(entry.how != "voted" or not entry.objection for entry in entries)

@@ -8,10 +8,11 @@ from typing import TYPE_CHECKING
 from bot.exports import for_export
 from bot.papers import Book, Column, Sheet
 from bot.rules.facts.findings import Waiting
+from bot.services.record.decision_status import MayAct, State, has_casting_vote
 from bot.text import body_words, own
-from bot.views.decisions.hindrances import in_few_words
-from bot.views.decisions.status import has_casting_vote
-from bot.views.papers.codes import Method, Status, classify_method, classify_status, list_waits
+from bot.views.decisions.status import label_status, name_steps
+from bot.views.papers.codes import Method, Status, classify_method, classify_status, has_released_waits
+from bot.views.papers.released_results import in_few_words
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -124,23 +125,40 @@ def describe_result(line: DecisionLine, words: Words) -> str:
     """Return how a decision ended, or that this is disputed. It is empty if the decision has no result."""
     if line.outcome is None:
         return ""
+    words = for_export(words)
     if line.is_disputed or line.is_rescinded or line.outcome.is_void:
         return in_few_words(line.outcome, line.dispute, words)
     return words.say(f"ended-{line.outcome.result}")
 
 
+def describe_line(line: DecisionLine, words: Words) -> str:
+    """Give a decision's status in a paper for people, with any later decision on the same proposal."""
+    text, later = label_status(line.status, words), line.decision.corrected_as or line.again
+    return text if line.status.successor or not later else words.say("standing-put-again", status=text, ref=later)
+
+
 def status(line: DecisionLine, words: Words) -> str:
-    """Describe a decision's status: for example final, disputed, corrected or awaiting ratification."""
-    code = classify_status(line)
+    """Give a decision's status in an export: for example final, disputed, corrected or awaiting ratification."""
+    code, words = classify_status(line), for_export(words)
     if line.is_rescinded:
         return words.say("result-rescinded-by", ref=line.again)
     if code is Status.SIGNATURE_DECLINED:
         is_unratified = Waiting.RATIFICATION in line.waits
         return words.say("status-declined-ratification" if is_unratified else "outcome-is-declined")
-    if code is not Status.AWAITING:
-        return words.say(_STATUS_KEYS[code], ref=line.decision.corrected_as or line.again)
-    key = f"status-{'-'.join(list_waits(line))}"
-    return words.say(key) if words.has(key) else words.say("status-waits", waits=words.listing(words.waits(line.waits)))
+    if code is Status.AWAITING:
+        return _describe_waits(line, words)
+    if code is Status.FINAL and line.status.state is State.UNAUTHORISED:
+        return words.say("status-unauthorised")
+    return words.say(_STATUS_KEYS[code], ref=line.decision.corrected_as or line.again)
+
+
+def _describe_waits(line: DecisionLine, words: Words) -> str:
+    standing, waits = line.status, line.waits
+    if has_released_waits(line):
+        key, steps = f"status-{'-'.join(sorted(waits))}", words.listing(words.waits(waits))
+        return words.say(key) if words.has(key) else words.say("status-waits", waits=steps)
+    text = words.say("status-waits", waits=words.listing(name_steps(standing, words)))
+    return words.say("status-stopped", status=text) if standing.may_act is MayAct.STOP else text
 
 
 def clause(outcome: Outcome | None) -> str:

@@ -10,8 +10,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
-from bot.services.record.outcomes import UNDECIDED
-from storage.facts import DecisionState
+from bot.services.record.decision_status import SUPERSEDED, VOID, MayAct, State
 
 if TYPE_CHECKING:
     from bot.services.registers.acting import ActingLine
@@ -45,18 +44,30 @@ class Method(StrEnum):
     URGENT = "urgent"
 
 
+_UNDECIDED = (State.INQUORATE, State.NO_CONSENSUS, State.REFERRED, State.DEFERRED, State.DISPUTE_PROCEDURE)
+_CODES = {
+    State.OPEN: Status.OPEN,
+    State.WITHDRAWN: Status.WITHDRAWN,
+    State.DECLINED: Status.SIGNATURE_DECLINED,
+    **dict.fromkeys((State.DISPUTED, *SUPERSEDED), Status.DISPUTED),
+    **dict.fromkeys((*_UNDECIDED, *VOID, State.INVALID), Status.NO_DECISION),
+}
+"""The code of a line that names no later decision. Any other state is awaiting a step, or else final."""
+
+
 def classify_status(line: DecisionLine) -> Status:
-    if line.decision.current_state != DecisionState.CLOSED:
-        return Status.CORRECTED if line.decision.corrected_as else Status(line.decision.current_state)
+    status = line.status
+    if status.state is State.WITHDRAWN and line.decision.corrected_as:
+        return Status.CORRECTED
     if line.again:
         return Status.RECONSIDERED
-    if line.is_disputed:
-        return Status.DISPUTED
-    if line.outcome is not None and (line.outcome.result in UNDECIDED or line.outcome.is_void):
-        return Status.NO_DECISION
-    if Waiting.SIGNATURE in line.waits and line.signature is not None and not line.signature.signed:
-        return Status.SIGNATURE_DECLINED
-    return Status.AWAITING if line.waits else Status.FINAL
+    return _CODES.get(status.state, Status.AWAITING if status.steps else Status.FINAL)
+
+
+def classify_permission(line: DecisionLine) -> str:
+    """Return whether money may be spent or action taken."""
+    may_act = MayAct.NO if line.again else line.status.may_act
+    return {MayAct.ONCE_SIGNED: MayAct.NOT_YET, MayAct.STOP: MayAct.NO}.get(may_act, may_act)
 
 
 def classify_log_status(entry: LogLine) -> str:
@@ -81,7 +92,15 @@ def classify_method(line: DecisionLine) -> Method:
 
 
 def list_waits(line: DecisionLine) -> tuple[str, ...]:
-    return tuple(sorted(line.waits))
+    return tuple(sorted(line.waits if has_released_waits(line) else line.status.steps))
+
+
+def has_released_waits(line: DecisionLine) -> bool:
+    """Return whether to give only the steps that releases gave, which programs match exactly.
+
+    The other steps are added only if a reader would otherwise think that they may pay.
+    """
+    return bool(line.again or line.waits - {Waiting.RATIFICATION}) or line.status.allows_action
 
 
 def classify_due(entry: ToRatify) -> str:

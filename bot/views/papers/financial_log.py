@@ -67,6 +67,7 @@ def _build_log_sheet(log: FinancialLog, words: Words) -> Sheet:
             "carried_by_code": (codes.classify_method(entry.line) for entry in log.lines),
             "status_code": map(codes.classify_log_status, log.lines),
             "waiting_for": (codes.list_waits(entry.line) for entry in log.lines),
+            "may_act_code": (codes.classify_permission(entry.line) for entry in log.lines),
         },
     )  # fmt: skip
     if not log.has_earlier:

@@ -12,7 +12,7 @@ from bot.text import holder_of, own, person, title_of
 from bot.views.decisions.conflicts import interests
 from bot.views.decisions.consulted import who_was
 from bot.views.decisions.funding import add_status, left_of
-from bot.views.decisions.hindrances import denied, describe_successor, ended_as, in_few_words, way_out
+from bot.views.decisions.hindrances import denied, describe_successor
 from bot.views.decisions.money import all_said
 from bot.views.decisions.result import told_once
 from bot.views.decisions.tallies import agreed_there, ballots, ratified_how, with_needed
@@ -25,6 +25,7 @@ from bot.views.papers.corrected import corrections, put_right
 from bot.views.papers.head import also_here, as_of, by_name, held, paper_of
 from bot.views.papers.in_short import list_outcomes
 from bot.views.papers.present import taken, who_was_there
+from bot.views.papers.released_results import describe_way_out, ended_as, in_few_words
 from bot.views.papers.runs import labelled, runs, typed
 
 if TYPE_CHECKING:
@@ -247,7 +248,7 @@ def put_parts(put: PutBrief, brief: MeetingBrief, words: Words) -> list[Part]:
     else:
         result = ended_as(put.outcome, dispute, words)
     lines = [
-        way_out(dispute, words),
+        describe_way_out(dispute, words),
         _describe_votes(put, dispute, brief.terms, words),
         *_list_findings(put, brief.terms, words),
     ]
@@ -261,7 +262,7 @@ def put_parts(put: PutBrief, brief: MeetingBrief, words: Words) -> list[Part]:
         lines.append(f"{words.say('declared-label')} {words.listing(declared)}.")
     parts = _build_decision(result, put.decision, lines, words)
     if later and put.outcome is not None:
-        now = f"{ended_as(put.outcome, put.dispute, words)} {way_out(put.dispute, words)}".strip()
+        now = f"{ended_as(put.outcome, put.dispute, words)} {describe_way_out(put.dispute, words)}".strip()
         parts.append(Para(runs=runs(words.say("minutes-since", said=now), words)))
     return parts
 
@@ -280,7 +281,7 @@ def ratified_parts(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Pa
     since = ""
     fell = one.dispute is not None and one.dispute.fallen == answer.meeting
     if one.dispute is not None and (fell or not one.dispute.stands):
-        way = way_out(one.dispute, words)
+        way = describe_way_out(one.dispute, words)
         disputed = denied(one.dispute, terms, words) if fell else words.say("minutes-disputed", way=way)
         disputed = describe_successor(one.dispute, words) if one.dispute.overtaken and not fell else disputed
         later = _is_after_approval(one.disputed_at, brief)

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.papers import Table
-from bot.rules.ledger import State
 from bot.text import own
-from bot.views.decisions.funding import add_status
-from bot.views.decisions.hindrances import in_few_words
+from bot.views.decisions.funding import add_amounts, add_status
+from bot.views.decisions.status import label_status
 from bot.views.meetings.result_status import name_ratification
 from bot.views.papers.minute_results import find_dispute, is_unanswered
 from bot.views.papers.runs import runs
@@ -55,25 +55,23 @@ def _list_decisions(
     item: ItemBrief, brief: MeetingBrief, words: Words
 ) -> Iterator[tuple[Decision, str, FundingBrief | None]]:
     for put in item.put:
-        if put.outcome is None:
-            result = words.say("paper-vote-open" if put.is_open else "result-withdrawn")
-        else:
-            result = in_few_words(put.outcome, find_dispute(put.dispute, put.disputed_at, brief), words)
-        yield put.decision, add_status(result, put.spending, words), put.funding
+        status = replace(put, dispute=find_dispute(put.dispute, put.disputed_at, brief)).status
+        yield put.decision, add_amounts(label_status(status, words), put.spending, words), put.funding
+    item = replace(item, dispute=find_dispute(item.dispute, item.disputed_at, brief))
     if item.about is not None and item.answer is not None and item.item.kind is not ItemKind.NOTING:
-        result = name_ratification(item, item.answer, find_dispute(item.dispute, item.disputed_at, brief), words)
+        result = name_ratification(item, item.answer, words)
         yield item.about, add_status(result, item.spending, words), item.funding
-    elif item.about is not None and (key := _find_earlier_result(item, brief)):
-        state = item.spending.state if item.spending and item.answer is None else None
-        key = f"outcome-is-{state}" if state in (State.REPLACED, State.RESCINDED) else key
-        yield item.about, add_status(words.say(key), item.spending, words), item.funding
+    elif item.about is not None and item.status is not None and _is_reported(item, brief):
+        is_answered_later = item.ratification is not None
+        result = words.say("status-ratification") if is_answered_later else label_status(item.status, words)
+        yield item.about, add_amounts(result, item.spending, words), item.funding
 
 
-def _find_earlier_result(item: ItemBrief, brief: MeetingBrief) -> str:
+def _is_reported(item: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether the meeting noted an earlier decision, or left it to be ratified."""
     if item.item.kind is ItemKind.NOTING:
-        how = "result-withdrawn" if item.about and item.about.withdrawn_at else "how-alone"
-        return how if item.item.state in (ItemState.ACCEPTED, ItemState.DONE) else ""
-    return "status-ratification" if is_unanswered(item, brief) else ""
+        return item.item.state in (ItemState.ACCEPTED, ItemState.DONE)
+    return is_unanswered(item, brief)
 
 
 def _make_row(decision: Decision, result: str, funding: FundingBrief | None, words: Words) -> tuple[Runs, ...]:

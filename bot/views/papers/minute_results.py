@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
@@ -12,17 +13,18 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel, Choice
 from bot.rules.forecast.ratified import count_proxy_votes, count_votes
 from bot.rules.terms.by_class import as_for
+from bot.services.record.decision_status import FINAL, State, has_casting_vote
 from bot.text import body_words, own
 from bot.text.urgent import choose_urgent_key
 from bot.views.decisions.consulted import who_was
-from bot.views.decisions.hindrances import denied, describe_successor, ended_as, way_out
+from bot.views.decisions.hindrances import denied, describe_settling, describe_successor, way_out
 from bot.views.decisions.money import all_said
 from bot.views.decisions.result import told_once
-from bot.views.decisions.status import has_casting_vote
+from bot.views.decisions.status import describe_status
 from bot.views.decisions.tallies import agreed_there, explains_result, heads
 from bot.views.decisions.ties import TIES, describe_declined_casting, explain_tie
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
-from bot.views.meetings.result_status import classify_dispute, classify_ratification
+from bot.views.meetings.result_status import classify_ratification
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
 from bot.views.papers.runs import NAME, labelled, runs, typed
 from storage.facts import ItemKind, ItemState, SittingState
@@ -45,10 +47,15 @@ MAX_QUOTE = 500
 _LABELS = {
     # A veto or a refusal to ratify comes later, and does not change what this meeting resolved.
     **dict.fromkeys((Result.CARRIED, Result.VETOED, Result.NOT_RATIFIED), "resolved"),
-    **dict.fromkeys((Result.LOST, Result.DISPUTED), "not-carried"),
+    Result.LOST: "not-carried",
+    Result.DISPUTED: "not-agreed",
     Result.REFERRED: "referred",
     Result.DEFERRED: "deferred",
 }
+_SAID_BY_LABEL = FINAL | {
+    *(State.NOT_CARRIED, State.TIE_FALLS, State.REFERRED, State.DEFERRED, State.INQUORATE, State.WITHOUT_NOTICE)
+}
+"""The states that need no sentence after the result's own line."""
 _NAMING_FACTS = ("group", "group_classes", "blocked_by", "missing", "lacking")
 
 
@@ -154,18 +161,16 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
         label = words.say("minute-vote-open" if put.is_open else "minute-withdrawn")
         return [_quote_decision(label, "", decision, words)]
     dispute = find_dispute(put.dispute, put.disputed_at, brief)
-    is_disputed = dispute is not None and not dispute.stands
+    minuted = replace(put, dispute=dispute)
+    is_disputed = minuted.status.state is State.DISPUTED
     is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for
     result = "unconfirmed" if is_unconfirmed else _LABELS.get(outcome.result, "no-decision")
-    label = _make_result_label(
-        "disputed" if classify_dispute(dispute) == "disputed" else result, put, outcome, brief, words
-    )
-    is_plain = outcome.result in (Result.CARRIED, Result.LOST, Result.REFERRED, Result.DEFERRED, Result.INQUORATE)
+    label = _make_result_label("disputed" if is_disputed else result, put, outcome, brief, words)
     # "Agreed" is stored as a show of hands, so the minutes mention one only if the meeting was divided.
     by_hands = put.by_show_of_hands and bool(outcome.votes_against or outcome.abstentions or dispute)
     details = [_add_amount(decision, words), words.say("minute-show-of-hands") if by_hands else ""]
     details.append(words.say("minute-rescinds", ref=put.rescinds) if put.rescinds else "")
-    if (is_unconfirmed or classify_dispute(dispute) == "disputed") and has_casting_vote(outcome):
+    if (is_unconfirmed or is_disputed) and has_casting_vote(outcome):
         details.append(words.say("minute-casting-vote-used"))
     details += _describe_objections(put, dispute, brief, words)
     details += describe_answers(
@@ -173,16 +178,21 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     )
     unconfirmed = (rule for rule in (put.terms or brief.terms).unchecked if rule.id in outcome.unchecked_rules)
     details += [words.say("minute-rule-unconfirmed", rule=quote_rule(rule, words)) for rule in unconfirmed]
-    if is_disputed or outcome.waiting_for or not (is_plain or outcome.lacks_notice):
-        details += [words.say("full-stop", sentence=ended_as(outcome, dispute, words)), way_out(dispute, words)]
+    if minuted.status.state not in _SAID_BY_LABEL:
+        details.append(describe_standing(minuted, words))
     if put.agreed and dispute is not None and dispute.denials:
         details.append(agreed_there(outcome, dispute, brief.terms, words))
     details += [*_explain_outcome(put, outcome, brief, words), *_describe_proxies(put.proxies, brief, words)]
     parts: list[Part] = [_quote_decision(label, "", decision, words), *_make_paragraph(details, words)]
     if dispute is not put.dispute:
-        since = f"{ended_as(outcome, put.dispute, words)} {way_out(put.dispute, words)}".strip()
-        parts += _make_paragraph([words.say("minutes-since", said=since)], words)
+        parts += _make_paragraph([words.say("minutes-since", said=describe_standing(put, words))], words)
     return parts
+
+
+def describe_standing(put: PutBrief, words: Words) -> str:
+    """Give a motion's status, and how any dispute about it can be settled."""
+    status = put.status
+    return " ".join((describe_status(status, words, in_record=True), *describe_settling(status, put.dispute, words)))
 
 
 def _name_voters(put: PutBrief, brief: MeetingBrief, words: Words) -> list[str]:
@@ -361,7 +371,7 @@ def _describe_ratification(
 ) -> list[Part]:
     day, terms, vote = _format_day(decision.closed_at or decision.opened_at, brief, words), brief.terms, answer.vote
     dispute = find_dispute(item.dispute, item.disputed_at, brief)
-    status = classify_ratification(item, answer, dispute)
+    status = classify_ratification(replace(item, dispute=dispute), answer)
     kind = "disputed" if status == "disputed" else "resolved" if answer.ratified else "not-ratified"
     result = words.say(f"minute-result-{kind}")
     label, details = words.say("paper-result", result=result), [_add_amount(decision, words)]
@@ -387,6 +397,8 @@ def _describe_ratification(
         details += _describe_proxies(used, brief, words, voted=voted)
     if status == "unsigned":
         details.append(words.say("minute-awaits-signature"))
+    elif status in ("provisional", "unconfirmed", "undecided", "vetoed") and item.status is not None:
+        details.append(describe_status(item.status, words, in_record=True))
     if answer.note:
         details.append(words.say("ratified-note", note=own(answer.note, MAX_QUOTE)))
     challenge = _describe_challenge(item.dispute, answer, brief, words)

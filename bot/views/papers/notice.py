@@ -9,15 +9,17 @@ from bot.papers import Bullets, Heading, Paper, Para, Run, Table
 from bot.rules.decision.naming import hide_blockers
 from bot.rules.facts.record import Channel
 from bot.services.common.visibility import Readers
+from bot.services.record.decision_status import SUPERSEDED
 from bot.text import body_words, holder_of, own, plainly
 from bot.text.urgent import choose_urgent_key
 from bot.views.decisions.card import history
 from bot.views.decisions.conflicts import after_close
 from bot.views.decisions.consulted import who_was
 from bot.views.decisions.funding import left_after
-from bot.views.decisions.hindrances import describe_successor, in_dispute, short_ending, way_out
+from bot.views.decisions.hindrances import describe_successor, in_dispute, way_out
 from bot.views.decisions.presence import silent
 from bot.views.decisions.result import reasons
+from bot.views.decisions.status import name_status
 from bot.views.decisions.tallies import describe_show_of_hands, tally
 from bot.views.decisions.wording import describe_decision_time, following, when_closed, withdrawn
 from bot.views.papers.head import build_lead
@@ -59,17 +61,13 @@ def notice(found: NoticeBrief, words: Words) -> Paper:
         title=title,
         subtitle=own(words.called(brief.title), TITLE),
         body=body,
-        status=_describe_status(brief, words),
+        status=name_status(brief.status, words),
         lang=f"{words.language}-GB",
         foot=words.say("decision-notice-foot", body=body, ref=brief.ref),
         page_of=words.say("paper-page", page="{page}", pages="{pages}"),
         at=found.asked.now,
         parts=tuple(parts),
     )
-
-
-def _describe_status(brief: DecisionBrief, words: Words) -> str:
-    return words.say("result-withdrawn") if brief.outcome is None else short_ending(brief, brief.outcome, words)
 
 
 def _build_warning(brief: DecisionBrief, words: Words) -> list[Part]:
@@ -79,7 +77,7 @@ def _build_warning(brief: DecisionBrief, words: Words) -> list[Part]:
     if not in_dispute(brief):
         return []
     warning = f"{words.say('decision-notice-disputed')} {way_out(brief.dispute, words)}"
-    if brief.dispute is not None and brief.dispute.rescinded:
+    if brief.dispute is not None and brief.status.state in SUPERSEDED:
         warning = describe_successor(brief.dispute, words)
     return [Para(runs=runs(warning, words, bold=True), look="decision")]
 

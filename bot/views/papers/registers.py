@@ -118,6 +118,7 @@ def _build_decisions(data: Registers, words: Words) -> Sheet:
             "result_code": (*map(codes.classify_result, lines), *[None] * imported),
             "status_code": (*map(codes.classify_status, lines), *[codes.Status.IMPORTED] * imported),
             "waiting_for": (*map(codes.list_waits, lines), *[()] * imported),
+            "may_act_code": (*map(codes.classify_permission, lines), *[None] * imported),
         },
     )  # fmt: skip
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Bullets, Heading, Paper, Para, Run, Table
 from bot.text import own
 from bot.views.decisions.funding import describe_coverage, describe_disputed, describe_unbudgeted, facts_of
-from bot.views.papers.books import days, describe_result, status, title_of_line
+from bot.views.papers.books import days, describe_line, title_of_line
 from bot.views.papers.head import build_lead
 from bot.views.papers.runs import NAME, labelled, runs, typed
 
@@ -90,15 +90,11 @@ def _build_decisions(brief: ReportBrief, words: Words) -> list[Part]:
 
 def _make_row(line: DecisionLine, words: Words) -> tuple[Runs, ...]:
     pence = line.decision.amount_pence
-    ended = describe_result(line, words) or status(line, words)
-    status_text = status(line, words) if line.outcome and (line.waits or line.again) else ""
-    result = words.say("report-paper-result", result=ended, status=status_text) if status_text else ended
-    result = status_text if line.is_rescinded else result
     return (
         runs(line.decision.ref, words),
         runs(title_of_line(line, words), words),
         runs(words.money(pence) if pence else "–", words),
-        runs(result, words),
+        runs(describe_line(line, words), words),
     )
 
 

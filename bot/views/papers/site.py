@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, TypeAlias
 
 from bot.papers import Bullets, Heading, Paper, Para, Run, Table
 from bot.text import kind_of_meeting, own
-from bot.views.papers.books import describe_result, status, title_of_line
+from bot.views.papers.books import describe_line, title_of_line
 from bot.views.papers.runs import NAME, runs
 
 if TYPE_CHECKING:
@@ -161,13 +161,11 @@ def _tabulate_decisions(lines: Iterable[DecisionLine], site: Site, words: Words)
 
 def _make_row(line: DecisionLine, site: Site, words: Words) -> tuple[Runs, ...]:
     pence = line.decision.amount_pence
-    result, status_text = describe_result(line, words), "" if line.is_disputed else status(line, words)
-    result = "" if line.is_rescinded else result
     return (
         runs(words.short_day(site.asked.day(line.at)), words),
         (Run(words=title_of_line(line, words), link=f"decisions/{line.decision.ref}.html"),),
         runs(words.money(pence) if pence else "", words),
-        runs(". ".join(filter(None, (result, status_text))), words),
+        runs(describe_line(line, words), words),
     )
 
 

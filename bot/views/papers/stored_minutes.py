@@ -12,12 +12,13 @@ from bot.rules.facts.findings import Finding
 from bot.services.minutes.stored import NATURE_PLACEHOLDER
 from bot.services.read_models.stored_minutes import list_results
 from bot.text import clean
-from bot.views.decisions.hindrances import denied, describe_successor, ended_as, way_out
+from bot.views.decisions.hindrances import denied, describe_successor, way_out
 from bot.views.papers import minutes
 from bot.views.papers.approval import mark_approved
 from bot.views.papers.corrected import corrections
 from bot.views.papers.head import by_name, paper_of
 from bot.views.papers.minute_attendance import describe_disputed_attendance
+from bot.views.papers.minute_results import describe_standing
 from bot.views.papers.minute_write_ups import describe_outside_approval
 from bot.views.papers.runs import runs
 
@@ -91,7 +92,7 @@ def _list_later_events(brief: MeetingBrief, stored: ReadersCopy, copy: Copy, wor
 def _describe_changes(item: ItemBrief, changed: set[str], brief: MeetingBrief, words: Words) -> Iterator[str]:
     for put in item.put:
         if put.decision.id in changed and put.outcome is not None:
-            state = f"{ended_as(put.outcome, put.dispute, words)} {way_out(put.dispute, words)}".strip()
+            state = describe_standing(put, words)
             yield words.say("colon", label=put.decision.ref, said=state)
     if item.about is not None and item.about.id in changed and item.answer is not None:
         yield words.say("colon", label=item.about.ref, said=_describe_ratification(item, brief, words))

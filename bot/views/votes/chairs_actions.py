@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.services.record.decision_status import State
 from bot.text import own, strong
 from bot.views.components import form
 from bot.views.components.blocks import actions, header, primary, section
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import can_start_again
 from bot.views.decisions.details import kept
-from bot.views.decisions.hindrances import in_dispute
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Quote, compose_about, get_cost, get_title
 from bot.views.decisions.rescinding import offer_rescinding
-from bot.views.decisions.status import involves_spending, is_declined
+from bot.views.decisions.status import involves_spending
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import REASON, withdrawn
 
@@ -82,7 +82,7 @@ def list_correction_buttons(brief: DecisionBrief, words: Words) -> list[Block]:
     """Return the buttons that correct and withdraw a chair's action, if the reader may do that now."""
     if brief.outcome is None or brief.reader is None or not brief.reader.withdraws:
         return []
-    correct = "button-correct-action" if is_declined(brief, brief.outcome) else "title-mistake"
+    correct = "button-correct-action" if brief.status.state is State.DECLINED else "title-mistake"
     return [
         buttons.about(brief, CORRECT, words.say(correct), words),
         buttons.about(brief, "decision.withdraw", words.say("button-withdraw-action"), words),
@@ -92,7 +92,7 @@ def list_correction_buttons(brief: DecisionBrief, words: Words) -> list[Block]:
 def offer_after_decline(brief: DecisionBrief, words: Words) -> list[Block]:
     """Return the row of buttons with which an officer finishes a matter whose signature was declined."""
     reader = brief.reader
-    if reader is None or brief.outcome is None or not is_declined(brief, brief.outcome) or in_dispute(brief):
+    if reader is None or brief.status.state is not State.DECLINED:
         return []
     if not (reader.withdraws or reader.is_chair or reader.is_secretariat or reader.seats):
         return []

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.comparing import JUST_OVER_HALF
 from bot.rules.terms.superseded import is_superseded
+from bot.services.record.decision_status import State
 from bot.text import Words, body_words, holder_of, own, own_lines, strong, width
 from bot.views.components.blocks import (
     PIECE,
@@ -34,7 +35,7 @@ from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.presence import did_not_answer, not_there, on_word
 from bot.views.decisions.result import CHOICES, describe_downtime, describe_reason, list_reasons, readings, uncounted
 from bot.views.decisions.same_matter import describe_denied_links
-from bot.views.decisions.status import find_status, get_headline
+from bot.views.decisions.status import get_headline
 from bot.views.decisions.tallies import describe_figures, describe_show_of_hands, ratified_how, tally
 from bot.views.decisions.ties import TIES, VOTE_RULES
 from bot.views.decisions.timeline import list_events
@@ -83,7 +84,7 @@ def render_modal(brief: DecisionBrief, words: Words) -> Block:
 
 def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[Block]:
     """Render the status, and then everything that led to it."""
-    is_refused = find_status(brief, outcome) == "not-ratified"
+    is_refused = brief.status.state is State.NOT_RATIFIED
     headline, ratification = get_headline(brief, outcome, words).text, _describe_ratification(brief, words)
     if is_refused and brief.ratification is not None:
         headline = words.say(

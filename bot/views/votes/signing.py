@@ -7,19 +7,20 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
+from bot.services.record.decision_status import SUPERSEDED, State
 from bot.text import Words, own, own_lines, strong
 from bot.text.urgent import choose_urgent_key
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.hindrances import ending, has_waiting_refusal, in_dispute, is_stopped, nobody_signs, objections
+from bot.views.decisions.hindrances import has_waiting_refusal, in_dispute, is_stopped, nobody_signs, objections
 from bot.views.decisions.layout import MAX_NAME, Heading, Part, Quote, compose_about, get_cost
 from bot.views.decisions.money import how_much, said_by
 from bot.views.decisions.next_steps import NextSteps, compute_signature_due
 from bot.views.decisions.periods import is_veto
 from bot.views.decisions.presence import on_word
 from bot.views.decisions.same_matter import describe_denied_links
-from bot.views.decisions.status import involves_spending
+from bot.views.decisions.status import describe_hold, involves_spending, name_status
 from bot.views.decisions.tallies import describe_figures
 from bot.views.decisions.titles import by_names
 
@@ -37,13 +38,13 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
     """Ask a signatory to sign. Once that is answered or no longer needed, say so instead."""
     signature, facts = brief.signature, [get_cost(brief, words)]
     if in_dispute(brief) and (signature is None or not signature.signed):
-        parts = (objections(brief, words), buttons.explain(brief, words))
+        parts = (strong(describe_hold(brief.status, words)), objections(brief, words), buttons.explain(brief, words))
         return compose_about(brief, words, words.say("signature-not-now"), *parts, facts=facts)
     is_awaited = brief.outcome is None or Waiting.SIGNATURE in brief.outcome.waiting_for
     if signature is not None and (signature.signed or is_awaited or is_veto(brief)):
         return _render_answer(brief, signature, words)
     if not is_awaited or (brief.reader is not None and not brief.reader.is_signatory):
-        return compose_about(brief, words, words.say("signature-not-now"), facts=facts)
+        return compose_about(brief, words, words.say("signature-not-now"), *_list_standing(brief, words), facts=facts)
     decline = words.say("submit-veto" if is_veto(brief) else "title-decline")
     money = "yes" if involves_spending(brief) else "no"
     return compose_about(
@@ -110,7 +111,14 @@ def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> 
     if signature.signed and is_stopped(brief):
         return _render_stop(brief, words, lead)
     can_sign = answer == "declined" and (brief.reader is None or brief.reader.is_signatory)
-    return compose_about(brief, words, lead, *(again if can_sign else ()), facts=[get_cost(brief, words)])
+    parts = (strong(describe_hold(brief.status, words)), *again) if can_sign else _list_standing(brief, words)
+    return compose_about(brief, words, lead, *parts, facts=[get_cost(brief, words)])
+
+
+def _list_standing(brief: DecisionBrief, words: Words) -> list[str]:
+    """Tell a signatory how the decision stands now, and whether anything may be paid."""
+    instruction = NextSteps(brief, brief.outcome, words).get_instruction() if brief.outcome else ""
+    return [words.say("full-stop", sentence=name_status(brief.status, words)), strong(instruction)]
 
 
 def signed_disputed(brief: DecisionBrief, _data: Data, words: Words) -> Message:
@@ -118,7 +126,7 @@ def signed_disputed(brief: DecisionBrief, _data: Data, words: Words) -> Message:
     if is_stopped(brief) or brief.outcome is None:
         return _render_stop(brief, words, buttons.explain(brief, words))
     lines = NextSteps(brief, brief.outcome, words).list_lines()
-    result = words.say("full-stop", sentence=ending(brief, brief.outcome, words))
+    result = words.say("full-stop", sentence=name_status(brief.status, words))
     lead = words.say("signed-unrescinded" if _data.get("rescission") else "signed-undisputed")
     return compose_about(brief, words, lead, result, *lines, facts=[get_cost(brief, words)])
 
@@ -131,11 +139,10 @@ def render_vote_lost(brief: DecisionBrief, data: Data, words: Words) -> Message:
 
 
 def _render_stop(brief: DecisionBrief, words: Words, *more: Part) -> Message:
-    if has_waiting_refusal(brief) and not (brief.dispute is not None and brief.dispute.rescinded):
+    if has_waiting_refusal(brief) and brief.status.state is not State.RESCINDED:
         lead = Heading(words.say("not-ratified-unconfirmed"), "🛑")
         return compose_about(brief, words, lead, words.say("not-ratified-unconfirmed-what"), *more)
-    dispute = brief.dispute
-    why = "disputed" if dispute is None or not dispute.overtaken else "rescinded" if dispute.rescinded else "replaced"
+    why = brief.status.state if brief.status.state in SUPERSEDED else State.DISPUTED
     lead = Heading(words.say(f"signed-{why}"), "🛑")
     stop = strong(words.say("hold-stop", money="yes" if involves_spending(brief) else "no"))
     return compose_about(brief, words, lead, stop, objections(brief, words), *more, facts=[get_cost(brief, words)])

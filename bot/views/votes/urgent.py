@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result
+from bot.services.record.decision_status import NOT_FINAL, State
 from bot.text import own, own_lines, strong
 from bot.text.urgent import choose_urgent_key
 from bot.views.components.blocks import Message, header, message, paragraph, quote, rich, section, spaced
@@ -14,6 +14,7 @@ from bot.views.decisions.card import card, history
 from bot.views.decisions.details import to_read
 from bot.views.decisions.layout import get_cost, join_facts
 from bot.views.decisions.same_matter import describe_denied_links
+from bot.views.decisions.status import name_status
 from bot.views.decisions.vote_blocks import name_cost_confirmer
 from bot.views.decisions.wording import reason_kept, running, what_follows
 from bot.views.votes.naming import by_name
@@ -27,6 +28,10 @@ if TYPE_CHECKING:
 
 REASON, TEXT = 500, 2900
 TITLE = 150
+_NOT_IN_EFFECT = {
+    **dict.fromkeys((State.RULING, State.SIGNATURE), "urgent-proposed"),
+    **dict.fromkeys((State.INVALID, State.INQUORATE, State.NOT_CARRIED), "urgent-fallen"),
+}
 
 
 def announced(brief: DecisionBrief, words: Words) -> Message:
@@ -49,7 +54,7 @@ def _is_chairs_action(brief: DecisionBrief) -> bool:
 
 def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Message:
     """Announce a chair's action to the channel and to each member. Every copy is updated when it is signed."""
-    heading, title = words.say(choose_urgent_key(_choose_heading(brief), brief.terms)), own(brief.title, TITLE)
+    heading, title = _name_action(brief, words), own(brief.title, TITLE)
     facts = join_facts(get_cost(brief, words), words.say("urgent-by", who=by_name(brief, brief.opened_by)))
     facts = join_facts(facts, name_cost_confirmer(brief, words))
     text = own_lines(brief.text, TEXT, words.say("cut-here-closed"))
@@ -76,12 +81,13 @@ def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Me
     return message(lines, [*blocks, buttons.explain(brief, words)], footer=brief.ref)
 
 
-def _choose_heading(brief: DecisionBrief) -> str:
-    """Return the heading's message key. An action that needs a ruling or signature to be valid is "proposed"."""
-    outcome = brief.outcome
-    if outcome is None or outcome.result is Result.CARRIED:
-        return "urgent-not-final" if outcome and outcome.waiting_for else "urgent-taken"
-    return "urgent-proposed" if outcome.waiting_for else "urgent-fallen"
+def _name_action(brief: DecisionBrief, words: Words) -> str:
+    """Return the headline, unless it would hide that this is a chair's action which has not taken effect."""
+    status = brief.status
+    if key := _NOT_IN_EFFECT.get(status.state):
+        return words.say(choose_urgent_key(key, brief.terms))
+    headline = name_status(status, words)
+    return f"⏳ {headline}" if status.state in NOT_FINAL else headline
 
 
 def _describe_confidentiality(brief: DecisionBrief, words: Words) -> str:
@@ -92,8 +98,7 @@ def _describe_confidentiality(brief: DecisionBrief, words: Words) -> str:
 
 def _describe_progress(brief: DecisionBrief, words: Words) -> list[str]:
     """Say what the action still needs or, if it needs nothing more, who signed it."""
-    waits = brief.outcome is not None and bool(brief.outcome.waiting_for)
-    return [*([] if waits else history(brief, words)), what_follows(brief, words)]
+    return [*([] if brief.status.steps else history(brief, words)), what_follows(brief, words)]
 
 
 def _describe_earlier_vote(data: Mapping[str, object], words: Words) -> str:

@@ -68,8 +68,16 @@ def get_case(line):
     return line.split(" | ")[0]
 
 
+def correct_statuses(lines):
+    """Releases called these two results final, although nothing was decided. They get the status of a deferral."""
+    no_decision = next(line for line in lines if get_case(line) == "deferred").removeprefix("deferred")
+    for case in ("disputed", "undetermined"):
+        lines[lines.index(f"{case} | Final | Terfynol")] = case + no_decision
+
+
 def assert_vocabulary(today, release):
     released = read_samples(release, "vocabulary")
+    correct_statuses(released["decisions.status"])
     if release != "0.1":
         assert today == released
         return

@@ -24,8 +24,8 @@ from .commands import DOCUMENTS, NOW, fixed_clock, import_first
 
 RELEASED_WAITS = tuple(wait for wait in Waiting if wait.value != "confirmation")
 """What a decision of 0.1 or 0.2 could wait for."""
-NEW_CASE = "to be confirmed"
-"""No release had this case, so it is left out of the vocabulary."""
+NEW_CASES = ("to be confirmed", "to be approved")
+"""Not every release had these cases, so they are left out of the vocabulary."""
 LANGUAGES = ("en", "cy")
 DAY, LATER = date(2026, 12, 3), date(2027, 1, 14)
 PARTS = ("decisions", "interests", "attendance", "acting", "to_ratify", "terms")
@@ -63,7 +63,7 @@ def record_vocabulary(briefs):
     """Return lines of `case | English | Welsh`, by table and column."""
     samples = {}
     for table, columns, case, brief in list_cases(briefs):
-        if case == NEW_CASE:
+        if case in NEW_CASES:
             continue
         sheets = [find_sheet(brief, table, language) for language in LANGUAGES]
         for column in columns.split():
@@ -152,7 +152,9 @@ def _list_standings(line):
     for result in Result:
         yield result.value, _end(line, result=result)
         yield f"{result} and disputed", replace(_end(line, result=result), dispute=dispute)
-    yield NEW_CASE, _end(line, waiting_for=frozenset(Waiting).difference(RELEASED_WAITS))
+    yield "to be confirmed", _end(line, waiting_for=frozenset(Waiting).difference(RELEASED_WAITS))
+    if hasattr(line, "conditions"):
+        yield "to be approved", replace(line, conditions=replace(line.conditions, needs_approval=True))
     for waits in (*combinations(RELEASED_WAITS, 1), *combinations(RELEASED_WAITS, 2), RELEASED_WAITS):
         waiting = _end(line, waiting_for=frozenset(waits))
         yield f"waits for {', '.join(waits)}", waiting

@@ -21,7 +21,6 @@ from bot.text import plainly, words
 from bot.views.decisions.card import card
 from bot.views.decisions.register import state
 from bot.views.decisions.result import result
-from bot.views.decisions.status import find_status
 from bot.views.messages import RENDER
 from bot.views.papers import books, codes
 from bot.views.papers.minute_results import list_results
@@ -68,7 +67,7 @@ async def rescind(world, original, in_favour=12, **changes):
 
 async def get_status(world, decision):
     brief = await world.brief(decision)
-    return find_status(brief, brief.outcome)
+    return brief.status.state
 
 
 async def list_screens(world, decision):

@@ -22,8 +22,8 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import list_commitments
 from bot.services.votes.show_of_hands import RecordHands
 from bot.text import words
-from bot.views.decisions.hindrances import ended_as
 from bot.views.decisions.result import result
+from bot.views.decisions.status import name_status
 from bot.views.papers.minute_results import list_results
 from bot.views.votes.steps import confirmation_request
 from storage.facts import Step, StepKind
@@ -314,7 +314,7 @@ async def test_a_casting_vote_that_was_never_confirmed_is_not_said_to_have_decid
     brief = await world.brief(tie)
     assert brief.dispute.overtaken
     assert "Decided on" not in "\n".join(read((await show(world, tie)).blocks))
-    assert ended_as(brief.outcome, brief.dispute, ENGLISH) == "Reopened (announced as “To be confirmed”)"
+    assert name_status(brief.status, ENGLISH) == f"Replaced by {brief.dispute.again}"
 
 
 async def test_the_same_words_next_month_do_not_replace_a_confirmed_decision(world):

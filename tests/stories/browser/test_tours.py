@@ -9,7 +9,7 @@ from playwright.async_api import expect
 
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
-from bot.services.read_models.register_lines import outcome_of
+from bot.services.record.status_facts import read_outcome
 from storage.facts import Act, OfferState, SittingState
 from tests.databases import sqlite_url
 from tests.stories.browser.visitor import SUBJECTS, Visitor
@@ -81,7 +81,7 @@ async def take_and_check(visitor, demo, title):
 
     def check_latest(tx, _query):
         (decision,) = tx.latest([tx.body_by_key(committee).id], limit=1)
-        check(tx, decision, outcome_of(tx, decision))
+        check(tx, decision, read_outcome(tx, decision))
 
     act = Act(team=demo.slack.world.team_id, person="", request="", via="test")
     await demo.demo.bot.store.read(check_latest, SimpleNamespace(act=act))

@@ -93,7 +93,7 @@ ENDS = "The dispute ends if the objection is withdrawn or a new vote is held."
     [
         ({}, ENDS),
         ({"ratifiable": True}, "ratification is refused or a new vote is held"),
-        ({"ratifiable": True, "again": "cluster-2026-9"}, "Reopened as cluster-2026-9."),
+        ({"ratifiable": True, "again": "cluster-2026-9"}, "This decision has been replaced by cluster-2026-9."),
     ],
 )
 def test_register_and_minutes_say_that_it_is_disputed_and_what_settles_it(more, says):
@@ -101,9 +101,10 @@ def test_register_and_minutes_say_that_it_is_disputed_and_what_settles_it(more, 
     told = {"state": DecisionState.CLOSED, "outcome": b.CARRIED, "closed_at": b.CLOSES}
     put = dataclasses.replace(meetings.put(running=False), dispute=dispute)
     for said in (register([line("Clinic", **told, dispute=dispute)], SAY).text, put_line(put, SAY)):
-        assert "Disputed (announced as “Carried”)" in said
+        assert "Result disputed" in said
+        assert "Carried" not in said
         assert says in said
-    assert "Disputed" not in register([line("Clinic", **told)], SAY).text
+    assert "disputed" not in register([line("Clinic", **told)], SAY).text
 
 
 def test_where_a_meeting_refused_it_the_objection_is_only_named():
@@ -204,9 +205,9 @@ def test_card_and_result_say_that_the_matter_was_opened_again_since(draw):
         assert ("has been replaced by cluster-2026-4." in said) is (draw is result)
 
 
-def test_the_log_says_once_that_a_decision_was_reopened():
+def test_the_log_says_once_that_a_decision_was_replaced():
     dispute = Dispute(seats=(), stands=False, again="cluster-2026-4", overtaken=True)
     row = line("Clinic", state=DecisionState.CLOSED, outcome=b.CARRIED, closed_at=b.CLOSES, dispute=dispute)
     text = register([row], SAY).text
-    assert "Reopened as cluster-2026-4 (announced as “Carried”)." in text
-    assert text.count("Reopened") == 1
+    assert "Replaced by cluster-2026-4. Do not act on this." in text
+    assert text.lower().count("replaced") == 1

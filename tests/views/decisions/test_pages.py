@@ -22,7 +22,7 @@ def test_the_register_gives_each_decision_its_state_and_a_button():
         *("Wound-care clinic", "Voting closes Tue 1 Dec, 5pm.", "£12,500 · cluster-2026-3"),
         *(
             "Clinic",
-            "Carried, subject to a signature and ratification at the next meeting. Closed 1 Dec.",
+            "Carried, not yet final. It awaits a signature and ratification at the next meeting. Do not act on this until it is signed. Closed 1 Dec.",
             "£12,500 · cluster-2026-3",
         ),
     ]

@@ -119,7 +119,7 @@ def test_a_decision_taken_by_one_person_alone_counts_no_votes():
     alone = decide(b.terms(), Record(decision_class="ordinary", channel=Channel.URGENT, decided_by="lead"))
     brief = b.closed(outcome=alone, channel=Channel.URGENT, seats=b.seats())
     said = explained(brief)
-    assert read(result(brief, SAY).blocks)[0] == "✅ Decided by chair’s action"
+    assert read(result(brief, SAY).blocks)[0] == "✅ Chair’s action taken"
     assert (
         said[said.index("Rules applied") + 1]
         == "Cluster Lead can take chair’s action when a decision is urgent (clause 3.2.8)."
