@@ -13,6 +13,7 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.practices import Practice
 from storage.queries.log import EVENTS, AuditLogQueries
+from storage.queries.outbox import FORGOTTEN_HASH
 from storage.queries.row_mapper import RowMapper
 
 _events, _outbox = EVENTS.table.c, t.table_of(t.Outbox)
@@ -62,6 +63,11 @@ _REQUEUE_STALE = Prepared(
     )
     .values(state=literal_column("'pending'"), version=_o.version + 1, attempts=literal_column("0"), why="")
 )
+_FORGET_HASH = Prepared(
+    update(_outbox)
+    .where(_o.team == bindparam("by_team"), _o.key == bindparam("by_key"))
+    .values(sent_hash=FORGOTTEN_HASH)
+)
 
 
 PRACTICES = RowMapper(Practice, t.Practices)
@@ -100,6 +106,10 @@ class ChannelQueries(AuditLogQueries):
         """Queue a re-render of the messages in a channel whose updates failed while it was unreachable."""
         self._link.change(_REQUEUE_STALE, by_team=self.team, channel=channel)
         self._link.posted = True
+
+    def doubt_card(self, decision: str) -> None:
+        """Make the next update of a card reach Slack even if it is unchanged, because it may have been deleted."""
+        self._link.change(_FORGET_HASH, by_team=self.team, by_key=f"card:{decision}")
 
     def rename_channel(self, before: str, after: str) -> int:
         """Move all stored references and messages from a channel's old Slack ID to its new ID.

@@ -166,6 +166,7 @@ async def test_a_card_whose_answer_was_lost_is_one_card_and_says_what_holds_now(
         (card,) = await office.owed("key", "sent_ts", "sent_channel", kind="card")
         if lost == "again":
             office.slack.remove_message(card["sent_channel"], card["sent_ts"])
+            monkeypatch.setattr(delivery, "hash_message", lambda message: message.text)  # So the card has changed.
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="answer_lost", count=1)
         key = card["key"] if lost == "again" else "fresh"

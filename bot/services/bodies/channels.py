@@ -140,6 +140,7 @@ def channel_back(tx: Transaction, command: ChannelBack) -> ChannelHeard:
     bodies = _list_bodies_in(tx, command.channel)
     for body in bodies:
         for decision in tx.decisions(body=body.id, state=DecisionState.OPEN):
+            tx.doubt_card(decision.id)
             refresh_card(tx, decision)
         if not command.quietly and tx.channel_news(body.id).why not in {"", "shared"}:
             terms = tx.terms(body.terms)

@@ -9,7 +9,9 @@ import pytest
 
 from bot.delivery import retries
 from bot.delivery.slack_answers import MEANINGS, Meaning, failed_before_sending
+from storage.facts import Act
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
+from tests.services.world import Query
 
 FOR_NOW = sorted(code for code, meaning in MEANINGS.items() if meaning in {Meaning.PASSING, Meaning.SHUT_OUT})
 
@@ -123,8 +125,9 @@ async def test_a_word_that_nobody_knows_yet_neither_ends_a_message_nor_doubles_i
 @pytest.mark.parametrize("method", ["chat.postMessage", "chat.update"])
 async def test_no_message_is_given_up_for_its_length(database_url, code, method):
     async with post_office(database_url) as office:
-        since = office.slack.world.clock()
+        since, team = office.slack.world.clock(), office.slack.world.team_id
         office.slack.weather.add(method=method, kind="error", code=code, count=1)
+        await office.store.run(lambda tx, _: tx.doubt_card(office.decision), Query(act=Act(team=team, person="")))
         key = "fresh" if method == "chat.postMessage" else f"card:{office.decision}"
         await office.post((key, CHANNEL), kind="card", decision=office.decision, share=True)
         await office.idle()

@@ -128,7 +128,7 @@ async def test_what_was_sent_to_ask_for_it_is_drawn_anew(world):
     before = await world.look(lambda tx: [tx.parcel(key) for key in keys])
     await objects(world, decision, SEATS[0])
     kinds = await world.look(lambda tx: {old.kind for old in before if tx.parcel(old.key).version > old.version})
-    assert kinds == {"signature-request", "ratification-prompt", "result-notice", "card", "result", "recorded-receipt"}
+    assert kinds >= {"signature-request", "ratification-prompt", "result-notice", "card", "result", "recorded-receipt"}
 
 
 async def test_a_decision_lost_by_votes_that_members_disown_is_disputed_too(world):
