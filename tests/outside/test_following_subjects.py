@@ -149,7 +149,7 @@ async def test_no_email_is_sent_again(room):
     for person in (NIA, SIGNATORY):
         await room.move_outside(person)
     meeting = await called(world)
-    await naming.answer(world, await naming.name(world, scope="meeting", meeting=meeting))
+    await naming.answer(world, await naming.lodge(world, scope="meeting", meeting=meeting), GP)
     decision = await carry(room)
     assert any(email["Subject"].startswith("Signature needed") for email in room.box.letters)
     sent = len(room.box.letters)
