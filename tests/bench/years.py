@@ -23,6 +23,7 @@ from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.read_models.decision_log import LogQuery, Search, search_log
+from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.votes.ballots import BallotCast
@@ -151,6 +152,8 @@ async def _print_waits(world: World, label: str) -> None:
     queries = {name: partial(LogQuery, search=search) for name, search in SEARCHES.items()}
     timings = [f"{name} {await _time_query(world, search_log, query):.0f}" for name, query in queries.items()]
     print(f"    {'Search':<28}{'   '.join(timings)}", flush=True)
+    register = partial(DocumentQuery, document=Document.DECISIONS, body=world.body)
+    print(f"    {'The whole decision log':<28}{await _time_query(world, document, register):.0f}", flush=True)
 
 
 async def _vote(world: World, decision: str) -> None:
