@@ -99,9 +99,9 @@ async def test_the_budget_marks_a_ratification_while_it_is_disputed(world):
     world.now = MEETING
     await ratifies(world, decision, present=SEATS[:9])
     await says(world, decision, SEATS[2])
-    assert "£9,000, disputed or to be confirmed (cluster-2026-1)" in await read_budgets(world)
+    assert "£9,000 (cluster-2026-1). Carried, not yet final. Its ratification is disputed." in await read_budgets(world)
     await says(world, decision, SEATS[2], Denies.NOTHING)
-    assert "£9,000 (cluster-2026-1)" in await read_budgets(world)
+    assert (await read_budgets(world)).endswith("£9,000 (cluster-2026-1)")
 
 
 async def test_the_budget_marks_a_refusal_to_ratify_that_is_to_be_confirmed(world):
@@ -111,7 +111,7 @@ async def test_the_budget_marks_a_refusal_to_ratify_that_is_to_be_confirmed(worl
     await past.write_up(world)
     assert "to be confirmed" not in await read_budgets(world)
     accepted(await record_ratification(world, decision, ratified=False))
-    assert "£12,500, disputed or to be confirmed" in await read_budgets(world)
+    assert "A refusal to ratify it is to be confirmed. Do not spend." in await read_budgets(world)
 
 
 @pytest.mark.parametrize("signed", ["before the meeting", "after the meeting", "never"])

@@ -604,9 +604,9 @@ async def test_the_budget_page_marks_what_is_not_yet_signed(world):
     async def show():
         return budgets.budgets(await world.ask(budgets_shown, BudgetsQuery, LEAD), words()).text
 
-    assert "£6,000, awaiting signature (cluster-2026-1)" in await show()
+    assert "£6,000 (cluster-2026-1). Carried, not yet final. It awaits a signature" in await show()
     await signs(world, decision)
-    assert "£6,000 (cluster-2026-1)" in await show()
+    assert (await show()).endswith("Carried, not yet final. It awaits ratification at the next meeting.")
 
 
 @pytest.mark.parametrize(("days", "is_shown"), [(365, True), (366, True), (367, False)])

@@ -1,17 +1,21 @@
-"""A meeting's messages follow what happens to a motion afterwards, while its minutes keep the announced result."""
+"""A meeting's messages follow what happens to a motion afterwards, while its approved minutes keep their text."""
 
 from __future__ import annotations
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 
 from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
+from bot.papers.kept import said_in
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
+from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.messages import render
+from bot.views.papers.documents import drawn
 from bot.views.papers.in_short import in_short
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.corrections.correcting import TEN, confirm, correct, hold_meeting, never_there
@@ -29,6 +33,7 @@ from tests.services.world import PEOPLE, SECRETARY, SIGNATORY
 from tests.services.write_up_world import LATER, MEMBERS, SPENDING, enter_motion, finish_meeting
 
 EN, GP = words("en"), PEOPLE["gp"]
+FINAL = "Carried and final"
 VETO = {"veto": True, "within_days": 10}
 
 
@@ -61,12 +66,17 @@ async def read_message(world, meeting, kind):
     return text(render(kind, await look(world, meeting), {}, (EN,)))
 
 
+async def read_minutes(world, meeting):
+    query = partial(DocumentQuery, document=Document.MINUTES, body=world.body, about=meeting)
+    return said_in(drawn(await world.ask(document, query, SECRETARY), EN))
+
+
 async def check_messages(world, meeting, summary, result):
     """Check the edited summary and receipt, and the meeting's panel."""
     _, edits = await deliver(world)
     assert f"{summary} (item" in text(find(edits, "meeting-over", TALKS))
     assert f"£6,000 · {result} · " in text(find(edits, RECEIPT, GP))
-    ending = ": Carried (by a vote)." if result == "Carried" else f": {result}."
+    ending = ": Carried and final (by a vote)." if result == FINAL else f": {result}."
     assert ending in await read_message(world, meeting, "meeting-panel")
 
 
@@ -76,11 +86,10 @@ async def test_messages_follow_a_refusal_and_then_a_signature(world, is_approved
     if is_approved:
         await approve_minutes(world, meeting)
     await answer_request(world, decision, signed=False)
-    declined = "Carried, not yet final: Flu clinics, £6,000, signature declined"
-    await check_messages(world, meeting, declined, "Signature declined")
+    await check_messages(world, meeting, "Signature declined: Flu clinics, £6,000", "Signature declined")
     await answer_request(world, decision, signed=True)
-    await check_messages(world, meeting, "Carried: Flu clinics, £6,000", "Carried")
-    assert "Carried, not yet final:" in str(in_short(await look(world, meeting), EN))
+    await check_messages(world, meeting, "Carried: Flu clinics, £6,000", FINAL)
+    assert ("Carried, not yet final:" in await read_minutes(world, meeting)) is is_approved
 
 
 @pytest.mark.parametrize(("is_vetoed", "result"), [(True, "Vetoed"), (False, "Carried")])
@@ -90,7 +99,7 @@ async def test_messages_follow_a_veto_or_the_end_of_its_period(world, is_vetoed,
         await answer_request(world, decision, signed=False)
     else:
         await at(world, world.now + timedelta(days=11))
-    await check_messages(world, meeting, f"{result}: Flu clinics, £6,000", result)
+    await check_messages(world, meeting, f"{result}: Flu clinics, £6,000", result if is_vetoed else FINAL)
 
 
 async def test_the_summary_shows_a_motion_that_was_rescinded_after_the_minutes_were_approved(world):
@@ -123,7 +132,7 @@ async def test_messages_show_a_late_refusal_to_sign_what_the_meeting_ratified(wo
     _, edits = await deliver(world)
     assert "Flu clinics, £6,000, signature declined (item" in text(find(edits, "meeting-over", TALKS))
     assert "£6,000 – ratified, signature declined" in await read_message(world, meeting, "meeting-panel")
-    assert "signature declined" not in str(in_short(await look(world, meeting), EN))
+    assert "declined" not in await read_minutes(world, meeting)
 
 
 async def test_the_channel_sees_the_status_of_a_confidential_ratification(world):

@@ -29,7 +29,7 @@ async def write_up(workspace):
 
 async def confirm(workspace, secretary):
     """Save the drafts, have the Lead confirm them, and return the minutes."""
-    assert "announced as" not in await secretary.submit(reason="A slip.")
+    assert "disputed" not in await secretary.submit(reason="A slip.")
     assert "They take effect once they are confirmed." in secretary.text
     await workspace.answer(LEAD, "Confirm corrections", "correct.confirm")
     await workspace.told(LEAD, "These corrections have been made")

@@ -46,7 +46,7 @@ async def test_the_history_verifies_and_leaves_nothing_long_overdue(tmp_path, da
 
         await slack.command("U0SECRETARY", CHANNEL, "/quorate decisions")
         log = (await workspace.shown_privately("U0SECRETARY", "Decision log"))["text"]
-        assert (log.count(". Carried. "), log.count(". Not carried. ")) == (3, 1)
+        assert (log.count(". Carried and final. "), log.count(". Not carried. ")) == (3, 1)
         assert "Cluster development fund: £73,800 left" in log  # £90,000, less £6,800 and £9,400
         await slack.command("U0SECRETARY", CHANNEL, "/quorate minutes")
         assert "Ratified: Spirometry training" in shown({"text": "", **slack.view("U0SECRETARY")})
