@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
-from bot.services.record.decision_status import SUPERSEDED, VOID, MayAct, State
+from bot.services.record.decision_status import IN_FORCE, SUPERSEDED, VOID, MayAct, State
 
 if TYPE_CHECKING:
     from bot.services.registers.acting import ActingLine
@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 
 IN_DOUBT = "in-doubt"
 """The result of a disputed decision, so that no program counts it as carried."""
+NOT_RATIFIED, NOT_CARRIED = "not-ratified", "not-carried"
+"""Statuses that only the financial log has."""
 
 
 class Status(StrEnum):
@@ -71,7 +73,11 @@ def classify_permission(line: DecisionLine) -> str:
 
 
 def classify_log_status(entry: LogLine) -> str:
-    return "not-ratified" if entry.refused else classify_status(entry.line)
+    """The financial log has no column for the result, so only a decision that is in force can be final there."""
+    code, state = classify_status(entry.line), entry.line.status.state
+    if entry.refused and state is not State.CONFIRMATION:
+        return NOT_RATIFIED
+    return NOT_CARRIED if code is Status.FINAL and state not in IN_FORCE else code
 
 
 def classify_result(line: DecisionLine) -> str | None:

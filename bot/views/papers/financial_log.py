@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 PLAN, ADDED = 300, 1500
+_ENDINGS = {codes.NOT_RATIFIED: "ended-not-ratified", codes.NOT_CARRIED: "ended-lost"}
 
 
 def financial_log(log: FinancialLog, words: Words) -> Book:
@@ -136,7 +137,8 @@ def _make_row(entry: LogLine, total: int, log: FinancialLog, words: Words) -> tu
 def _describe_status(entry: LogLine, words: Words) -> str:
     """Give a decision's status, and explain why its amount is not its full cost where that is so."""
     line, decision, spending = entry.line, entry.line.decision, entry.spending
-    text = words.say("ended-not-ratified") if entry.refused else status(line, words)
+    key = _ENDINGS.get(codes.classify_log_status(entry))
+    text = words.say(key) if key else status(line, words)
     if for_export(words).release is Compatibility.V0_1 and not (entry.refused or entry.replaced):
         return text  # 0.1 listed this decision, with its status alone.
     if decision.amount_pence and entry.pence != decision.amount_pence:
