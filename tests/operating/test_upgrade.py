@@ -1,7 +1,9 @@
 """Install a release by its own guide, upgrade that checkout by today's guide, and finish a vote that was open."""
 
+import asyncio
 import shutil
 import subprocess
+from datetime import UTC, datetime
 from types import SimpleNamespace
 
 import pytest
@@ -9,9 +11,14 @@ import pytest
 from bot.cli.demo import MANIFEST, SIGNING_SECRET
 from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.workspace import passes
+from storage import tables
+from storage.store import open_store
 from tests.commands import ROOT
+from tests.faults.slack_requests import rows
 from tests.installing import add_leftovers, copy_source, find_packages, hash_files
 from tests.operating.machine import Machine, read_commands
+from tests.simulation.agreement import AgreementCheck
+from tests.stories.one_status import download_log_row
 from tests.stories.workspace import CHANNEL, Workspace, shown
 from tests.waiting import TIMEOUT_SECONDS, until
 
@@ -109,7 +116,7 @@ async def upgrade_during_vote(machine, slack):
 
     await machine.stop()
     await machine.start("python", ("-c", SERVE_WITH_MOVABLE_CLOCK))
-    await close_sign_and_ratify(workspace)
+    await close_sign_and_ratify(workspace, machine)
     await machine.run(machine.venv / "bin/quorate", "verify", folder=machine.state)
 
 
@@ -122,11 +129,32 @@ async def press(slack, person, action, channel=None):
     await slack.press(person, channel or slack.dm_channel(person), message["ts"], action)
 
 
-async def close_sign_and_ratify(workspace):
+async def check_agreement(workspace, machine):
+    """Once the messages are out, check every screen and file against the card. Return the downloaded log's codes."""
+    offset = datetime.fromisoformat((await workspace.move(seconds=1))["now"]) - datetime.now(UTC)
+    store = open_store(f"sqlite:///{machine.state}/quorate.db", clock=lambda: offset)
+    await store.start()
+    try:
+        async with asyncio.timeout(TIMEOUT_SECONDS):
+            while (await store.backlog(await store.now()))[0]:  # noqa: ASYNC110  another process sends them
+                await asyncio.sleep(0.2)
+        check = AgreementCheck(store, workspace.slack)
+        assert await check.list_problems() == []
+        assert {"the financial log", "the Decision log", "a sent result"} <= check.surfaces
+        (decision,) = await rows(store, tables.Decisions, "ref")
+    finally:
+        await store.stop()
+    return (await download_log_row(workspace, decision["ref"]))[1:]
+
+
+async def close_sign_and_ratify(workspace, machine):
     slack = workspace.slack
     await workspace.move(moment=next(moment for moment in await workspace.moments() if moment.endswith(":close")))
+    await workspace.told("U0SIGNATORY", "Signature needed")
+    assert await check_agreement(workspace, machine) == ("awaiting", ["ratification", "signature"])
     await press(slack, "U0SIGNATORY", "signature.sign")
     await workspace.said("Signed by Alun Griffiths")
+    assert await check_agreement(workspace, machine) == ("awaiting", ["ratification"])
     await workspace.move(to=(await workspace.moments("label"))["To the next meeting (cluster)"])
     await workspace.move(seconds=7 * 24 * 3600)
     await press(slack, "U0LEAD", "ratification.record")
@@ -135,3 +163,4 @@ async def close_sign_and_ratify(workspace):
     present = ["lead", "gp", "pharmacy", "nursing", "ahp", "optometry"]
     assert not (await workspace.fill_in("U0LEAD", present=present, **{outcome: "consensus"})).errors
     await workspace.said("Carried and final")
+    assert await check_agreement(workspace, machine) == ("final", [])

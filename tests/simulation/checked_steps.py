@@ -35,6 +35,7 @@ from storage.database import sqlite_file
 from storage.store import Store
 from tests.databases import sqlite_url
 from tests.log_guard import is_fault
+from tests.simulation.agreement import AgreementCheck
 from tests.simulation.fresh_messages import FreshMessages
 from tests.simulation.invariants import check_money, check_permissions_to_spend
 from tests.simulation.parts import MARKER, Meeting, Parts
@@ -99,6 +100,7 @@ class CheckedSteps:
         self.workspace, self.slack, self.database = workspace, workspace.slack, database
         self.desk, self.screens = desk, Screens(self.slack)
         self.parts, self.now = parts, read_clock
+        self.agreement = AgreementCheck(desk.store, self.slack, workspace.demo.mailbox.letters)
         self.log: list[str] = []
         self.faults: list[Fault] = []
         self.actions: set[str] = set()
@@ -220,6 +222,8 @@ class CheckedSteps:
         self._check_changes(person, participants)
         self._check_reading(screens, readers)
         self._report_money(await check_permissions_to_spend(self.workspace, (screen.content for screen in screens)))
+        if self.effects.events or not person:
+            self._report_money(await self.agreement.list_problems(only_changed=True))
         self._are_jobs_due |= bool(self.effects.events)
         self._remember(screens, has_changed=not person or bool(self.effects.events))
         if effects := [*self.effects.events, *sorted(self.effects.refusals)]:
@@ -229,7 +233,7 @@ class CheckedSteps:
     async def check_money(self) -> None:
         """Check the books, and that no result in a channel still allows spending that has since been stopped."""
         posted = (screen.content for screen in self.screens.list_messages() if not screen.is_private)
-        self._report_money(await check_money(self.workspace))
+        self._report_money([*await check_money(self.workspace), *await self.agreement.list_problems()])
         self._report_money(await check_permissions_to_spend(self.workspace, posted))
 
     def _report_money(self, problems: list[str]) -> None:

@@ -13,7 +13,9 @@ from bot.handlers import ACTIONS
 from bot.services.people.seated import SeatedQuery
 from bot.services.registers.financial_log import LogLine
 from bot.views.components.blocks import actions, button
+from bot.views.decisions import register
 from bot.views.decisions.next_steps import NextSteps
+from bot.views.papers import codes
 from tests.money_checks import CAN_START
 from tests.simulation.checked_steps import open_checked_workspace
 from tests.simulation.curious_users import CuriousUsers
@@ -166,3 +168,22 @@ async def test_sums_that_differ_and_spending_that_is_not_earned_are_reported(ste
         "the books differ: the log and the budgets page",
         "the books differ: less in the log than on the card",
     }
+
+
+@with_steps
+async def test_a_screen_or_file_that_disagrees_with_the_card_is_reported(steps):
+    await add_spending(steps)
+    with patch.object(codes, "list_waits", return_value=("ratification",)):
+        await steps.pass_time(timedelta(days=3))
+    assert "disagrees with the card: the financial log's codes, allows spending" in take_faults(steps)
+    await steps.check_money()
+    assert take_faults(steps) == []
+
+    (request,) = (offered.screen for offered in steps.screens.list_sent_buttons() if offered.name == "signature.sign")
+    with patch.object(register, "state", return_value="Carried."):
+        await press(steps, "U0SIGNATORY", "signature.sign")
+    assert "disagrees with the card: the Decision log, final instead of not yet final" in take_faults(steps)
+
+    steps.slack.world.channels[request.place].messages[request.id].blocks = request.blocks
+    await steps.check_money()
+    assert "disagrees with the card: a sent signature-request, asks for a signature" in take_faults(steps)

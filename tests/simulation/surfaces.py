@@ -1,0 +1,282 @@
+"""Collect what each screen and newly made file says about a decision, by rendering it in English and reading it."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from bot.papers import Bullets, Paper, Para, Table
+from bot.papers.paper import Runs
+from bot.rules.facts.findings import Refusal
+from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
+from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.decision_for_reader import brief_of
+from bot.services.read_models.decision_log import LogQuery, Search, search_log
+from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.read_models.meeting import MeetingBrief, meeting_brief
+from bot.services.registers.published import SiteQuery, site
+from bot.text import words
+from bot.views import emails
+from bot.views.bodies.budgets import budgets
+from bot.views.decisions import log_search
+from bot.views.duties import committees
+from bot.views.messages import render
+from bot.views.papers import site_pages
+from bot.views.papers.documents import drawn
+from bot.views.papers.financial_log import financial_log
+from bot.views.votes.decided import render_modal
+from storage.facts import Body, Decision, MinutesState, SittingState
+from storage.facts.decision_search import LogOutcome
+from storage.transaction import Transaction
+from tests.money_checks import read_logs, read_rows
+from tests.simulation.status_words import Reading, Standing, read_cells, read_codes, read_instruction, read_status
+from tests.views.reading import buttons, read
+
+ENGLISH = words("en")
+_FILTERS = {LogOutcome.NOT_FINAL: Standing.WAITING, LogOutcome.REPLACED: Standing.REPLACED}
+
+
+class Statement(NamedTuple):
+    """What one surface says about one decision."""
+
+    surface: str
+    text: str
+    reading: Reading
+    is_export: bool = False
+    """Whether its wording is frozen, so that it need not use the card's word for a state."""
+    asks_to_sign: bool = False
+    row: dict[str, Any] | None = None
+
+
+def quote(surface: str, text: str, *, is_export: bool = False) -> Statement:
+    return Statement(surface, text, read_status(text), is_export)
+
+
+def read_message(surface: str, blocks: Sequence[Any]) -> Statement:
+    """Read a message's header as its status, and look for an instruction anywhere that Quorate speaks."""
+    lines = [line for line in read(blocks) if not line.startswith("> ")]
+    headline = lines[0] if blocks and blocks[0]["type"] == "header" else ""
+    if blocks and blocks[0].get("block_id") == "card":
+        headline = next((line.partition(" · ")[2] for line in lines if line.startswith("Closed ")), "")
+    reading, instruction = read_status(headline), read_instruction("\n".join(lines))
+    reading = reading if instruction is None else reading._replace(may_spend=instruction)
+    asks_to_sign = any(button["action_id"] == "signature.sign" for button in buttons(blocks))
+    return Statement(surface, headline or "\n".join(lines), reading, asks_to_sign=asks_to_sign)
+
+
+def read_summary(surface: str, lines: Iterable[str], decision: Decision, number: int) -> Iterator[Statement]:
+    """Find the label under which a meeting's summary lists a decision. It has only titles, so namesakes are skipped."""
+    title = re.escape(decision.title[:60].strip())
+    entry = re.compile(rf"(?:: |; ){title}[^;]*?(, signature declined)? \(item {number}\)")
+    found = [(line, match) for line in lines for match in entry.finditer(line)]
+    if len(found) == 1:
+        line, match = found[0]
+        yield quote(surface, line.removeprefix("- ").partition(": ")[0] + (match[1] or ""))
+
+
+def _join(runs: Runs) -> str:
+    return "".join(run.words for run in runs)
+
+
+def _list_rows(paper: Paper) -> list[tuple[Runs, ...]]:
+    return [row for part in paper.parts if isinstance(part, Table) for row in part.rows]
+
+
+def _list_bullets(paper: Paper) -> list[str]:
+    return [_join(item) for part in paper.parts if isinstance(part, Bullets) for item in part.items]
+
+
+class Surfaces:
+    """One committee's screens and files, for the person of the transaction. Each is rendered at most once."""
+
+    def __init__(self, tx: Transaction, body: Body) -> None:
+        self.tx, self.body, self.reader = tx, body, tx.act.person
+        self._papers: dict[tuple[Document, str], Any] = {}
+
+    def read_card(self, decision: Decision) -> tuple[Statement, str]:
+        """Return what the result says, which is the card's headline and its instruction, and also its whole text."""
+        result = render("result", brief_of(self.tx, decision, self.reader, self.tx.now()), {}, (ENGLISH,))
+        assert result is not None
+        statement = read_message("the card", result.blocks)
+        if decision.withdrawn_at:
+            statement = quote("the card", read(result.blocks)[0])
+        return statement, "\n".join(line for line in read(result.blocks) if not line.startswith("> "))
+
+    def list_statements(self, decision: Decision) -> Iterator[Statement]:
+        yield from self._read_own_screens(decision)
+        yield from self._read_search(decision)
+        yield from self._read_tables(decision)
+        yield from self._read_budgets(decision)
+        yield from self._read_site(decision)
+        for meeting in self._meetings:
+            yield from self._read_meeting(decision, meeting)
+
+    def read_overviews(self) -> dict[str, str]:
+        """Return the committee's page, and its row under Your committees."""
+        page = load_committee_page(self.tx, CommitteeQuery(act=self.tx.act, body=self.body.id))
+        if page is None:
+            return {}
+        return {
+            "the committee's page": "\n".join(read(committees.render_page(page, ENGLISH)["blocks"])),
+            "Your committees": "\n".join(read(committees.render_committees([page.summary], ENGLISH))),
+        }
+
+    def find_item(self, decision: Decision, meeting: str) -> int | None:
+        """Return the number of the item under which this meeting took or ratified a decision."""
+        for brief in self._meetings:
+            for number, item in brief.agenda if brief.meeting.id == meeting else ():
+                is_answered = item.about is not None and item.about.id == decision.id and item.answer is not None
+                if is_answered or any(put.decision.id == decision.id for put in item.put):
+                    return number
+        return None
+
+    def _read_own_screens(self, decision: Decision) -> Iterator[Statement]:
+        brief = brief_of(self.tx, decision, self.reader, self.tx.now())
+        if announcement := render("card", brief, {}, (ENGLISH,)):
+            yield read_message("the announcement", announcement.blocks)
+        if not brief.withheld:
+            headline, *lines = read(render_modal(brief, ENGLISH)["blocks"][1:2])
+            yield quote("How this was decided", f"{headline}. {_pick_instruction(lines)}")
+        if email := emails.write_text("result-notice", brief, {}, ENGLISH.away()):
+            yield read_email("a new email", email)
+        if notice := self._download(Document.NOTICE, decision.id):
+            yield quote("the notice", f"{notice.status}. {_pick_instruction(_list_bullets(notice))}")
+
+    def _read_search(self, decision: Decision) -> Iterator[Statement]:
+        def search(outcome: LogOutcome | None) -> list[str]:
+            query = LogQuery(act=self.tx.act, search=Search(body=self.body.id, words=decision.ref, outcome=outcome))
+            rows = (read([block]) for block in log_search.render_modal(search_log(self.tx, query), ENGLISH)["blocks"])
+            return [row[-2] for row in rows if len(row) > 2 and row[-1].split(" · ")[-1] == decision.ref]
+
+        if rows := search(None):
+            yield quote("the Decision log", rows[0])
+            found = [outcome for outcome in (*_FILTERS, LogOutcome.CARRIED) if search(outcome)]
+            standing = _FILTERS.get(found[0], Standing.FINAL) if found else Standing.ENDED
+            yield Statement("the search by outcome", f"found under {[*map(str, found)]}", Reading(standing))
+
+    def _read_tables(self, decision: Decision) -> Iterator[Statement]:
+        for name, rows in self._tables.items():
+            for row in (row for row in rows if row["reference"] == decision.ref):
+                cells = {key: row[key] for key in ("result", "status", "amount") if key in row}
+                codes = {
+                    key: row[key] for key in ("result_code", "status_code", "waiting_for", "may_act_code") if key in row
+                }
+                yield Statement(name, json.dumps(cells, ensure_ascii=False), read_cells(row), is_export=True)
+                yield Statement(f"{name}'s codes", json.dumps(codes), read_codes(row), is_export=True, row=row)
+        if report := self._download(Document.REPORT):
+            rows_about = (row for row in _list_rows(report) if _join(row[0]) == decision.ref)
+            yield from (quote("the report to the parent", _join(row[-1])) for row in rows_about)
+
+    def _read_budgets(self, decision: Decision) -> Iterator[Statement]:
+        """An amount with nothing after it is there to be spent."""
+        for line in self._budget_lines:
+            if match := re.search(rf": £[\d,.]*\d(, [^£]*)? \({decision.ref}\)$", line):
+                is_plain = match[1] in (None, ", awaiting ratification")
+                yield Statement("Budgets", match[0], Reading(may_spend=is_plain))
+
+    def _read_site(self, decision: Decision) -> Iterator[Statement]:
+        for name, page in self._site.items():
+            for row in _list_rows(page):
+                if any(run.link == f"decisions/{decision.ref}.html" for cell in row for run in cell):
+                    yield quote("the published site", _join(row[-1]))
+                elif name == "money" and _join(row[0]) == decision.ref:
+                    yield quote("the published financial log", _join(row[-1]), is_export=True)
+
+    def _read_meeting(self, decision: Decision, brief: MeetingBrief) -> Iterator[Statement]:
+        number, is_closed = self.find_item(decision, brief.meeting.id), brief.sitting.state is SittingState.CLOSED
+        is_listed = any(item.about is not None and item.about.id == decision.id for item in brief.items)
+        if number is None and (is_closed or not is_listed or brief.sitting.state is SittingState.STOOD_DOWN):
+            return
+        kinds = ("agenda",) if brief.sitting.state is SittingState.CALLED else ("agenda", "meeting-panel")
+        for message in filter(None, (render(kind, brief, {}, (ENGLISH,)) for kind in kinds)):
+            yield from _read_agenda(read(message.blocks), decision, is_answered=number is not None)
+        if number is None or not is_closed:
+            return
+        if summary := render("meeting-over", brief, {}, (ENGLISH,)):
+            yield from read_summary("the meeting's summary", read(summary.blocks), decision, number)
+        papers = {"the note of decisions": Document.NOTE}
+        papers |= {"the draft minutes": Document.MINUTES} if brief.sitting.minutes is MinutesState.NONE else {}
+        for name, kind in papers.items():
+            if paper := self._download(kind, brief.meeting.id):
+                yield from read_summary(f"the summary in {name}", _list_bullets(paper), decision, number)
+                yield from _read_minute(name, paper, decision)
+
+    def _download(self, kind: Document, about: str = "") -> Any:
+        if (kind, about) not in self._papers:
+            query = DocumentQuery(act=self.tx.act, document=kind, body=self.body.id, about=about, part_two=True)
+            brief = document(self.tx, query)
+            self._papers[kind, about] = None if isinstance(brief, Refusal) else drawn(brief, ENGLISH)
+        return self._papers[kind, about]
+
+    @cached_property
+    def _tables(self) -> dict[str, list[dict[str, Any]]]:
+        register = self._download(Document.DECISIONS)
+        logs = [financial_log(log, ENGLISH) for log in read_logs(self.tx, self.body, self.reader)]
+        return {
+            "the downloaded decision log": read_rows(register, "decisions") if register else [],
+            "the financial log": [row for log in logs for row in read_rows(log, "log")],
+        }
+
+    @cached_property
+    def _budget_lines(self) -> list[str]:
+        return read(budgets(budgets_shown(self.tx, BudgetsQuery(act=self.tx.act, body=self.body.id)), ENGLISH).blocks)
+
+    @cached_property
+    def _site(self) -> dict[str, Paper]:
+        public = site(self.tx, SiteQuery(act=replace(self.tx.act, person=""), body=self.body.key))
+        assert public is not None
+        money = document(self.tx, site_pages.list_documents(public, self.tx.act)["money"])
+        assert not isinstance(money, Refusal)
+        pages = site_pages.render_lists(public, ENGLISH)
+        return pages | {"money": site_pages.render_document(public, "money", money, ENGLISH)}
+
+    @cached_property
+    def _meetings(self) -> list[MeetingBrief]:
+        queries = (
+            MeetingQuery(act=self.tx.act, meeting=meeting.id, reader=self.reader)
+            for meeting in self.tx.meetings(self.body.id)
+        )
+        return [brief for query in queries if (brief := meeting_brief(self.tx, query))]
+
+
+def read_email(surface: str, text: str) -> Statement:
+    """An email of a result starts with its headline and a colon, which a headline may also contain."""
+    headline = re.match(r"(Stop: |No decision: |Not agreed: )?[^:\n]*", text.lstrip())
+    assert headline is not None
+    return quote(surface, f"{headline[0]}. {_pick_instruction(text.splitlines())}")
+
+
+def _pick_instruction(lines: Iterable[str]) -> str:
+    return next((line for line in lines if read_instruction(line) is not None), "")
+
+
+def _read_agenda(lines: Iterable[str], decision: Decision, *, is_answered: bool) -> Iterator[Statement]:
+    for line in lines:
+        if motion := re.search(rf"” \({decision.ref}\): ([^“]*(“[^”]*”\))?)", line):
+            yield quote("the agenda", motion[1])
+        elif f"({decision.ref})" in line and line.startswith(("- For ratification", "- Result to be confirmed")):
+            state = line.partition(f"({decision.ref})")[2].partition(" – ")[2]
+            if not is_answered:
+                yield Statement("the agenda", line, Reading(Standing.WAITING))
+            elif not state.startswith("now"):
+                yield quote("the agenda", state[:1].upper() + state[1:])
+
+
+def _read_minute(name: str, paper: Paper, decision: Decision) -> Iterator[Statement]:
+    """Read a decision's label with the paragraphs that follow it, and its row in the table of spending."""
+    for index, part in enumerate(paper.parts):
+        if isinstance(part, Para) and part.look == "decision" and _join(part.runs).endswith(f"({decision.ref})"):
+            text = [part.runs[0].words.strip()]
+            for following in paper.parts[index + 1 :]:
+                if not isinstance(following, Para) or following.look:
+                    break
+                text.append(_join(following.runs))
+            yield quote(name, " ".join(text))
+    for row in _list_rows(paper):
+        if _join(row[0]) == decision.ref:
+            yield quote(f"the spending table in {name}", _join(row[-1]))
