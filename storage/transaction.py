@@ -69,6 +69,7 @@ class Transaction(
         self._replacements: dict[str, tuple[str, str]] = {}
         self._changes = redraws.Changes()
         self._limited_to: set[str] = set()
+        self._last_receipt = ""
         self.is_rehearsal = False
 
     def post(
@@ -141,11 +142,13 @@ class Transaction(
         """
         self._changes.add({"decision": decision, "meeting": meeting})
 
-    def limit_redraws(self, *recipients: str) -> None:
+    def limit_redraws(self, *recipients: str, last_receipt: str = "") -> None:
         """Say that the change is one member's own response, which only their messages and these recipients' show.
 
         The limit is dropped if the response has any further effect, that is, if more than one event is logged.
+        If the member is changing their vote, `last_receipt` is the key of the only receipt that changes.
         """
+        self._last_receipt = last_receipt
         self._limited_to.update((self.act.person, *recipients))
 
     def redraw(self, *, decision: str = "", to: str = "", key: str = "") -> None:
@@ -223,7 +226,7 @@ class Transaction(
             changes.add_row(table, row)
         changes.people.update(filter(None, (self.act.person, *self._limited_to)))
         if self._limited_to and len(events) == 1 and not changes.keys:
-            redraws.mark_own(self._link, self.team, changes)
+            redraws.mark_own(self._link, self.team, changes, self._last_receipt)
             return
         for body in sorted(changes.bodies):
             changes.decisions.update(decision.id for decision in self.unsettled(body))

@@ -98,6 +98,19 @@ _MARK_OWN = {
 }
 
 
+def _prepare_mark_changed_vote() -> Prepared:
+    """Leave out earlier receipts by the index alone, so that a ballot costs the same however many came before it."""
+    numbers = select(_o.number).where(_o.team == _team).correlate(None)
+    marked = union_all(
+        numbers.where(_o.decision == bindparam("by_subject"), _to_party, ~_is_receipt, _follows),
+        numbers.where(_o.key == bindparam("by_receipt")),
+    )
+    return Prepared(update(TABLE).where(_o.number.in_(marked), IS_SENT_OR_WAITING).values(build_redraw_values(_OWN)))
+
+
+_MARK_CHANGED_VOTE = _prepare_mark_changed_vote()
+
+
 @dataclass(slots=True)
 class Changes:
     """The subjects that a transaction has changed, the people whom the change is about, and single messages by key."""
@@ -139,11 +152,17 @@ def mark_all(link: DbConnection, team: str, changes: Changes) -> None:
     _mark(link, _MARK_ALL, team, changes, **{name: listed(sorted(ids)) for name, ids in values.items()})
 
 
-def mark_own(link: DbConnection, team: str, changes: Changes) -> None:
-    """Mark only the messages that `changes.people` have about the changed subjects."""
+def mark_own(link: DbConnection, team: str, changes: Changes, last_receipt: str = "") -> None:
+    """Mark only the messages that `changes.people` have about the changed subjects.
+
+    If `last_receipt` gives a key, no other receipt is marked, because earlier ones already say that they were replaced.
+    """
     for name, subjects in (("decision", changes.decisions), ("meeting", changes.meetings)):
         for subject in sorted(subjects):
-            _mark(link, _MARK_OWN[name], team, changes, by_subject=subject)
+            if last_receipt and name == "decision":
+                _mark(link, _MARK_CHANGED_VOTE, team, changes, by_subject=subject, by_receipt=last_receipt)
+            else:
+                _mark(link, _MARK_OWN[name], team, changes, by_subject=subject)
 
 
 def _mark(link: DbConnection, statement: Prepared, team: str, changes: Changes, **values: str) -> None:

@@ -175,7 +175,7 @@ class Outbox(Row, table=True):
         where("kind = 'card'", "ix_outbox_cards", "team", "sent_channel", "sent_ts"),
         # Without `team`, so that SQLite still prefers the narrower indexes when a vote looks for a person's requests.
         Index("ix_outbox_recipient", "to", "id"),
-        where("decision IS NOT NULL", "ix_outbox_decision", "team", "decision", "to"),
+        where("decision IS NOT NULL", "ix_outbox_decision", "team", "decision", "to", "kind"),
         where("meeting IS NOT NULL", "ix_outbox_meeting", "team", "meeting", "to"),
         where("state = 'pending' AND redraw > 0", "ix_outbox_redraws", "redraw", "ready_at", "number"),
         where(REQUESTS, "ix_outbox_requests", "team", "decision"),

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.delivery import mail_rate_limit, outbox
-from bot.rules.facts.record import Ruling
+from bot.rules.facts.record import Choice, Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.bodies.erasure import Erase, erase
@@ -109,6 +109,20 @@ async def test_a_ballot_redraws_no_one_elses_messages(room):
     await room.world.vote(decision, "gp")
     after = await room.world.parcels()
     assert {message["to"] for message in after if before.get(message["key"]) != message["version"]} == {CHANNEL, GP}
+
+
+async def test_a_changed_vote_redraws_only_its_last_receipt(room):
+    decision = await room.world.opened()
+    for choice in (Choice.FOR, Choice.AGAINST):
+        await room.world.vote(decision, "gp", choice)
+    await room.deliver(minutes=1)
+
+    async def read_versions():
+        return [message["version"] for message in await room.world.parcels() if message["kind"] == "receipt"]
+
+    first, second = await read_versions()
+    await room.world.vote(decision, "gp", Choice.ABSTAIN)
+    assert (await read_versions())[:2] == [first, second + 1]
 
 
 async def test_messages_about_cover_follow_a_meeting_that_is_moved(room):

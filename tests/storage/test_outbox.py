@@ -217,10 +217,11 @@ async def test_a_persons_messages_about_a_subject_are_found_by_its_index(posting
     ("statement", "steps"),
     [
         (redraws._MARK_ALL, ("ix_outbox_decision", "ix_outbox_meeting", "(team=? AND key=?)", "(rowid=?)")),
+        (redraws._MARK_CHANGED_VOTE, ("COVERING INDEX ix_outbox_decision", "(team=? AND key=?)", "(rowid=?)")),
         (redraws._SELECT_RELATED, ("(team=? AND matter=?)", "(team=? AND meeting=?)")),
         (claiming._REDRAWS, ("ix_outbox_redraws",)),
     ],
-    ids=["marking", "related subjects", "claiming"],
+    ids=["marking", "a changed vote", "related subjects", "claiming"],
 )
 def test_sqlite_finds_the_messages_to_redraw_by_their_indexes(tmp_path, statement, steps):
     url = sqlite_url(tmp_path)

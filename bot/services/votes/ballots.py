@@ -102,7 +102,7 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
             on_web=bool(command.act.browser),
         )
     )
-    tx.answer_in_place(f"receipt:{decision.id}:{ballot.id}:{person}", decision.id, command.asked_at)
+    tx.answer_in_place(_get_receipt_key(ballot), decision.id, command.asked_at)
     _limit_redraws(tx, decision, terms, ballot, previous)
     if right.capacity is Capacity.ALTERNATE:
         apply_deputy_limit(tx, decision)
@@ -120,7 +120,12 @@ def _limit_redraws(
         people |= list_cover_parties(tx, decision, ballot.seat)
     if previous is None and decision.channel is Channel.MEETING:  # A disputed receipt asks its member to vote again.
         people |= {vote.person for vote in tx.recorded_votes(decision.id) if vote.seat == ballot.seat}
-    tx.limit_redraws(*people)
+    last_receipt = _get_receipt_key(previous) if previous and previous.cast_by == ballot.cast_by else ""
+    tx.limit_redraws(*people, last_receipt=last_receipt)
+
+
+def _get_receipt_key(ballot: CastBallotFact) -> str:
+    return f"receipt:{ballot.decision}:{ballot.id}:{ballot.cast_by}"
 
 
 def check_ballot(

@@ -30,7 +30,7 @@ def upgrade() -> None:
     op.drop_index("ix_outbox_asking", "outbox")
     op.drop_index("ix_outbox_status", "outbox")
     for name, columns, condition in (
-        ("ix_outbox_decision", ["team", "decision", "to"], "decision IS NOT NULL"),
+        ("ix_outbox_decision", ["team", "decision", "to", "kind"], "decision IS NOT NULL"),
         ("ix_outbox_meeting", ["team", "meeting", "to"], "meeting IS NOT NULL"),
         ("ix_outbox_redraws", ["redraw", "ready_at", "number"], "state = 'pending' AND redraw > 0"),
     ):
