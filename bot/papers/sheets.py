@@ -49,6 +49,8 @@ class Sheet:
     """Whether it has a column for each date. CSV leaves it out, because its readers need fixed columns."""
     codes: tuple[tuple[str, tuple[Code, ...]], ...] = ()
     """Further columns that only JSON has: the key of each, and its code for each row."""
+    guide: str = ""
+    """How a person should read it. Only a workbook has this, after the description."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

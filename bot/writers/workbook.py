@@ -101,7 +101,8 @@ def _add_sheet(draft: _Draft, table: Sheet) -> None:
     draft.names.append(_choose_sheet_name(table.name, draft.names))
     sheet, formats = draft.book.add_worksheet(draft.names[-1]), draft.formats
     widths, upright = _fit_columns(table)
-    for at, (words, look, high) in enumerate(((table.title, "title", 26), (table.said, "said", 22))):
+    description = f"{table.said} {table.guide}".strip()
+    for at, (words, look, high) in enumerate(((table.title, "title", 26), (description, "said", 22))):
         sheet.set_row(at, high)
         sheet.write_string(at, 0, _fit_to_cell(words), formats[look])
     heads = list(_list_headers(table.columns, formats, upright))

@@ -71,6 +71,8 @@ def _build_log_sheet(log: FinancialLog, words: Words) -> Sheet:
             "may_act_code": (codes.classify_permission(entry.line) for entry in log.lines),
         },
     )  # fmt: skip
+    if log.lines and for_export(words).release is not Compatibility.V0_1:
+        table = replace(table, guide=words.say("log-guide"))
     if not log.has_earlier:
         return replace(table, said=intro) if log.withheld else table  # An empty sheet must not claim there was none.
     note = words.say("log-earlier-listed" if log.earlier else "log-earlier-excluded")

@@ -28,7 +28,8 @@ def describe_changes(entry: ReturnLine, words: Words) -> Iterator[str]:
         yield words.say("log-change-removed", ref=ref)
     if now is None or (then.pence, then.cost, then.is_in_force) != (now.pence, now.cost, now.is_in_force):
         why = _explain(entry, then, words)
-        yield words.say("log-change-amount", ref=ref, why=why, was=words.money(then.pence), now=counted)
+        key = "log-change-same-amount" if then.pence == (now.pence if now else 0) else "log-change-amount"
+        yield words.say(key, ref=ref, why=why, was=words.money(then.pence), now=counted)
     if now is not None and now.pence and then.budget != now.budget:
         was, budget = (own(figure.budget, NAME) or words.say("log-change-no-budget") for figure in (then, now))
         yield words.say("log-change-budget", ref=ref, was=was, now=budget)

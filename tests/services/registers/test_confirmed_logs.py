@@ -24,7 +24,7 @@ from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import financial_log
 from bot.text import words
 from bot.views.papers.financial_log import financial_log as render_log
-from bot.writers import written
+from bot.writers import workbook, written
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.budget_years import enter_years, move, read_log
 from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, never_there, save, voted
@@ -109,7 +109,16 @@ async def list_amounts(world, year=2026, reader=SECRETARY):
 
 def assert_changed(note, was, now, ref=FIRST):
     assert note.startswith(f"Since the log was confirmed, {ref} has changed (")
-    assert note.endswith(f"): it counted £{was:,}, and now counts £{now:,}.")
+    sums = f". It still counts £{now:,}." if was == now else f": it counted £{was:,}, and now counts £{now:,}."
+    assert note.endswith(f"){sums}")
+
+
+async def test_the_workbook_says_what_can_be_paid(world):
+    await hold_meeting(world)
+    log = await read_log(world, 2026)
+    description = load_workbook(io.BytesIO(workbook.write(log))).worksheets[0]["A2"].value
+    assert description.startswith(log.sheets[0].said)
+    assert "Pay only where the status is “Final” or “Awaiting ratification”, unless it says not to" in description
 
 
 async def test_a_replaced_decision_stays_in_the_log_and_in_its_meetings_return(either):
