@@ -60,6 +60,10 @@ async def write_up(story: Story, against: list[str], amount: str = "") -> Consol
     return secretary
 
 
+def read_messages(story: Story, person: str) -> str:
+    return "\n".join(shown(message) for message in story.slack.dms(person))
+
+
 async def open_corrections(story: Story, row: str) -> Console:
     secretary = await story.type(SECRETARY, "/quorate minutes")
     await secretary.press("correct.open")
@@ -141,15 +145,33 @@ async def test_signed_spending_stops_while_a_correction_to_attendance_waits(stor
     await write_up(story, ["gp", "dental", "pharmacy"], "6000")
     await story.press(SIGNATORY, "signature.sign")
     assert "Carried and final" in await story.read_result(SECOND)
+    assert "Carried and final.\nSpending can start." in read_messages(story, SIGNATORY)
     secretary = await open_corrections(story, "Attendance")
     await secretary.choose("subject", "Nursing")
     await secretary.submit(state="apologies")
     await story.do(secretary.submit(reason="She was never there."))
     assert "To be confirmed · £6,000\nDo not spend yet." in await story.read_result(SECOND)
+    assert "A correction to the minutes is waiting" in read_messages(story, SIGNATORY)
     await story.press(LEAD, "correct.confirm")
+    for stale in ("A correction to the minutes is waiting", "Spending can start"):
+        assert stale not in read_messages(story, SIGNATORY)
     assert "Not carried" in await story.read_result(SECOND)
     status, *codes = await download_log_row(story.workspace, SECOND)
     assert (status.partition(".")[0], codes) == ("Not carried", ["not-carried", []])
+
+
+@with_story
+async def test_spending_can_start_again_when_a_correction_is_refused(story):
+    await write_up(story, ["gp", "dental", "pharmacy"], "6000")
+    await story.press(SIGNATORY, "signature.sign")
+    secretary = await open_corrections(story, "Attendance")
+    await secretary.choose("subject", "Nursing")
+    await secretary.submit(state="apologies")
+    await story.do(secretary.submit(reason="She was never there."))
+    assert "Do not spend" in read_messages(story, SIGNATORY)
+    await story.press(LEAD, "correct.drop")
+    assert "Carried and final" in await story.read_result(SECOND)
+    assert "Do not spend" not in read_messages(story, SIGNATORY)
 
 
 @with_story
@@ -159,6 +181,7 @@ async def test_the_committees_page_counts_a_disputed_result(story):
     await story.press(NURSE, "vote.object")
     await story.do(Console(story.slack, NURSE, CHANNEL).submit(claim="abstain"))
     assert "Result disputed · £6,000\nDo not spend." in await story.read_result(SECOND)
+    assert "Voting had closed. The result is now: Result disputed. Do not spend." in read_messages(story, NURSE)
 
 
 @with_story
@@ -204,7 +227,9 @@ async def test_spending_is_declined_then_signed_and_then_not_ratified(story):
     await story.press(SIGNATORY, "signature.decline")
     await story.do(Console(story.slack, SIGNATORY, CHANNEL).submit(reason="It is not in the plan."))
     assert "Signature declined · £12,500\nDo not spend." in await story.read_result(CLINIC)
+    assert "£12,500 · Signature declined" in (await story.type(SECRETARY, "/quorate agenda")).text
     await story.press(SIGNATORY, "signature.sign")
+    assert "declined" not in (await story.type(SECRETARY, "/quorate agenda")).text
     chair = await start_meeting(story, "cluster", LEAD, CHANNEL)
     await chair.go_to("For ratification")
     await story.do(chair.submit(ratification="Not ratified"))

@@ -1,7 +1,7 @@
 ## Lines of the ledger, and the question of how much was already spent
 
 budgets-older = Mae cyllidebau a ddaeth i ben dros flwyddyn yn ôl yng nghofnod ariannol eu blwyddyn.
-signature-replaces = Mae hyn yn disodli { $ref }, ac yn rhoi’r gost gyfan.
+signature-replaces = Mae hyn yn disodli { $ref }, ac yn rhoi’r gost gyfan, gan gynnwys unrhyw beth a dalwyd eisoes.
 card-again-ended = Nid yw’r penderfyniad hwnnw mewn grym mwyach.
 minute-balances-at-close = Dyma’r balansau ar ddiwedd y cyfarfod.
 minute-committed-later = Ar ôl y cyfarfod y cofnodwyd swm a ddangosir fel un a ymrwymwyd eisoes, felly nid yw’r balansau yn ei adlewyrchu.

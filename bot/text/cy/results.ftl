@@ -484,6 +484,7 @@ signature-still-open = Gallwch lofnodi o hyd.
 signature-not-now = Nid oes dim i chi ei lofnodi nawr.
 signed-disputed = Stopiwch: mae anghydfod am y canlyniad
 signed-replaced = Stopiwch: mae’r penderfyniad wedi’i ddisodli
+signed-can-spend = Gall y gwario ddechrau.
 signed-undisputed = Nid oes anghydfod bellach
 signatory-missing = Angen llofnodwr
 

@@ -1,7 +1,7 @@
 ## Lines of the ledger, and the question of how much was already spent
 
 budgets-older = Budgets that ended over a year ago are in the financial log for their year.
-signature-replaces = This replaces { $ref }, and gives the whole cost.
+signature-replaces = This replaces { $ref }, and gives the whole cost, including anything already paid.
 card-again-ended = That decision is no longer in force.
 minute-balances-at-close = These balances are as at the close of the meeting.
 minute-committed-later = An amount shown as already committed was recorded after the meeting, so the balances do not reflect it.

@@ -512,6 +512,7 @@ signature-still-open = You can still sign.
 signature-not-now = There is nothing for you to sign now.
 signed-disputed = Stop: result disputed
 signed-replaced = Stop: decision replaced
+signed-can-spend = Spending can start.
 signed-undisputed = No longer disputed
 signatory-missing = Signatory needed
 

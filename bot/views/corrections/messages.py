@@ -81,11 +81,13 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
     stage, outcome = text_of(data, "stage"), brief.outcome
     if stage == "stands" and brief.dispute is not None and not brief.dispute.stands:
         stage = "unchanged"
-    is_held = stage in {"held", "relied"}
+    is_held = stage in {"held", "relied"} and (brief.hold is not None or brief.state == "open")
+    if stage == "held" and not is_held:
+        stage = "released"
     lead = Heading(words.say(f"corrected-{stage}"), "🛑" if is_held and involves_spending(brief) else "")
     if stage == "refused":
         lines = [words.say("corrected-refused-why"), strong(words.say("hold-stop", money="yes"))]
-    elif is_held:  # Its end has a message of its own, so this one never says that spending can start.
+    elif is_held:
         stop = strong(words.say("hold-stop", money="yes")) if involves_spending(brief) else ""
         lines = [words.say(f"corrected-{stage}-why"), stop]
     elif outcome is None:
@@ -94,6 +96,8 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
         now = words.say("full-stop", sentence=name_status(brief.status, words))
         ratified = words.say("corrected-ratified") if brief.ratification and outcome.result == "carried" else ""
         lines = [strong(now), ratified, *NextSteps(brief, outcome, words).list_lines()]
+    if stage == "relied" and not is_held:
+        lines.insert(0, words.say("corrected-relied-followed"))
     is_fallen = text_of(data, "was") == "carried" and (outcome is None or outcome.result != "carried")
     stop = words.say("hold-stop", money="yes")
     if is_fallen and data.get("is_spending") and not any(stop in line for line in lines):

@@ -26,6 +26,7 @@ from bot.views.decisions.layout import join_facts
 from bot.views.meetings.agenda_rows import describe_new_title, list_arrangements, list_reason, needs_agreement
 from bot.views.meetings.items import (
     describe_outcome,
+    describe_stop,
     find_proposer,
     item_now,
     item_stands,
@@ -104,6 +105,8 @@ def describe_item(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[s
         facts.append(words.say("item-state-now"))
     elif entry.item.state not in ("accepted", "proposed"):
         facts.append(describe_outcome(entry, brief, words))
+    else:
+        facts.append(describe_stop(entry, words))
     return [join_facts(*facts), *details(entry, brief, words)]
 
 

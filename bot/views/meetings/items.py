@@ -5,11 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.services.record.decision_status import MayAct
 from bot.text import Words, holder_of, own, stress
 from bot.text.urgent import choose_variant
 from bot.views.components.earlier import marked
 from bot.views.decisions.conflicts import interests
 from bot.views.decisions.one_line import put_line
+from bot.views.decisions.status import label_status
 from bot.views.decisions.wording import reason_kept
 from bot.views.meetings.result_status import name_ratification
 from bot.views.meetings.who_is_there import who
@@ -106,9 +108,16 @@ def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
         title = words.say("item-asks", title=title, asks=words.say(f"item-asks-{one.asks}"))
     now = brief.sitting.item == one.item.id and brief.sitting.state == "sitting"
     if not now and one.item.state == "accepted":
-        return title
+        stop = describe_stop(one, words)
+        return words.say("item-line", title=title, state=stop[:1].lower() + stop[1:]) if stop else title
     status = words.say("item-state-now") if now else describe_outcome(one, brief, words)
     return words.say("item-line", title=stress(title) if now else title, state=status)
+
+
+def describe_stop(item: ItemBrief, words: Words) -> str:
+    """Give the status of the decision to ratify or note, if it has been stopped. Its title would suggest otherwise."""
+    status = item.status
+    return label_status(status, words) if status is not None and status.may_act is MayAct.STOP else ""
 
 
 def describe_outcome(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:

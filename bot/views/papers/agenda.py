@@ -13,7 +13,7 @@ from bot.services.agenda.paper_dates import list_links
 from bot.services.read_models.report import ReportBrief
 from bot.text import own, person
 from bot.views.components.from_paper import drop_signing
-from bot.views.meetings.items import item_title, list_summary
+from bot.views.meetings.items import describe_stop, item_title, list_summary
 from bot.views.meetings.papers import describe_added, describe_withdrawals
 from bot.views.papers.head import also_here, build_lead, by_name, list_time_and_venue, paper_of
 from bot.views.papers.minute_actions import build_action_table
@@ -234,6 +234,8 @@ def _build_item_details(number: int, entry: ItemBrief, words: Words, *, is_enclo
         parts.append(Para(runs=typed(about.text, words), look="note"))
     if about is not None and about.amount_pence:
         parts.append(Para(runs=runs(words.say("minutes-amount", amount=words.money(about.amount_pence)), words)))
+    if stop := describe_stop(entry, words):
+        parts.append(Para(runs=runs(words.say("full-stop", sentence=stop), words)))
     if entry.invited:
         names = words.listing([person(guest) for guest in entry.invited])
         parts.append(Para(runs=runs(f"{words.say('item-invited', names=names)}.", words)))

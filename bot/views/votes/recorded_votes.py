@@ -14,6 +14,7 @@ from bot.views.decisions import buttons
 from bot.views.decisions.details import by_when
 from bot.views.decisions.hindrances import objections
 from bot.views.decisions.readers import since_cast
+from bot.views.decisions.status import describe_status
 from bot.views.decisions.vote_blocks import render_notice
 from bot.views.decisions.wording import running
 from bot.views.votes.naming import by_name, member
@@ -113,7 +114,11 @@ def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> 
         if withdrawable(brief, vote)
         else []
     )
-    return render_notice(brief, words, [objected, words.say("recorded-objected-late")], *rows)
+    return render_notice(brief, words, [objected, _describe_too_late(brief, words)], *rows)
+
+
+def _describe_too_late(brief: DecisionBrief, words: Words) -> str:
+    return words.say("recorded-objected-late", status=describe_status(brief.status, words))
 
 
 def withdrawable(brief: DecisionBrief, vote: RecordedVote) -> bool:
@@ -143,7 +148,7 @@ def vote_objected(brief: DecisionBrief, data: Data, words: Words) -> Message | N
     objected = words.say("vote-objected", who=who)
     reason = [rich(quote(own(vote.objection, MAX_EVIDENCE_LENGTH)))] if vote.objection else []
     effect = effect.removeprefix(objected).lstrip()  # a sole objection is described in the same sentence
-    lines = [objected, effect or words.say("recorded-objected-late")]
+    lines = [objected, effect or _describe_too_late(brief, words)]
     return render_notice(brief, words, lines, *reason, *_offer_new_vote(brief, text_of(data, "prompt"), words))
 
 

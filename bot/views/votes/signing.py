@@ -118,6 +118,8 @@ def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> 
 def _list_standing(brief: DecisionBrief, words: Words) -> list[str]:
     """Tell a signatory how the decision stands now, and whether anything may be paid."""
     instruction = NextSteps(brief, brief.outcome, words).get_instruction() if brief.outcome else ""
+    if not instruction and brief.status.allows_action and involves_spending(brief) and not brief.rescinds:
+        instruction = words.say("signed-can-spend")
     return [words.say("full-stop", sentence=name_status(brief.status, words)), strong(instruction)]
 
 
@@ -127,7 +129,7 @@ def signed_disputed(brief: DecisionBrief, _data: Data, words: Words) -> Message:
         return _render_stop(brief, words, buttons.explain(brief, words))
     lines = NextSteps(brief, brief.outcome, words).list_lines()
     result = words.say("full-stop", sentence=name_status(brief.status, words))
-    lead = words.say("signed-unrescinded" if _data.get("rescission") else "signed-undisputed")
+    lead = Heading(words.say("signed-unrescinded" if _data.get("rescission") else "signed-undisputed"))
     return compose_about(brief, words, lead, result, *lines, facts=[get_cost(brief, words)])
 
 

@@ -145,7 +145,7 @@ AFTER_THE_CLOSE = (
         sees=("Objection recorded",),
     ),
     Step(who=GP, sees=("is incorrect", "so it stands", "I did not call.")),
-    Step(who=DENTIST, at=MESSAGES, on=("announced result stays on record",), taps="objection.withdraw", sure=True),
+    Step(who=DENTIST, at=MESSAGES, on=("Voting had closed. The result is now",), taps="objection.withdraw", sure=True),
     Step(who=GP, sees=("has withdrawn their objection",)),
 )
 
