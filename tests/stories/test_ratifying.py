@@ -42,8 +42,9 @@ async def test_a_meeting_that_did_not_go_ahead_is_cancelled_and_the_decision_sti
     await wait_for_confirmation(workspace, LEAD, "Meeting cancelled.")
     await workspace.said("The hall was flooded.")
     settled = await workspace.told(LEAD, "Ratification has moved to a later meeting.")
-    assert any(
-        message["ts"] == prompt["ts"] and QUESTION not in shown(message) for message in workspace.slack.dms(LEAD)
+    await workspace.until(
+        lambda: any(sent["ts"] == prompt["ts"] and QUESTION not in shown(sent) for sent in workspace.slack.dms(LEAD)),
+        "the prompt to be edited",
     )
     assert workspace.slack.actions(settled) == []
     assert await read_ratification(workspace) is None

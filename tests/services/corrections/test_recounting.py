@@ -144,10 +144,12 @@ async def test_the_budget_says_why_a_signed_cost_still_counts_after_it_is_correc
 
     assert "Clinics: £6,000 counted as committed, although its cost is now £600" in await read_page()
     await record_spent(world, motion, "600")
-    assert "Clinics: £600, awaiting signature" in await read_page()
+    assert "Clinics: £600 (cluster-2026-1). Carried, not yet final. It awaits a signature." in await read_page()
     await record_spent(world, motion, "700")
     assert await correct(world, meeting, voted(motion, dental="against"))
-    assert "£700 counted as committed. Its cost is now £600, and it is disputed or to be" in await read_page()
+    page = await read_page()
+    assert "£700 counted as committed, although its cost is now £600" in page
+    assert "To be confirmed. Do not spend yet." in page
 
 
 async def test_new_wording_alone_needs_only_a_new_signature(world):

@@ -207,7 +207,7 @@ async def test_an_amount_named_during_a_lost_second_vote_leaves_the_first_withou
             await ratifies(world, first)
     assert "No spending is authorised by this decision." in str(minutes.minutes(await look(world, meeting), words()))
     logged = await world.look(lambda tx: register_lines(tx, [tx.body(world.body)], None, 5))
-    assert ["No spending is authorised" in state(line, words()) for line in logged] == [False, True]
+    assert ["but no spending is authorised" in state(line, words()) for line in logged] == [False, True]
     await signs(world, await finish(world, await start(world, after=second, **ORDINARY)))
     assert await get_spent(world) == 5000
 
@@ -594,7 +594,7 @@ async def test_the_minutes_say_that_a_noted_chairs_action_was_replaced(world):
     await world.opened(**{**URGENT, **wording}, same_matter={vote: "replaces"})
     await finish(world, vote)
     brief = await look(world, await begin_meeting(world))
-    assert "Replaced by a later vote" in str(build_spending_table(brief.items, brief, words()))
+    assert f"Replaced by {(await world.brief(vote)).ref}" in str(build_spending_table(brief.items, brief, words()))
 
 
 async def test_the_budget_page_marks_what_is_not_yet_signed(world):

@@ -35,7 +35,7 @@ REGISTERED = {"lost": "Not carried", "refused": "Not ratified"}
 LOGGED = {
     "noted": "Chair’s action",
     "ratified": "Ratified",
-    "unanswered": "Awaiting ratification",
+    "unanswered": "Carried, not yet final",
     "carried": "Carried",
     **REGISTERED,
 }

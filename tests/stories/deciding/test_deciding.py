@@ -178,6 +178,7 @@ async def tie_after_seeking_agreement(workspace):
     await general_card(workspace, "2 of 12 have responded. Goes to a vote unless everyone agrees. 1 concern raised")
     await workspace.answer("U0LEAD", "has raised a concern", "consensus.vote")
     await general_card(workspace, "has moved to a vote")
+    await general_card(workspace, "of 12 have voted")  # The card itself is edited after that notice.
     await workspace.answer("U0GP", "This has moved to a vote", "vote.for")
     for voter, choice in (
         ("U0LEAD", "for"),
