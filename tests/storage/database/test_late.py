@@ -67,7 +67,7 @@ async def test_between_the_lock_on_the_log_and_the_commit_there_is_one_round_tri
     (lock,) = [n for n, sql in enumerate(said) if "FROM heads" in sql and "FOR UPDATE" in sql]
     together, *written, commit = said[lock + 1 :]
     assert (together, commit) == ("together:", "COMMIT")
-    starts = ("INSERT INTO events", "UPDATE heads", "INSERT INTO outbox")
+    starts = ("INSERT INTO events", "UPDATE heads", "UPDATE outbox", "INSERT INTO outbox")
     assert all(sql.startswith(start) for sql, start in zip(written, starts, strict=True))
 
 
