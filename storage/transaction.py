@@ -185,6 +185,12 @@ class Transaction(
         """Return a decision's messages of one kind, whether or not they have been sent."""
         return outbox.list_status_messages(self._link, self.team, decision, kind)
 
+    def amend_messages(self, decision: str, kind: str, to: str, data: Mapping[str, object]) -> None:
+        """Add to the data of a recipient's earlier messages of one kind about a decision that this act changes."""
+        for message in self.status_messages(decision, kind):
+            if message.to == to:
+                outbox.replace_data(self._link, self.team, message.key, {**message.data, **data})
+
     def redate_messages(self, meeting: str, held_at: datetime) -> None:
         """Correct the copy of a meeting's date in each message that is rendered from its own data."""
         for message in outbox.list_meeting_messages(self._link, self.team, meeting):

@@ -172,6 +172,21 @@ async def test_spending_can_start_again_when_a_correction_is_refused(story):
     await story.press(LEAD, "correct.drop")
     assert "Carried and final" in await story.read_result(SECOND)
     assert "Do not spend" not in read_messages(story, SIGNATORY)
+    assert "Spending can start." in shown(story.slack.dms(SIGNATORY)[-1])
+
+
+@with_story
+async def test_a_corrected_cost_leaves_one_request_to_sign(story):
+    await write_up(story, ["gp", "dental", "pharmacy"], "6000")
+    await story.press(SIGNATORY, "signature.sign")
+    secretary = await open_corrections(story, "wording or cost")
+    await secretary.submit(amount="4000")
+    await story.do(secretary.submit(reason="The quote was lower."))
+    await story.press(LEAD, "correct.confirm")
+    assert sum("signature.sign" in story.slack.actions(message) for message in story.slack.dms(SIGNATORY)) == 1
+    assert "The cost was recorded as £6,000 before." in read_messages(story, SIGNATORY)
+    await story.press(SIGNATORY, "signature.sign")
+    assert sum("You signed" in shown(message) for message in story.slack.dms(SIGNATORY)) == 1
 
 
 @with_story
@@ -196,6 +211,7 @@ async def test_a_replaced_decision_is_called_replaced_and_needs_no_signature(sto
     (request,) = (message for message in story.slack.dms(SIGNATORY) if message["ts"] == request["ts"])
     assert "Signature needed" not in shown(request)
     assert "signature.sign" not in story.slack.actions(request)
+    assert f"This replaces {SECOND}, and gives the whole cost" in shown(story.slack.dms(SIGNATORY)[-1])
 
 
 @with_story

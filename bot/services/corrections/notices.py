@@ -72,8 +72,11 @@ def tell_result(tx: Transaction, decision: Decision, stage: str, effect: Effect 
     """Tell the channel and the signatories that a result is held, stands or is corrected, and refresh its messages."""
     terms, was = tx.terms_on(decision), effect.before if effect else None
     has_cost = is_spending(tx, decision) or bool(was and was.pence)
-    data = {"stage": stage, "was": was.outcome.result.value if was and was.outcome else "", "is_spending": has_cost}
+    result = was.outcome.result.value if was and was.outcome else ""
+    data: dict[str, object] = {"stage": stage, "was": result, "is_spending": has_cost}
     data["is_reworded"] = effect is not None and effect.earlier_text is not None
+    if was is not None and was.pence and was.pence != decision.amount_pence:
+        data["was_pence"] = was.pence
     about = f"{decision.id}:{tx.new_id()}"
     announce(tx, RESULT, decision, data, about=about)
     signature = tx.signature(decision.id)
@@ -162,6 +165,7 @@ def _follow_effect(tx: Transaction, effect: Effect, *, was_held: bool) -> None:
     is_news = effect.changes_result or effect.earlier_text is not None
     for person in signatories(tx, tx.terms_on(decision), facts) if is_news and Waiting.SIGNATURE in waits else ():
         if tx.posted_at(f"{SIGNATURE_REQUEST}:{decision.id}:{person}") is not None:  # It is far back in their messages.
+            tx.amend_messages(decision.id, SIGNATURE_REQUEST, person, {"is_repeated": True})
             notify(tx, SIGNATURE_REQUEST, decision, person, f"{decision.id}:{decision.correction}")
 
 

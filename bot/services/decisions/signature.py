@@ -232,6 +232,8 @@ def _announce_signature(tx: Transaction, facts: DecisionFacts, data: Mapping[str
 def redraw_signing(tx: Transaction, facts: DecisionFacts) -> None:
     """Refresh every message that requests the decision's signature or says that one is awaited."""
     decision = facts.decision
+    repeated = {message.to for message in tx.status_messages(decision.id, REQUEST) if message.data.get("is_repeated")}
     for signatory in signatories(tx, tx.terms_on(decision), facts):
-        refresh_notification(tx, REQUEST, decision, signatory, decision.id)
+        if signatory not in repeated:  # Their newer request follows the decision, and the first must stay replaced.
+            refresh_notification(tx, REQUEST, decision, signatory, decision.id)
     refresh_result(tx, decision)

@@ -510,9 +510,10 @@ signature-answered = { $who } { $answer ->
  } on { $date }.
 signature-still-open = You can still sign.
 signature-not-now = There is nothing for you to sign now.
+signature-asked-again = The record was corrected, so a newer request replaces this one.
 signed-disputed = Stop: result disputed
 signed-replaced = Stop: decision replaced
-signed-can-spend = Spending can start.
+spending-can-start = Spending can start.
 signed-undisputed = No longer disputed
 signatory-missing = Signatory needed
 

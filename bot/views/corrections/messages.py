@@ -95,13 +95,15 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
     else:
         now = words.say("full-stop", sentence=name_status(brief.status, words))
         ratified = words.say("corrected-ratified") if brief.ratification and outcome.result == "carried" else ""
-        lines = [strong(now), ratified, *NextSteps(brief, outcome, words).list_lines()]
+        lines = [strong(now), ratified, *NextSteps(brief, outcome, words).list_lines(for_signatory=True)]
     if stage == "relied" and not is_held:
         lines.insert(0, words.say("corrected-relied-followed"))
     is_fallen = text_of(data, "was") == "carried" and (outcome is None or outcome.result != "carried")
     stop = words.say("hold-stop", money="yes")
     if is_fallen and data.get("is_spending") and not any(stop in line for line in lines):
         lines.append(strong(stop))
+    if isinstance(was_pence := data.get("was_pence"), int) and brief.confidential is None:
+        lines.append(words.say("corrected-cost-was", cost=words.money(was_pence)))
     if data.get("is_reworded") and brief.confidential is None:
         lines.append(words.say("correct-wording-is", text=own_lines(brief.text, MAX_QUOTED)))
     details = actions("explain", buttons.how_decided(brief, words))

@@ -42,11 +42,12 @@ class NextSteps:
     def status(self) -> DecisionStatus:
         return derive_status(self.brief.state, self.outcome, self.brief.dispute, self.brief.conditions)
 
-    def list_lines(self) -> list[str]:
+    def list_lines(self, *, for_signatory: bool = False) -> list[str]:
         """Return the lines for a screen: the instruction in bold, then the remarks and the numbered steps."""
+        instruction = self.get_payment_instruction() if for_signatory else self.get_instruction()
         steps = self.list_steps()
         numbered = [f"{number}. {step}" for number, step in enumerate(steps, 1)] if len(steps) > 1 else steps
-        return [line for line in (strong(self.get_instruction()), *self.list_remarks(), *numbered) if line]
+        return [line for line in (strong(instruction), *self.list_remarks(), *numbered) if line]
 
     def list_sentences(self) -> list[str]:
         """Return the instruction, remarks and steps as whole sentences, for a paragraph or a document."""
@@ -63,6 +64,13 @@ class NextSteps:
         if status.allows_action:
             return self._allow("yes" if involves_spending(self.brief) else "no")
         return describe_hold(status, self.words)
+
+    def get_payment_instruction(self) -> str:
+        """Like `get_instruction`, but never empty for spending, because a signatory must not have to infer it."""
+        instruction = self.get_instruction()
+        if instruction or self.brief.rescinds or not involves_spending(self.brief):
+            return instruction
+        return self.words.say("spending-can-start" if self.status.allows_action else "hold-stop", money="yes")
 
     def _allow(self, money: str) -> str:
         """Say what may be done about a carried decision that waits at most for ratification."""

@@ -36,6 +36,8 @@ MAX_REASON = 500
 
 def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     """Ask a signatory to sign. Once that is answered or no longer needed, say so instead."""
+    if _data.get("is_repeated"):
+        return compose_about(brief, words, words.say("signature-asked-again"))
     signature, facts = brief.signature, [get_cost(brief, words)]
     if in_dispute(brief) and (signature is None or not signature.signed):
         parts = (strong(describe_hold(brief.status, words)), objections(brief, words), buttons.explain(brief, words))
@@ -88,10 +90,7 @@ def _list_warnings(brief: DecisionBrief, words: Words) -> list[str]:
     warnings = [objections(brief, words), on_word(brief, words), *describe_denied_links(brief, words)]
     if brief.terms.channels[brief.channel].alone and brief.reason:
         warnings.insert(0, words.say("signature-urgent-why", reason=own(brief.reason, MAX_REASON)))
-    if brief.in_place_of is not None and brief.in_place_of.halted:
-        warnings.append(words.say("signature-replaces", ref=brief.in_place_of.ref))
-    elif brief.corrects:
-        warnings.append(words.say("signature-replaces", ref=brief.corrects))
+    warnings += _list_replaced(brief, words)
     if brief.rejected_as:
         warnings.append(words.say("signature-rejected-before", ref=brief.rejected_as))
     if (claim := said_by(brief)) is not None:
@@ -117,17 +116,21 @@ def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> 
 
 def _list_standing(brief: DecisionBrief, words: Words) -> list[str]:
     """Tell a signatory how the decision stands now, and whether anything may be paid."""
-    instruction = NextSteps(brief, brief.outcome, words).get_instruction() if brief.outcome else ""
-    if not instruction and brief.status.allows_action and involves_spending(brief) and not brief.rescinds:
-        instruction = words.say("signed-can-spend")
-    return [words.say("full-stop", sentence=name_status(brief.status, words)), strong(instruction)]
+    instruction = NextSteps(brief, brief.outcome, words).get_payment_instruction() if brief.outcome else ""
+    lines = [words.say("full-stop", sentence=name_status(brief.status, words)), strong(instruction)]
+    return [*lines, *(_list_replaced(brief, words) if brief.status.allows_action else ())]
+
+
+def _list_replaced(brief: DecisionBrief, words: Words) -> list[str]:
+    earlier = brief.in_place_of.ref if brief.in_place_of is not None and brief.in_place_of.halted else brief.corrects
+    return [words.say("signature-replaces", ref=earlier)] if earlier else []
 
 
 def signed_disputed(brief: DecisionBrief, _data: Data, words: Words) -> Message:
     """Tell a signatory that a decision which they let through is disputed or, once that has ended, how it stands."""
     if is_stopped(brief) or brief.outcome is None:
         return _render_stop(brief, words, buttons.explain(brief, words))
-    lines = NextSteps(brief, brief.outcome, words).list_lines()
+    lines = NextSteps(brief, brief.outcome, words).list_lines(for_signatory=True)
     result = words.say("full-stop", sentence=name_status(brief.status, words))
     lead = Heading(words.say("signed-unrescinded" if _data.get("rescission") else "signed-undisputed"))
     return compose_about(brief, words, lead, result, *lines, facts=[get_cost(brief, words)])
