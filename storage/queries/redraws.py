@@ -32,7 +32,8 @@ COMMITTEE_TABLES = frozenset({"absences", "appointments", "bodies", "mandates"})
 PARTY_COLUMNS = ("person", "given_by", "holder_person", "lodged_by", "nominated_by", "declared_by", "member", "owner")
 """The columns that name the people whom a row is about."""
 
-_o, _team = TABLE.c, bindparam("by_team")
+_o = TABLE.c
+_team: Any = bindparam("by_team")
 _decisions, _items, _tabled, _answers = (
     t.table_of(table).c for table in (t.Decisions, t.AgendaItems, t.TabledDecisions, t.Ratifications)
 )
@@ -40,7 +41,8 @@ _decisions, _items, _tabled, _answers = (
 
 def _prepare_related() -> Prepared:
     """Build the query for the decisions and meetings whose messages show something of these ones."""
-    is_decision, is_meeting = literal_column("'decision'"), literal_column("'meeting'")
+    is_decision: Any = literal_column("'decision'")
+    is_meeting: Any = literal_column("'meeting'")
     changed = t.table_of(t.Decisions).alias("changed").c
     matters = select(changed.matter).where(changed.team == _team, among(changed.id, "decisions"))
     business = union_all(

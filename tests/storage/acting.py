@@ -119,6 +119,7 @@ def cast(tx: Transaction, vote: Cast) -> BallotIn | Refusal:
     stored = tx.add_ballot(replace(fresh, action_ts=tx.act.action_ts))
     event = {"seat": vote.seat, "capacity": "self", "ballot": stored.id}
     tx.log(locked.body, "slack:ballot:cast", event, locked.id)
+    tx.limit_redraws()
     tx.post("card", body=locked.body, to="C1", key=f"card:{locked.id}", decision=locked.id, share=True)
     receipt = {"ballot": stored.id}
     key = f"receipt:{locked.id}:{stored.id}"
