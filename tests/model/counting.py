@@ -38,6 +38,8 @@ class Committee:
     voters: tuple[str, ...]
     chair: str
     vice_chair: str | None = None
+    chair_confirms: bool = False
+    """Its terms ask the Chair to confirm each result. No sequence does that, so no spending starts."""
 
 
 CLUSTER = Committee("cluster", CLUSTER_SEATS, CLUSTER_SEATS, "lead")
@@ -47,6 +49,7 @@ PCPG = Committee(
     PCPG_VOTERS,
     "director-of-public-health",
     "county-director",
+    chair_confirms=True,
 )
 PMG = Committee("pmg", (*PMG_VOTERS, *PMG_OFFICERS), PMG_VOTERS, "chief-operating-officer", "council-chief-executive")
 COMMITTEES = {committee.name: committee for committee in (CLUSTER, PCPG, PMG)}
