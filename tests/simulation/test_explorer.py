@@ -167,13 +167,14 @@ async def test_sums_that_differ_and_spending_that_is_not_earned_are_reported(ste
     assert {*take_faults(steps)} == {
         "the books differ: the log and the budgets page",
         "the books differ: less in the log than on the card",
+        "the books differ: the log and the meetings' returns",
     }
 
 
 @with_steps
 async def test_a_screen_or_file_that_disagrees_with_the_card_is_reported(steps):
     await add_spending(steps)
-    with patch.object(codes, "list_waits", return_value=("ratification",)):
+    with patch.object(codes, "classify_permission", return_value="yes"):
         await steps.pass_time(timedelta(days=3))
     assert "disagrees with the card: the financial log's codes, allows spending" in take_faults(steps)
     await steps.check_money()

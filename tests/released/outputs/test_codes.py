@@ -58,6 +58,7 @@ EXPECTED = {
     },
     "log": {
         "refused": {"status_code": "not-ratified"},
+        "reversed": {"status_code": "not-carried", "may_act_code": "no"},
         "no amount": {"status_code": "final"},
         "waits for signature": {"status_code": "awaiting", "waiting_for": ["signature"]},
         "urgent": {"carried_by_code": "urgent"},

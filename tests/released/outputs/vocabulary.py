@@ -24,7 +24,7 @@ from .commands import DOCUMENTS, NOW, fixed_clock, import_first
 
 RELEASED_WAITS = tuple(wait for wait in Waiting if wait.value != "confirmation")
 """What a decision of 0.1 or 0.2 could wait for."""
-NEW_CASES = ("to be confirmed", "to be approved")
+NEW_CASES = ("to be confirmed", "to be approved", "reversed")
 """Not every release had these cases, so they are left out of the vocabulary."""
 LANGUAGES = ("en", "cy")
 DAY, LATER = date(2026, 12, 3), date(2027, 1, 14)
@@ -275,6 +275,7 @@ def _vary_log(log, line):
         yield "log", "carried_by", case, {"lines": (replace(entry, line=varied),)}
     unnamed = replace(entry, line=_decide(line, amount_pence=None))
     yield "log", "status", "no amount", {"lines": (vary(unnamed, pence=0) or unnamed,)}
+    yield "log", "status", "reversed", {"lines": (replace(entry, line=_end(line, result=Result.LOST)),)}
     yield "log", "budget", "none", {"lines": (entry,)}
     signed = replace(line, signature=SimpleNamespace(signed=True, person="?", at=NOW))
     yield "log", "signed_by", "unknown", {"lines": (replace(entry, line=signed),)}
