@@ -27,9 +27,9 @@ async def write_up(workspace):
     return secretary
 
 
-async def confirm(workspace, secretary):
+async def confirm(workspace, secretary, *, is_disputed=False):
     """Save the drafts, have the Lead confirm them, and return the minutes."""
-    assert "disputed" not in await secretary.submit(reason="A slip.")
+    assert ("disputed" in await secretary.submit(reason="A slip.")) is is_disputed
     assert "They take effect once they are confirmed." in secretary.text
     await workspace.answer(LEAD, "Confirm corrections", "correct.confirm")
     await workspace.told(LEAD, "These corrections have been made")
@@ -78,7 +78,8 @@ async def test_an_objection_is_accepted_with_one_tap(workspace):
     await secretary.press_row("Who was in the chair")
     await secretary.press("correct.back")
     assert "On record: Disputed" in await secretary.press_row("Margaret Osei says that they abstained.")
-    assert "NOT CARRIED (8 for, 3 against, 1 abstention; 9 required)" in await confirm(workspace, secretary)
+    minutes = await confirm(workspace, secretary, is_disputed=True)
+    assert "NOT CARRIED (8 for, 3 against, 1 abstention; 9 required)" in minutes
 
 
 async def test_the_minutes_leave_out_a_motion_that_was_never_put(workspace):
