@@ -202,6 +202,7 @@ def state(tx: Transaction, decision: Decision, statement: Statement) -> Stated:
     tx.log(
         decision.body, "slack:statement:made", {**data, "choice": choice, "words": logged_text}, decision=decision.id
     )
+    facts["kind"] = statement.kind.value
     notify(tx, "statement-receipt", decision, statement.person, statement.id, data=facts)
     presiding = presider(tx, decision, tx.terms_on(decision))
     if presiding is not None and presiding.person != statement.person:

@@ -153,7 +153,7 @@ def statement_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message
     """Confirm a member's views, position or lack of authority, and say what it counts for."""
     statement = _find_statement(brief, data)
     if statement is None:
-        return compose_about(brief, words, words.say("statement-over"))
+        return _render_ended(brief, data, words)
     kind, facts = _get_kind(statement, brief), _get_facts(statement, brief)
     effect = (
         "statement-effect-view-recused" if kind == "view" and recused(statement, brief) else f"statement-effect-{kind}"
@@ -169,13 +169,18 @@ def statement_shared(brief: DecisionBrief, data: Data, words: Words) -> Message 
     """Pass a member's views, position or lack of authority to the Chair."""
     statement = _find_statement(brief, data)
     if statement is None:
-        return compose_about(brief, words, words.say("statement-over"))
+        return _render_ended(brief, data, words)
     kind, who = _get_kind(statement, brief), speaker(brief, by_name(brief, statement.person), statement.seat, words)
     if recused(statement, brief):
         who = words.say("seat-recused", seat=by_name(brief, statement.person))
     lead = words.say(f"statement-shared-{kind}", who=who, **_get_facts(statement, brief))
     effect = words.say(f"statement-effect-{kind}")
     return compose_about(brief, words, lead, Quote(statement.words), _describe_position(statement, words), effect)
+
+
+def _render_ended(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
+    """Leave earlier views as they were sent, because later ones usually add to them. Old messages have no kind."""
+    return None if data.get("kind", "view") == "view" else compose_about(brief, words, words.say("statement-over"))
 
 
 def _describe_position(statement: Statement, words: Words) -> str:
