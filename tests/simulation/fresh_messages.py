@@ -36,6 +36,7 @@ class FreshMessages:
         self._steps, self._store = steps, steps.desk.store
         self._sent: dict[tuple[str, str], Message] = {}
         self._rendered_at: dict[str, datetime] = {}
+        self._languages: dict[str, str] = {}
         self.compared = 0
         send = Sender.send
 
@@ -46,7 +47,8 @@ class FreshMessages:
 
         async def load_and_remember(store: Any, parcel: OutboxMessage, **options: Any) -> Any:
             self._rendered_at[parcel.key] = steps.now()
-            return await load_message_data(store, parcel, **options)
+            about, self._languages[parcel.key] = await load_message_data(store, parcel, **options)
+            return about, self._languages[parcel.key]
 
         stack.enter_context(patch.object(Sender, "send", send_and_remember))
         stack.enter_context(patch.object(outbox, "load_message_data", load_and_remember))
@@ -78,6 +80,8 @@ class FreshMessages:
         with patch.object(self._store, "_clock", return_value=now):
             audience = await Audiences().read(self._store, parcel)
             about, language = await load_message_data(self._store, parcel, language=audience.language)
+        if language != self._languages.get(parcel.key, language):
+            return None  # Choosing a language does not translate earlier messages.
         languages = tuple(words.at(now).for_zones(audience.zones) for words in tongues(language))
         withheld = render_withheld(parcel.kind, about, languages) if parcel.to[0] in "CG" else None
         return withheld or render(parcel.kind, about, parcel.data, languages, again=True)

@@ -6,8 +6,10 @@ Time passes only when every task is waiting, so a busy machine can't cause a tim
 from __future__ import annotations
 
 import asyncio
+import os
 import random
 import selectors
+import sys
 from collections.abc import Callable, Coroutine, Iterator
 from contextlib import ExitStack, contextmanager
 from contextvars import Context
@@ -117,8 +119,14 @@ class _Pipe(asyncio.Transport):
 
 @contextmanager
 def _seed_randomness(seed: str) -> Iterator[None]:
-    dice = random.Random(seed)
-    with patch("os.urandom", dice.randbytes), patch.multiple(random, _urandom=dice.randbytes, random=dice.random):
+    dice, read_real_bytes = random.Random(seed), os.urandom
+
+    def read_bytes(size: int) -> bytes:
+        """SQLAlchemy names an alias at random when a process first builds it, which must not shift the IDs."""
+        is_alias = sys._getframe(1).f_globals["__name__"].startswith("sqlalchemy")
+        return read_real_bytes(size) if is_alias else dice.randbytes(size)
+
+    with patch("os.urandom", read_bytes), patch.multiple(random, _urandom=dice.randbytes, random=dice.random):
         yield
 
 
