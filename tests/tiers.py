@@ -36,6 +36,16 @@ QUICK_STORIES = {
 SERVICES_ON_POSTGRES_IN_CI = False
 """Whether CI repeats the services' tests on PostgreSQL. `tests/storage` tests what differs between the databases."""
 SERVICE_DATABASES = ("sqlite", pytest.param("postgresql", marks=() if SERVICES_ON_POSTGRES_IN_CI else pytest.mark.long))
+POSTGRES_REPEATS = (
+    "tests/faults/outgoing/test_files.py",
+    "tests/faults/test_lost_answers.py",
+    "tests/operating/test_restore_records.py",
+    "tests/storage/test_released_erasing.py",
+    "tests/storage/test_released_go_on.py",
+    "tests/stories",
+    "tests/outside",
+)
+"""Here a test that runs on both databases leaves PostgreSQL to the long tier, so that CI keeps to its time."""
 
 SLOWEST = (
     "tests/operating/test_upgrade.py",
@@ -131,10 +141,20 @@ def _names_postgres(value: object) -> bool:
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config, items):
+    _mark_postgres_repeats(items)
     selected = _select_tier(config, items) if config.option.tier else items
     kept = set(selected)
     config.hook.pytest_deselected(items=[item for item in items if item not in kept])
     items[:] = sorted(selected, key=_get_start_order)
+
+
+def _mark_postgres_repeats(items: Sequence[pytest.Item]) -> None:
+    candidates = [item for item in items if any(_is_in(item, path) for path in POSTGRES_REPEATS)]
+    in_ci = (item for item in candidates if get_tier(item) != LONG)
+    on_sqlite = {get_function_id(item) for item in in_ci if not item.get_closest_marker("postgres")}
+    for item in candidates:
+        if item.get_closest_marker("postgres") and get_function_id(item) in on_sqlite:
+            item.add_marker("long")
 
 
 def _get_start_order(item: pytest.Item) -> int:

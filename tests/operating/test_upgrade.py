@@ -20,6 +20,7 @@ from tests.operating.machine import Machine, read_commands
 from tests.simulation.agreement import AgreementCheck
 from tests.stories.one_status import download_log_row
 from tests.stories.workspace import CHANNEL, Workspace, shown
+from tests.tiers import in_long_tier
 from tests.waiting import TIMEOUT_SECONDS, until
 
 GUIDE = "docs/guides/administrator.md"
@@ -74,7 +75,7 @@ def require_commit(commit):
         pytest.skip(f"This checkout lacks commit {commit}. Use a full clone, or run `git fetch --unshallow`.")
 
 
-@pytest.mark.parametrize("commit", INSTALL_SECTIONS)
+@pytest.mark.parametrize("commit", [*INSTALL_SECTIONS][-1:] + in_long_tier([*INSTALL_SECTIONS][:-1]))
 async def test_a_release_upgraded_by_the_guide_finishes_its_open_vote(machine, slack, commit):
     require_commit(commit)
     await machine.run("git", "clone", "--shared", "--no-checkout", ROOT, ".")
