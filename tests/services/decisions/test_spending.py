@@ -571,7 +571,9 @@ async def test_the_signatory_is_asked_again_about_a_decision_whose_replacement_t
 async def test_the_signatory_is_told_what_a_request_replaces(world):
     _, second = await replace_signed_spending(world)
     request = signing.signature_request(await world.brief(second, SIGNATORY), {}, words())
-    assert "This replaces cluster-2026-1, and gives the whole cost, including anything already paid." in str(request.blocks)
+    assert "This replaces cluster-2026-1, and gives the whole cost, including anything already paid." in str(
+        request.blocks
+    )
 
 
 async def test_a_declined_decision_shows_no_balance_and_a_later_signature_has_its_own_date(world):
