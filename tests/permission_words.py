@@ -43,6 +43,7 @@ ACTS = {
     "title": "edit the title",
     "mistake": "correct a mistake",
     "reminding": "send a reminder",
+    "extension": "extend the deadline",
     "disclosure": "end confidentiality",
     "consensus": "agree, raise a concern or block",
     "vote-opening": "move from consensus to a vote",

@@ -13,6 +13,7 @@ from html import unescape
 from typing import TYPE_CHECKING
 
 from bot.rules.schema.duty_slots import OWN
+from bot.services.decisions.extending import MORE_TIME
 from bot.services.decisions.vote_reminders import OPENED
 from bot.services.duties.duty import OF_THE_TERMS
 from bot.services.read_models.decision import DecisionBrief
@@ -99,7 +100,7 @@ RECEIPTS = frozenset({"receipt", "proxy-receipt"})
 VOTE_REQUESTS = frozenset({"matter-told", "reminder", "vote-asked", "proxy-ballot", "proxy-reminder"})
 BEFORE_MEETING = INVITING | {"papers-changed", "quorum-warning", "agenda-asked", "declare-asked", "stand-down-asked"}
 """The kinds that are no use once their meeting has started."""
-FIRST_REQUESTS = frozenset({OPENED, "extended", "discussion"})
+FIRST_REQUESTS = frozenset({OPENED, "extended", MORE_TIME, "discussion"})
 """The slots in which a request to vote is not a reminder."""
 PUBLIC_TASKS = frozenset({*OF_THE_TERMS, "action"})
 """The tasks whose titles anyone may read. A confidential action's words are already withheld."""

@@ -165,6 +165,9 @@ class Decision:
     withdrawn_at: datetime | None = None
     """When a chair's action was withdrawn. Its `state` and `outcome` stay as they were announced."""
     withdrawn_by: str | None = None
+    chair_extended_by: str | None = None
+    """Who extended the deadline by hand, which can happen once. It is separate from the terms' own extension."""
+    chair_extended_at: datetime | None = None
     withdrawn_reason: str | None = None
     replaced_pence: int | None = None
     """The cost of the spending in force that it would replace, as it was when this decision opened."""

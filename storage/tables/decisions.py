@@ -71,6 +71,8 @@ class Decisions(Row, table=True):
     rescinds: bool | None = None
     withdrawn_at: datetime | None = column(Instant(), nullable=True)
     withdrawn_by: str | None = None
+    chair_extended_by: str | None = None
+    chair_extended_at: datetime | None = column(Instant(), nullable=True)
     withdrawn_reason: str | None = column(Text(), nullable=True)
     replaced_pence: int | None = column(Number, nullable=True)
     reported_pence: int | None = column(Number, nullable=True)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel, Ruling
@@ -61,6 +61,7 @@ def _render_vote_forms(opening, own):
     vetoing = replace(vote.terms, signature=vote.terms.signature.model_copy(update={"veto": True}))
     yield "veto", decision_forms.decline_signature(replace(vote, terms=vetoing), SAY)
     yield "edit title", decision_forms.edit_title(vote, SAY)
+    yield "extend a deadline", decision_forms.extend(vote, vote.closes_at + timedelta(days=7), SAY)
     yield "end confidentiality", decision_forms.disclose(vote, SAY)
     yield "correct a vote", opening_form.opening([opening], SAY, {"title": own}, form_of="mistake", after=vote.id)
     refusal = Finding(

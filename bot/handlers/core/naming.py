@@ -11,7 +11,6 @@ from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.references import decision_typed
-from bot.services.decisions.reopening import ExtendQuery, extend
 from bot.services.people.in_body import TermsQuery, terms_here
 from bot.services.read_models.decision_choices import list_choices
 from bot.services.read_models.register import BriefQuery, brief
@@ -21,7 +20,7 @@ from bot.text import body_words
 from bot.views.components.help import IN_WELSH, called_otherwise
 from bot.views.decisions.translation import read_in
 from bot.views.messages import RENDER
-from bot.views.votes.further_buttons import reopening, which
+from bot.views.votes.further_buttons import which
 from bot.views.votes.refused import knowing
 
 SEVERAL = frozenset({"which-decision", "decision-elsewhere"})
@@ -152,21 +151,6 @@ async def confirm_command(desk: HandlerContext, tap: Interaction, result: object
     if isinstance(result, Refusal):
         return words.reason(result.finding, None) if result.finding.reading == "register" else None
     return words.say(done, ref=decision.ref if decision else "")
-
-
-async def _refuse_extension(desk: HandlerContext, tap: Interaction) -> Answer:
-    words = await desk.words(tap)
-    query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person, outlook=False)
-    decision = await desk.read(brief, query)
-    refusal = await desk.read(extend, ExtendQuery(act=tap.act, decision=tap.value, channel=tap.channel))
-    message = reopening(
-        words.reason(refusal.finding, decision.terms if decision else None, marked=True), decision, words
-    )
-    return build_ephemeral(message.text, message.blocks)
-
-
-no_extension = make_decision_command(_refuse_extension)
-"""Handler for `/quorate extend`. It never moves a deadline, and offers to reopen the decision instead."""
 
 
 def build_ephemeral(text: str, blocks: list[dict[str, Any]]) -> Mapping[str, Any]:

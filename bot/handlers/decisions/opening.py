@@ -17,7 +17,7 @@ from bot.handlers.core.answers import (
 )
 from bot.handlers.core.context import Answer, HandlerContext, can_push
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import make_decision_command, no_extension
+from bot.handlers.core.naming import make_decision_command
 from bot.handlers.decisions.choosing import open_chooser
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
@@ -419,5 +419,4 @@ VERBS = {
     "urgent": on_urgent_command,
     "withdraw": make_decision_command(ask_withdrawal, to="withdrawal"),
     "again": make_decision_command(again, ended=True, withdrawn=True, offered_for="opening"),
-    "extend": no_extension,
 }

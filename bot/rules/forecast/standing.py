@@ -86,6 +86,8 @@ class Outlook:
     result: Result | None = None
     waiting_for: frozenset[Waiting] = frozenset()
     own: Own | None = None
+    has_too_few_votes: bool = False
+    """Votes are still to come, and it could not carry even if all those cast so far were in favour."""
 
 
 def outlook(
@@ -108,6 +110,8 @@ def outlook(
     outcome = decide(terms, record, at) if phase == "closed" else None
     open_now = _cut_off_at(record, until)
     taking_part = next(enumerate_rulings(terms, open_now))
+    can_come = 0 if outcome is not None else _weigh_outstanding(terms, taking_part)
+    is_counted = can_come > 0 and assent(kind, record.channel, record.edition) is None
     return Outlook(
         present=quorum.present,
         quorum=quorum.needed,
@@ -123,7 +127,8 @@ def outlook(
         findings=(*explain_recusals(terms, roll), *quorum.findings),
         phase=phase,
         missing=() if quorum.met else missing(needs, sets, _find_able_seats(terms, record, roll)),
-        can_come=0 if outcome is not None else _weigh_outstanding(terms, taking_part),
+        can_come=can_come,
+        has_too_few_votes=is_counted and _weigh_cast(terms, {*answered, *roll.proxied}) < (numbers.needed or 0),
         can_change=False if outcome is not None else _can_change(terms, taking_part, sets),
         nothing_more_needed=outcome is None and phase == "open" and _is_sure_to_carry(terms, open_now, until),
         rulings=tuple(
@@ -198,6 +203,15 @@ def _weigh_outstanding(terms: Terms, record: Record) -> int:
     answered = {ballot.seat for ballot in record.ballots}
     led = {name for name, lead in terms.leads.items() if lead in answered}
     names = {terms.seat_by_id[seat].organisation for seat in owing} - led
+    return terms.weight_of(frozenset(name for name in names if name is not None))
+
+
+def _weigh_cast(terms: Terms, answered: Collection[str]) -> int:
+    """Return the total weight of the votes that these seats have cast."""
+    seats = terms.voters.intersection(answered)
+    if terms.ballots.unit == "seat":
+        return terms.weight_of(seats)
+    names = {terms.seat_by_id[seat].organisation for seat in seats}
     return terms.weight_of(frozenset(name for name in names if name is not None))
 
 

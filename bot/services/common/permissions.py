@@ -68,6 +68,7 @@ PERMISSIONS: Mapping[str, Authority] = {
     "mistake": _permit(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
     "title": _permit(When.NOT_WITHDRAWN, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
     "reminding": _permit(When.RUNNING, "not-reminding", "opening", Role.PRESIDING, Role.OPENER, Role.SECRETARIAT),
+    "extension": _permit(When.RUNNING, "not-extending", "opening", Role.PRESIDING),
     "disclosure": _permit(When.NOT_WITHDRAWN, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
     "consensus": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
     "vote-opening": _permit(When.RUNNING, "not-moving-on", "consensus", Role.PRESIDING),

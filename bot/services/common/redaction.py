@@ -21,7 +21,7 @@ _PUBLIC_FIELDS = {
         again_of corrected_as closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts
         confidential reminded_at extended_at votes_from asked_at veto_until unopposed_at matter casting_until
         correction agreed hold rescinds
-        withdrawn_at withdrawn_by
+        withdrawn_at withdrawn_by chair_extended_by chair_extended_at
     """,
     "AgendaItem": """
         team id body meeting place kind proposed_by proposed_at late state decision settled_at notified_at left_off_by
@@ -92,10 +92,13 @@ _PUBLIC_FIELDS = {
     "Dispute": "seats stands refused ratifiable again overtaken rescinded denials fallen",
     "InDispute": "decision noticed ended",
     "Naming": "body people",
-    "Periods": "discussed_until extended veto_until unopposed sent_above is_urgent downtime_minutes",
+    "Periods": """
+        discussed_until extended extended_by extended_at veto_until unopposed sent_above is_urgent downtime_minutes
+    """,
     "ReaderBrief": """
         person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee
         counted reminds corrects voted_at voted_for not_yet is_former_opener has_cover_ended has_left_seat deputy_vote
+        extends
     """,
     "Replaced": "ref halted disputed in_force",
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed lacks_notice",

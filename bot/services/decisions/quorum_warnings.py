@@ -1,6 +1,6 @@
-"""Warn the channel and the Chair before a vote closes without a quorum.
+"""Warn the channel and the Chair before a vote closes without a quorum, or with too few votes to carry.
 
-A quorum counts who took part and never how they voted, so a warning reveals nothing about a hidden tally. The periodic
+Both count who took part and never how they voted, so a warning reveals nothing about a hidden tally. The periodic
 check that follows each ballot keeps the warnings up to date, which adds no work to the ballot itself.
 """
 
@@ -13,7 +13,7 @@ from bot.rules.forecast.standing import outlook
 from bot.services.common.messages import get_body
 from bot.services.common.roles import Role
 from bot.services.decisions.reminding import may_remind
-from bot.services.people.presiding import list_vote_chairs
+from bot.services.people.presiding import list_vote_chairs, list_vote_managers
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.urgency import compute_last_call
 from storage.facts import Act, DecisionState
@@ -45,7 +45,7 @@ def warn_of_quorum(tx: Transaction, command: WarnOfQuorum) -> bool:
     if decision is None or decision.state is not DecisionState.OPEN or decision.closes_at is None:
         return False
     facts, prefix = load_facts(tx, decision), f"{WARNING}:{decision.id}:{decision.closes_at.timestamp():.0f}"
-    due = _list_warnings(tx, facts) if _is_closing(tx, decision) and _lacks_quorum(tx, facts) else {}
+    due = _list_warnings(tx, facts) if _is_closing(tx, decision) and _lacks_votes(tx, facts) else {}
     earlier = {message.key: (message.to, message.data) for message in tx.status_messages(decision.id, WARNING)}
     current = {f"{prefix}:{to}": (to, data) for to, data in due.items()}
     for key in sorted(earlier.keys() | current.keys()):
@@ -62,8 +62,11 @@ def _is_closing(tx: Transaction, decision: Decision) -> bool:
     return last_call is not None and last_call <= tx.now()
 
 
-def _lacks_quorum(tx: Transaction, facts: DecisionFacts) -> bool:
-    return not facts.needs_no_vote and outlook(tx.terms_on(facts.decision), build_record(facts)).quorate is False
+def _lacks_votes(tx: Transaction, facts: DecisionFacts) -> bool:
+    if facts.needs_no_vote:
+        return False
+    progress = outlook(tx.terms_on(facts.decision), build_record(facts))
+    return progress.quorate is False or (progress.has_too_few_votes and not facts.consenting)
 
 
 def _list_warnings(tx: Transaction, facts: DecisionFacts) -> dict[str, Mapping[str, object]]:
@@ -71,7 +74,7 @@ def _list_warnings(tx: Transaction, facts: DecisionFacts) -> dict[str, Mapping[s
     decision, terms, roles = facts.decision, tx.terms_on(facts.decision), frozenset({Role.PRESIDING})
     warnings: dict[str, Mapping[str, object]] = {
         person: {"can_remind": may_remind(terms, facts, roles, person, tx.now())}
-        for person in list_vote_chairs(tx, decision)
+        for person in (*list_vote_chairs(tx, decision), *list_vote_managers(tx, decision))
     }
     if decision.confidential is None:
         warnings[get_body(tx, decision).channel] = {}

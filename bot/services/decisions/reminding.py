@@ -14,7 +14,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.vote_reminders import list_vote_reminders, queue_vote_reminder, remind_all, select_direct
 from bot.services.people.on_decision import offices
-from bot.services.people.presiding import list_vote_chairs, presider
+from bot.services.people.presiding import list_vote_chairs, list_vote_managers, presider
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act
 from storage.queries.inbox import service_result
@@ -56,7 +56,10 @@ def remind_now(tx: Transaction, command: RemindNow) -> RemindedNow | Refusal:
     facts = load_facts(tx, decision)
     presiding = presider(tx, decision, terms)
     roles = offices(tx, decision, terms, person)
-    is_acting = decision.channel is Channel.REMOTE and person in list_vote_chairs(tx, decision)
+    is_acting = decision.channel is Channel.REMOTE and person in (
+        *list_vote_chairs(tx, decision),
+        *list_vote_managers(tx, decision),
+    )
     if is_acting or (presiding is not None and presiding.person == person):
         roles |= {Role.PRESIDING}
     reminders = _list_recipients(terms, facts, person)

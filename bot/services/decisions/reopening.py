@@ -1,17 +1,14 @@
-"""Reopen an ended matter as a new decision, because deadlines cannot be moved, and notify a decision's participants."""
+"""Reopen an ended matter as a new decision, and notify a decision's participants."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Finding, Refusal, Result, Waiting
+from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.services.common.crowds import is_crowd
-from bot.services.common.looking import find_visible_decision
 from bot.services.common.messages import list_deputies, notify, refresh_result
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.action_during_vote import report_lost_vote
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.rescinding import tell_signatories
@@ -23,7 +20,7 @@ from bot.services.record.outcomes import A_WORD, ended, is_unconfirmed, list_ver
 from bot.services.record.rules_input import load_facts
 from bot.services.record.similar_matters import has_conflict
 from bot.services.record.spending_reports import is_open_spending_vote
-from storage.facts import Act, DecisionState, Step, StepKind
+from storage.facts import DecisionState, Step, StepKind
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -33,25 +30,6 @@ if TYPE_CHECKING:
 
 _UNDECIDED = frozenset({Waiting.CASTING_VOTE, Waiting.RULING, Waiting.MEMBER})
 """A decision that is waiting for any of these has not been carried yet."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ExtendQuery:
-    """A request to extend a deadline. `decision` is an ID or a reference, and `channel` is where it was made."""
-
-    act: Act
-    decision: str
-    channel: str = ""
-
-
-def extend(tx: Transaction, query: ExtendQuery) -> Refusal:
-    """Refuse a request to extend a deadline. No one may do so, so roles are not checked and nothing is written."""
-    decision = find_visible_decision(tx, query.decision, query.act.person, query.channel)
-    if decision is None:
-        return refuse_unknown("no-such-decision")
-    closes = decision.closes_at.isoformat() if decision.closes_at else ""
-    terms = tx.terms_on(decision)
-    return Refusal(finding=not_met(terms, "never-extended", "opening", ref=decision.ref, closes_at=closes))
 
 
 def again_of(tx: Transaction, decision: Decision, after: str, under: str) -> Decision | None:

@@ -165,7 +165,17 @@ def list_vote_rulers(tx: Transaction, decision: Decision, conflict: Conflict) ->
 def list_vote_chairs(tx: Transaction, decision: Decision) -> tuple[str, ...]:
     """Return who is prompted about a vote between meetings: the first in order, and the first who is not away."""
     occasion = Occasion.for_vote(tx, decision, tx.terms_on(decision), None)
-    people = [ruler.person for ruler in _list_eligible(occasion) if ruler.person]
+    return _pick_available(tx, occasion, [ruler.person for ruler in _list_eligible(occasion) if ruler.person])
+
+
+def list_vote_managers(tx: Transaction, decision: Decision) -> tuple[str, ...]:
+    """Return who may extend a vote: as `list_vote_chairs`, but passing over anyone who has an interest."""
+    occasion = Occasion.for_vote(tx, decision, tx.terms_on(decision), None)
+    people = (ruler.person for ruler in _list_eligible(occasion))
+    return _pick_available(tx, occasion, [person for person in people if person and person not in occasion.interested])
+
+
+def _pick_available(tx: Transaction, occasion: Occasion, people: list[str]) -> tuple[str, ...]:
     away = find_away(tx, occasion.body)
     available = [person for person in people if person not in away]
     return tuple(dict.fromkeys((*people[:1], *available[:1])))

@@ -105,7 +105,9 @@ def brief_of(
         ratification=None if facts.fallen else facts.ratification,
         next_meeting=next(iter(tx.meetings(body.id, after=now)), None),
         **(_describe_ratifying(tx, facts, now) if _ratifies(outcome) else {"asked_meeting": None, "answered": None}),
-        reader=reader_on(tx, facts, terms, reader, presiding.person if presiding else None) if reader else None,
+        reader=reader_on(tx, facts, terms, reader, presiding.person if presiding else None, in_full=reckon)
+        if reader
+        else None,
         attendees=tx.attendees(body.id),
         **_describe_turnout(facts, terms),
         chosen=_find_proxy_choices(facts, reader),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.record import Choice
@@ -12,6 +13,7 @@ from bot.services.corrections.ratifications import VOIDED
 from bot.services.decisions import money
 from bot.services.decisions.casting_vote import CASTING_EVENTS
 from bot.services.decisions.closing import RECOUNTED, STRUCK_OUT, check_early_close
+from bot.services.decisions.extending import EXTENDED
 from bot.services.decisions.titles import RETITLED
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.record.entries import ENTRY_EVENTS
@@ -164,6 +166,7 @@ def _find_problems(tx: Transaction, decision: Decision, events: list[Mapping[str
     if text_digest(decision) != decision.text_sha and not any(event["type"].endswith(ERASED) for event in events):
         yield "its words are not those that were frozen"
     yield from _check_titles(tx, decision, events)
+    yield from _check_extension(decision, events)
     if electorate_digest(facts.electorate) != decision.electorate_sha:
         yield "its electorate is not the one that was frozen"
     yield from _check_ballots(tx, decision, events)
@@ -194,6 +197,16 @@ def _find_problems(tx: Transaction, decision: Decision, events: list[Mapping[str
     yield from _check_ratification(tx, facts, _list_ratification_events(events))
 
 
+def _check_extension(decision: Decision, events: list[Mapping[str, Any]]) -> Iterator[str]:
+    """A deadline is never brought forward, so it is at least the one that was logged."""
+    logged = [event["data"] for event in events if event["type"] == EXTENDED]
+    is_kept = all(
+        decision.closes_at and decision.closes_at >= datetime.fromisoformat(data["closes_at"]) for data in logged
+    )
+    if [data["by"] for data in logged] != [*filter(None, [decision.chair_extended_by])] or not is_kept:
+        yield "its extension is not what the log says"
+
+
 def _check_titles(tx: Transaction, decision: Decision, events: list[Mapping[str, Any]]) -> Iterator[str]:
     logged = [tx.text_of(event["data"]["title"]) for event in events if event["type"] == RETITLED]
     if list(decision.titles[1:]) != logged and not any(event["type"].endswith(ERASED) for event in events):
@@ -211,12 +224,12 @@ def _list_ratification_events(events: list[Mapping[str, Any]]) -> list[Mapping[s
 
 
 def _list_money_entries(events: list[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
-    """List what the log says about committing money. If a restore moved the deadline since, use the new one."""
+    """List what the log says about committing money. If the deadline has moved since, use the new one."""
     entries: list[Mapping[str, Any]] = []
     for event in events:
         if event["type"] in MONEY:
             entries.append(event["data"])
-        elif entries and event["type"] == DEADLINE_MOVED and "closes_at" in event["data"]:
+        elif entries and event["type"] in (DEADLINE_MOVED, EXTENDED) and "closes_at" in event["data"]:
             entries[-1] = {**entries[-1], "closes_at": event["data"]["closes_at"]}
     return entries
 

@@ -14,6 +14,7 @@ from bot.services.common.looking import get_viewer_roles
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Role
 from bot.services.decision_corrections import may_correct
+from bot.services.decisions.extending import check_may_extend
 from bot.services.decisions.presence_counted import counted_as
 from bot.services.decisions.reminding import may_remind
 from bot.services.decisions.titles import check_title_editable
@@ -82,6 +83,8 @@ class ReaderBrief:
     corrects: bool = False
     """The reader may correct a mistake in the proposal, because no one else has responded yet."""
     edits_title: bool = False
+    extends: bool = False
+    """The reader may extend the deadline now."""
     voted_at: datetime | None = None
     """When `my_ballot` was cast."""
     voted_for: str = ""
@@ -126,8 +129,20 @@ class MeetingReader:
     records_not_held: bool = False
 
 
-def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, presiding: str | None) -> ReaderBrief:
-    """Return a reader's roles in a decision and what they may do, with their own ballot."""
+def _is_officer(terms: Terms, roles: frozenset[Role], seats: tuple[str, ...]) -> bool:
+    """Return whether the Chair's duties could pass to this reader. Asking first saves most readers a query."""
+    return not roles.isdisjoint({Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT}) or any(
+        seat in terms.may_preside for seat in seats
+    )
+
+
+def reader_on(
+    tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, presiding: str | None, *, in_full: bool = True
+) -> ReaderBrief:
+    """Return a reader's roles in a decision and what they may do, with their own ballot.
+
+    Without `in_full`, as on Home, it leaves out whether they may extend the vote, which needs a query.
+    """
     decision = facts.decision
     seats = tuple(seat for seat, person in facts.holders.items() if person == reader)
     accepted = (n.seat for n in facts.nominations if n.person == reader and n.state is OfferState.ACCEPTED)
@@ -139,6 +154,7 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
     is_open = decision.state is DecisionState.OPEN
     barred = facts.ruled.barred(dict.fromkeys(seats, reader)).intersection(seats)
     barred |= facts.ruled.barred(dict.fromkeys(acting, reader), acting=True).intersection(acting)
+    can_ask_time = in_full and is_open and _is_officer(terms, roles, (*seats, *acting))
     return ReaderBrief(
         person=tx.person(reader) or Person(team=decision.team, id=reader, name=reader, kind=PersonKind.STRANGER),
         seats=seats,
@@ -155,6 +171,7 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         reminds=may_remind(terms, facts, roles, reader, tx.now()),
         corrects=may_correct(tx, facts, terms, roles, reader) and check_free_to_end(facts, terms, reader) is None,
         edits_title=check_title_editable(tx, facts, terms, roles, reader) is None,
+        extends=can_ask_time and check_may_extend(tx, facts, terms, reader) is None,
         withdraws=check_withdrawal(tx, facts, terms, reader, roles) is None,
         voted_at=own.cast_at if own is not None else None,
         voted_for=voted_for,

@@ -161,7 +161,7 @@ def spoken_for(terms: Terms, facts: DecisionFacts) -> frozenset[str]:
 def reminder_key(kind: str, decision: Decision, about: str, slot: str) -> str:
     """Return a reminder's deduplication key. It changes if the deadline moves, so the reminder is sent again."""
     key = f"{kind}:{decision.id}:{about}:{slot}"
-    if (decision.money_class is None and decision.extended_at is None) or decision.closes_at is None:
+    if not (decision.money_class or decision.extended_at or decision.chair_extended_at) or decision.closes_at is None:
         return key
     until = f"{decision.closes_at.astimezone(ZoneInfo(decision.zone)):%Y-%m-%dT%H:%M}"
     return key if decision.closes_as_entered.startswith(until) else f"{key}:{until}"

@@ -26,6 +26,9 @@ class Periods:
     """The end of the discussion period, or None if it is not being discussed."""
     extended: bool = False
     """Its deadline was extended because there was no quorum."""
+    extended_by: str | None = None
+    """Who extended its deadline by hand, if anyone did."""
+    extended_at: datetime | None = None
     veto_until: datetime | None = None
     unopposed: bool = False
     """The time for a veto has passed."""
@@ -45,6 +48,8 @@ def periods_of(tx: Transaction, decision: Decision, outcome: Outcome | None, now
     return Periods(
         discussed_until=decision.votes_from if decision.discussed_at(now) else None,
         extended=decision.extended_at is not None,
+        extended_by=decision.chair_extended_by,
+        extended_at=decision.chair_extended_at,
         veto_until=decision.veto_until,
         unopposed=decision.unopposed_at is not None,
         is_urgent=decision.state is DecisionState.OPEN and is_urgent(tx.terms_on(decision), decision),

@@ -72,6 +72,7 @@ help-open = Dechrau pleidlais
 help-urgent = Gwneud penderfyniad brys
 help-ratify = Cofnodi cadarnhad
 help-withdraw = Tynnu cynnig yn ôl
+help-extend = Rhoi mwy o amser i bleidlais
 help-again = Dechrau pleidlais newydd ar gynnig a fethodd
 help-practice = Rhoi cynnig ar bleidlais ymarfer
 help-extraordinary = Galw cyfarfod arbennig

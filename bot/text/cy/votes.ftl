@@ -88,6 +88,15 @@ card-recused-sent = { $count ->
     [one] Caiff { $alternate } bleidleisio ar ran { $who }.
    *[other] Caiff { $count } ohonynt anfon { $alternate }.
  }
+card-extended-by = Mae { $who } wedi ymestyn y dyddiad cau.
+title-extend = Ymestyn dyddiad cau
+submit-extend = Ymestyn
+extend-intro = Mae’r bleidlais yn cau: { $moment }. Gallwch ei hymestyn unwaith, hyd at { $latest } fan bellaf. Cedwir y pleidleisiau.
+extend-date = Dyddiad cau newydd
+extend-time = Amser cau newydd
+extend-done = Mae’r bleidlais bellach yn cau: { $moment }. Caiff y rhai sydd heb bleidleisio wybod.
+extend-passes-meeting = Mae hynny ar ôl y cyfarfod ar { $date }, felly cyfarfod diweddarach fydd yn ei gadarnhau.
+event-extended = Ymestynnwyd y dyddiad cau gan { $who } ar { $date }
 card-extended = Mae’r bleidlais wedi’i hymestyn am nad oedd cworwm.
 card-again = Mae hyn yn ailagor { $ref }: { $title }.
 card-ends-dispute = Mae’r bleidlais hon yn datrys yr anghydfod ynghylch { $ref }: { $title }.
@@ -142,10 +151,13 @@ button-proxy-revoke = Canslo’r procsi
 ## Requests to vote
 
 request-vote = Mae angen eich pleidlais
+warning-too-few = Mae rhy ychydig wedi pleidleisio i hwn gael ei dderbyn
+warning-needed = Mae angen { $needed } o blaid.
+warning-enough = Mae digon wedi pleidleisio bellach i hwn allu cael ei dderbyn.
 warning-closes = Pleidleisio’n cau: { $moment }
 warning-no-quorum = Gall y bleidlais hon gau heb gworwm
 warning-quorate = Mae cworwm ar gyfer y bleidlais hon bellach.
-warning-expired = Nid yw’r rhybudd hwn am y cworwm yn berthnasol mwyach.
+warning-expired = Nid yw’r rhybudd hwn yn berthnasol mwyach.
 request-response = Mae angen eich ymateb
 request-discussion = Ar agor i’w drafod
 request-plan = Gwariant wedi’i gynllunio

@@ -65,6 +65,7 @@ help-open = Start a vote
 help-urgent = Take chair’s action or make an urgent decision
 help-ratify = Record a ratification
 help-withdraw = Withdraw a proposal
+help-extend = Give a vote more time
 help-again = Start a new vote on a failed proposal
 help-practice = Try a practice vote
 help-extraordinary = Call an extraordinary meeting

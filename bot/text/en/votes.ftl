@@ -109,6 +109,15 @@ card-recused-sent = { $count ->
     [one] { CAP(A($alternate)) } can vote for { $who }.
    *[other] { $count } of them can send { A($alternate) }.
  }
+card-extended-by = { $who } extended the deadline.
+title-extend = Extend deadline
+submit-extend = Extend
+extend-intro = Voting closes { $moment }. You can extend it once, to { $latest } at the latest. Votes are kept.
+extend-date = New closing date
+extend-time = New closing time
+extend-done = Voting now closes { $moment }. Those who have yet to vote will be told.
+extend-passes-meeting = That is after the meeting on { $date }, so a later meeting will ratify it.
+event-extended = Deadline extended by { $who } on { $date }
 card-extended = Voting was extended because it was not quorate.
 card-again = This reopens { $ref }: { $title }.
 card-ends-dispute = This vote settles the dispute about { $ref }: { $title }.
@@ -163,10 +172,13 @@ button-proxy-revoke = Cancel proxy
 ## Requests to vote
 
 request-vote = Your vote is needed
+warning-too-few = Too few have voted for this to carry
+warning-needed = It needs { $needed } in favour.
+warning-enough = Enough have now voted for this to be able to carry.
 warning-closes = Voting closes { $moment }
 warning-no-quorum = This vote may close without a quorum
 warning-quorate = This vote is now quorate.
-warning-expired = This warning about the quorum no longer applies.
+warning-expired = This warning no longer applies.
 request-response = Your response is needed
 request-discussion = Open for discussion
 request-plan = Planned spending

@@ -53,7 +53,19 @@ GROUPS = {
     ),
     "stand-in": ("away", "alternate", "proxy"),
     "declare": ("declare", "confirm"),
-    "decide": ("new", "open", "urgent", "ratify", "withdraw", "again", "move-on", "casting", "attest", "practice"),
+    "decide": (
+        "new",
+        "open",
+        "urgent",
+        "ratify",
+        "extend",
+        "withdraw",
+        "again",
+        "move-on",
+        "casting",
+        "attest",
+        "practice",
+    ),
     "meet": (
         "meeting",
         "extraordinary",
@@ -102,8 +114,8 @@ UNLISTED = frozenset(
 """Commands that the full list leaves out, because a button or another command does the same."""
 FOR_MEMBERS = ("vote", "declare", "away", "meetings", "decisions", "todo")
 FOR_OFFICERS = ("new", "run", "admin")
-ALIASES = frozenset({"meetings", "iaith", "extend", "register", "find"})
-"""Commands that repeat another, or only explain why something is not possible."""
+ALIASES = frozenset({"meetings", "iaith", "register", "find"})
+"""Commands that repeat another."""
 
 IN_WELSH = {
     "cymorth": "help",

@@ -65,6 +65,10 @@ def change(brief: DecisionBrief, words: Words) -> Block:
     )
 
 
+def extend(brief: DecisionBrief, words: Words) -> Block:
+    return about(brief, "decision.extend", words.say("title-extend"), words)
+
+
 def needed(brief: DecisionBrief, words: Words) -> Block:
     """Return the Details button for an open decision."""
     return about(brief, "decision.needed", words.say("button-details"), words)

@@ -9,7 +9,7 @@ from bot.views.components.blocks import Block, Message, header, message, section
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import many_recused
 from bot.views.decisions.consensus import IN_THE_WAY, knows_block, steps_taken, to_answer
-from bot.views.decisions.details import by_when, closing_time, in_place_of, kept
+from bot.views.decisions.details import by_when, closing_time, in_place_of, kept, list_extensions
 from bot.views.decisions.funding import paid_from
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.periods import is_veto
@@ -121,8 +121,7 @@ def _list_warnings(brief: DecisionBrief, words: Words) -> list[str]:
     if brief.withheld:
         return []
     lines = [*_list_interests(brief, words), many_recused(brief, words), in_place_of(brief, words)]
-    if brief.periods.extended:
-        lines.append(words.say("card-extended"))
+    lines += list_extensions(brief, words)
     left = brief.funding.left if brief.funding is not None else None
     if left is not None and (brief.amount_pence or 0) > left:
         lines += paid_from(brief.funding, brief.amount_pence, words)[:1]

@@ -12,6 +12,7 @@ from bot.views.decisions.consensus import deadline_words
 from bot.views.decisions.consulted import consulted
 from bot.views.decisions.funding import paid_from
 from bot.views.decisions.periods import discussed
+from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import may_change, reason_kept, secrecy, until
 
 if TYPE_CHECKING:
@@ -97,6 +98,13 @@ def by_when(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
     if brief.periods.is_urgent:
         return words.say("card-urgent-consent" if brief.consenting else "card-urgent-vote", moment=moment)
     return words.say("card-answer-by-text" if brief.consenting else "told-appointed-vote", moment=moment)
+
+
+def list_extensions(brief: DecisionBrief, words: Words) -> list[str]:
+    """Say who extended the deadline, and whether the terms did."""
+    who = brief.periods.extended_by
+    lines = [words.say("card-extended-by", who=by_names(brief, [who], words))] if who else []
+    return [*lines, words.say("card-extended")] if brief.periods.extended else lines
 
 
 def closing_time(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:

@@ -31,6 +31,10 @@ def list_events(brief: DecisionBrief, words: Words) -> list[str]:
     events = [(brief.opened_at, words.say("event-opened", date=opened))]
     if brief.closed_at is not None:
         events.append((brief.closed_at, _describe_close(brief, brief.closed_at, words)))
+    if (who := brief.periods.extended_by) and (at := brief.periods.extended_at):
+        events.append(
+            (at, words.say("event-extended", who=by_names(brief, [who], words), date=words.past(at, brief.zone)))
+        )
     for step in brief.steps:
         if step.kind in _STEP_KEYS:
             facts = {"who": by_names(brief, [step.person], words), "date": words.past(step.at, brief.zone)}

@@ -45,6 +45,7 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
     options = main[MAX_TOOL_BUTTONS:]
     if has_begun and reader.is_secretariat and not brief.consenting:
         options.append(_make_button(brief, "vote.record", "title-record", words))
+    options += [buttons.extend(brief, words)] if reader.extends else []
     if reader.corrects:
         amends = brief.terms.channels[brief.channel].amended is not None
         options.append(_make_button(brief, "decision.correct", "title-amend" if amends else "title-mistake", words))

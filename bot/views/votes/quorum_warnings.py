@@ -1,4 +1,4 @@
-"""The warnings that a vote may close without a quorum. They say who has taken part, and never how anyone voted."""
+"""The warnings that a vote lacks a quorum, or enough votes. They say who has taken part, and never how anyone voted."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.views.components.blocks import Message, actions, primary
 from bot.views.decisions import buttons
-from bot.views.decisions.details import closing_time, kept
+from bot.views.decisions.details import closing_time, kept, list_extensions
 from bot.views.decisions.layout import Heading, compose_about
 from bot.views.decisions.presence import silent, so_far
 from bot.views.decisions.titles import by_names
@@ -24,9 +24,15 @@ MAX_NAMES = 3
 
 def render_warning(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Warn the channel or the Chair. Return None if the warning no longer applies."""
-    if data.get("expired") or brief.withheld or brief.outlook is None or brief.outlook.quorate is not False:
+    if data.get("expired") or brief.withheld or brief.outlook is None:
         return None
-    risks = list_quorum_risks(brief, words, in_full=True) or [words.say("card-quorum-other")]
+    is_inquorate = brief.outlook.quorate is False
+    if is_inquorate:
+        risks = list_quorum_risks(brief, words, in_full=True) or [words.say("card-quorum-other")]
+    elif _has_too_few_votes(brief):
+        risks = [words.say("warning-needed", needed=brief.outlook.needed)]
+    else:
+        return None
     moment = closing_time(brief, words)
     if brief.reader is None:
         lead = words.say("card-answer-by-text" if brief.consenting else "warning-closes", moment=moment)
@@ -36,24 +42,34 @@ def render_warning(brief: DecisionBrief, data: Data, words: Words) -> Message | 
             brief, words, lead, status, actions("warning", buttons.about(brief, "vote.check", label, words))
         )
     remind = primary(buttons.about(brief, "vote.remind", words.say("button-remind-now"), words))
+    tools = [remind] if data.get("can_remind") else []
+    tools += [buttons.extend(brief, words)] if brief.reader.extends else []
     return compose_about(
         brief,
         words,
-        Heading(words.say("warning-no-quorum")),
+        Heading(words.say("warning-no-quorum" if is_inquorate else "warning-too-few")),
         kept(brief, words),
+        "" if is_inquorate else words.say("full-stop", sentence=so_far(brief, words)),
         *risks,
         _name_waiting(brief, words),
-        actions("warning", *([remind] if data.get("can_remind") else []), buttons.needed(brief, words)),
+        actions("warning", *tools, buttons.needed(brief, words)),
         facts=[words.say("details-closes", moment=moment)],
     )
 
 
 def render_expired(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """Replace a warning once the vote is quorate or over, its deadline has moved, or someone else is in the chair."""
+    """Replace a warning once enough have voted, the vote is over or extended, or someone else is in the chair."""
     if not running(brief):
         return spent(brief, data, words)
-    is_quorate = not brief.withheld and brief.outlook is not None and brief.outlook.quorate
-    return compose_about(brief, words, words.say("warning-quorate" if is_quorate else "warning-expired"))
+    progress = None if brief.withheld else brief.outlook
+    if progress is None or not progress.quorate or _has_too_few_votes(brief):
+        return compose_about(brief, words, words.say("warning-expired"), *list_extensions(brief, words))
+    needs_more_than_quorum = (progress.needed or 0) > (progress.quorum or 0) and not brief.consenting
+    return compose_about(brief, words, words.say("warning-enough" if needs_more_than_quorum else "warning-quorate"))
+
+
+def _has_too_few_votes(brief: DecisionBrief) -> bool:
+    return brief.outlook is not None and brief.outlook.has_too_few_votes and not brief.consenting
 
 
 def _name_waiting(brief: DecisionBrief, words: Words) -> str:

@@ -5,13 +5,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.stages import is_consensus_first
+from bot.services.decisions.extending import MORE_TIME
 from bot.services.decisions.vote_reminders import OPENED
 from bot.text import Words, own
 from bot.views.components.blocks import Message, actions, header, message
 from bot.views.components.cover import describe_not_covered
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.details import by_when
+from bot.views.decisions.details import by_when, list_extensions
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.titles import sitting
@@ -65,7 +66,8 @@ def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     notes = [words.say("request-as-deputy", seat=sitting(brief, seat, words))] if is_deputy else []
     notes += [words.say("request-place-free")] if data.get("place_free") else []
     notes += _warn_if_not_covered(brief, seat, words) if slot != OPENED else []
-    return render_request(brief, words, *notes, words.say("card-extended") if slot == "extended" else "")
+    notes += list_extensions(brief, words) if slot in ("extended", MORE_TIME) else []
+    return render_request(brief, words, *notes)
 
 
 def _warn_if_not_covered(brief: DecisionBrief, seat: str, words: Words) -> list[str]:

@@ -12,7 +12,7 @@ from bot.views.decisions import buttons
 from bot.views.decisions.card import list_public_votes, list_voting_rules
 from bot.views.decisions.conflicts import list_interest_rulings, many_recused
 from bot.views.decisions.consensus import concerns, deadline_words, own_lines_for, render_choices, rows
-from bot.views.decisions.details import by_when, closing_time, list_background, render_withheld
+from bot.views.decisions.details import by_when, closing_time, list_background, list_extensions, render_withheld
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import list_outstanding, silent
 from bot.views.decisions.prospects import lacking, no_way, prospects, rulings
@@ -171,8 +171,7 @@ def _describe_next_steps(brief: DecisionBrief, words: Words) -> list[str]:
 def _list_unusual_rules(brief: DecisionBrief, words: Words) -> list[str]:
     ballots = brief.terms.ballots
     is_usual = ballots.may_change and ballots.shown == "after-the-close"
-    extended = [words.say("card-extended")] if brief.periods.extended else []
-    return [*([] if is_usual else list_voting_rules(brief, words)), *extended]
+    return [*([] if is_usual else list_voting_rules(brief, words)), *list_extensions(brief, words)]
 
 
 def _render_long(label: str, lines: Sequence[str]) -> list[Block]:

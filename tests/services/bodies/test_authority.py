@@ -22,6 +22,7 @@ from bot.services.common.permissions import PERMISSIONS, check_role
 from bot.services.common.roles import Matter, Phase, Role
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.decisions.disclosure import Disclose, disclose
+from bot.services.decisions.extending import ExtendVote, extend_vote
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.titles import EditTitle, edit_title
@@ -58,6 +59,7 @@ ALLOWED = {
         "withdrawal": {PEOPLE["lead"]},
         "disclosure": {PEOPLE["lead"]},
         "title": {PEOPLE["lead"]},
+        "extension": {PEOPLE["lead"]},
         "ballot": MEMBERS,
         "conflict": MEMBERS,
         "ruling": {PEOPLE["lead"]},
@@ -115,6 +117,7 @@ async def matter(world, state):
         "withdrawal": (withdraw_decision, WithdrawDecision, {"decision": decision, "reason": "Not needed"}),
         "disclosure": (disclose, Disclose, {"decision": decision}),
         "title": (edit_title, EditTitle, {"decision": decision, "title": "Wound clinics"}),
+        "extension": (extend_vote, ExtendVote, {"decision": decision, "date": "2026-12-02", "time": "17:00"}),
         "agenda-after-vote": (bring_to_meeting, BringToMeeting, {"decision": decision}),
         "ballot": (cast_ballot, CastBallot, {"decision": decision, "choice": Choice.FOR}),
         "conflict": (declare_conflict, DeclareConflict, {"decision": decision, "kind": "personal", "nature": "Kin"}),

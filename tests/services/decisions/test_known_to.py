@@ -6,12 +6,12 @@ from types import SimpleNamespace
 
 import pytest
 
+from bot.compat.extension import ExtendQuery, extend
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.decisions import looking_up as reading
 from bot.handlers.votes import voting
 from bot.rules.facts.record import Choice
-from bot.services.decisions.reopening import ExtendQuery, extend
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.explanation import ExplainQuery, explain
 from bot.services.read_models.meeting import meeting_brief

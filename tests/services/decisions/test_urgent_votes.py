@@ -57,10 +57,10 @@ async def test_members_the_channel_and_the_chair_hear_three_working_hours_before
     assert "5 of 12 have voted. Not quorate until 1 more votes." in channel
     assert "This vote may close without a quorum" in chair
     assert "Yet to vote: Person U06, Person U07 and 5 others" in chair
-    assert await inbox.actions(LEAD) == ["vote.remind", "decision.needed"]
+    assert await inbox.actions(LEAD) == ["vote.remind", "decision.extend", "decision.needed"]
 
     await world.vote(decision, SEATS[5])
-    for moment, status in ((world.now, "This vote is now quorate."), (CLOSES, "Voting has closed.")):
+    for moment, status in ((world.now, "6 of 12 have voted."), (CLOSES, "Voting has closed.")):
         await goes_to(world, moment)
         for recipient in (CHANNEL, LEAD):
             (text,) = await inbox.texts(recipient)
@@ -119,12 +119,23 @@ async def test_the_reminder_leaves_time_to_act(world):
 async def test_a_warning_depends_on_the_turnout_and_not_on_the_votes(world):
     inbox = Inbox(world, "quorum-warning")
     for choice in Choice.FOR, Choice.AGAINST, Choice.ABSTAIN:
-        for count in (5, 6, 7):
+        for count in (5, 8, 9, 10):
             await start(world, SEATS[:count], choice, text=f"Proposal {choice} {count}.")
     await goes_to(world, LAST_CALL)
     for recipient in (CHANNEL, LEAD):
         texts, numbers = zip(*(text.rsplit("cluster-2026-", 1) for text in await inbox.texts(recipient)), strict=True)
-        assert (len(set(texts)), sorted(numbers)) == (1, ["1", "4", "7"])
+        assert (len(set(texts)), sorted(numbers)) == (2, ["1", "10", "2", "5", "6", "9"])
+        assert sum("It needs 9 in favour." in text for text in texts) == 3
+
+
+async def test_the_warning_of_too_few_votes_ends_with_the_ninth(world):
+    decision, inbox = await start(world, SEATS[:8]), Inbox(world, "quorum-warning")
+    await goes_to(world, LAST_CALL)
+    (warning,) = await inbox.texts(LEAD)
+    assert "Too few have voted for this to carry" in warning
+    await world.vote(decision, SEATS[8], Choice.AGAINST)
+    await goes_to(world, world.now)
+    assert ["Enough have now voted" in text for text in await inbox.texts(LEAD)] == [True]
 
 
 async def test_a_confidential_vote_warns_only_the_chair_and_not_in_a_preview(world):
@@ -143,7 +154,7 @@ async def test_the_deputy_of_a_chair_who_is_away_is_warned_and_can_remind(world)
     assert "vote.remind" in await inbox.actions(COLLEAGUE)
     assert LAST in (await world.do(remind_now, RemindNow, COLLEAGUE, decision=decision)).people
     await goes_to(world, world.now)
-    assert await inbox.actions(LEAD) == ["decision.needed"]
+    assert await inbox.actions(LEAD) == ["decision.extend", "decision.needed"]
 
 
 async def test_the_warning_passes_on_when_the_chair_is_ruled_out(world):

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.decisions.reopening import ExtendQuery, extend
+from bot.compat.extension import ExtendQuery, extend
 from bot.services.votes.my_votes import MeantQuery, meant
 from bot.services.votes.typed_votes import Nudged, TypedWords, find_signature, is_like_a_vote, nudge
 from tests.services.world import ATTENDING, CHANNEL, PEOPLE, SECRETARY, STRANGER, refused

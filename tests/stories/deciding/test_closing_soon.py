@@ -35,3 +35,25 @@ async def test_the_chair_chases_a_member_abroad_who_votes_from_the_warning(works
     choices = await workspace.shown_privately(HUW, "You haven’t voted.")
     await slack.press(HUW, CHANNEL, choices["ts"], "vote.for")
     assert "5pm GMT" in shown(await workspace.card_says("6 of 12 have voted"))
+
+
+async def test_the_chair_extends_spending_that_would_fail_eight_to_none(workspace):
+    """Five have voted, four of them in favour, and spending needs nine of the twelve (clause 3.2.4)."""
+    for voter in ("U0PHARMACY", "U0OPTOMETRY", "U0AHP"):
+        await workspace.tap(voter, "vote.for")
+    await workspace.card_says("8 of 12 have voted")
+    closes = datetime.fromisoformat(next(at for name, at in (await workspace.moments()).items() if ":close" in name))
+    await workspace.move(to=(closes - timedelta(hours=2)).isoformat())
+    assert "8 of 12 have voted. It needs 9 in favour." in shown(await workspace.said("Voting closes"))
+    await workspace.answer(LEAD, "Too few have voted for this to carry", "decision.extend")
+    assert not (await workspace.fill_in(LEAD)).errors
+    await workspace.card_says("extended the deadline")
+    await workspace.told(LEAD, "This warning no longer applies.")
+
+    await workspace.move(to=(closes + timedelta(hours=16)).isoformat())
+    await workspace.told(HUW, "extended the deadline")
+    for voter in (HUW, "U0THIRDSECTOR"):
+        await workspace.tap(voter, "vote.for")
+    await workspace.card_says("10 of 12 have voted")
+    await workspace.move(to=(closes + timedelta(days=4)).isoformat())
+    await workspace.told("U0SIGNATORY", "Signature needed")

@@ -52,15 +52,12 @@ async def test_the_lead_decides_urgently_and_every_member_is_told_why_at_once(wo
     await workspace.told("U0SIGNATORY", "Signature needed urgently")
 
 
-async def test_a_deadline_is_never_moved_and_the_matter_opens_again_with_everything_filled_in(workspace):
-    await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate extend cluster-{YEAR}-1")
-    shown = answered(workspace, "U0LEAD", CHANNEL, "The deadline can’t be changed")
-    assert workspace.slack.actions(shown) == ["decision.again"]
+async def test_a_withdrawn_proposal_opens_again_with_everything_filled_in(workspace):
     await workspace.slack.command("U0LEAD", CHANNEL, "/quorate withdraw")
     await workspace.fill_in("U0LEAD", reason="We need another week.")
     await workspace.said("has withdrawn")
     await workspace.told("U0GP", "We need another week.")
-    await workspace.slack.press("U0LEAD", CHANNEL, shown["ts"], "decision.again")
+    await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate again cluster-{YEAR}-1")
     assert "wound" in page(workspace, "U0LEAD").lower()
     now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
     day = (now + timedelta(days=5)).date().isoformat()
