@@ -55,6 +55,53 @@ async def test_the_messages_tab_answers_with_help(demo, text, is_warned):
     assert ("No vote was recorded" in shown(answer)) is is_warned
 
 
+@pytest.mark.parametrize("text", ["<@U0QUORATE> help", "<@U0QUORATE|quorate>", "What can you do, <@U0QUORATE>?"])
+async def test_a_mention_is_answered_privately_with_help(demo, text):
+    await demo.slack.say(MEMBER, CHANNEL, text)
+    await demo.slack.settled()
+    assert "What do you want to do?" in shown(demo.slack.messages(CHANNEL, MEMBER)[-1])
+    assert "What do you want to do?" not in str(demo.slack.messages(CHANNEL, CHAIR))
+
+
+async def test_a_mention_in_a_thread_is_answered_there(demo):
+    parent = await demo.slack.say(CHAIR, CHANNEL, "Any questions?")
+    await demo.slack.say(MEMBER, CHANNEL, "<@U0QUORATE> agreed", parent)
+    await demo.slack.settled()
+    answer = demo.slack.messages(CHANNEL, MEMBER)[-1]
+    assert "No vote was recorded" in shown(answer)
+    assert answer["thread_ts"] == parent
+
+
+async def test_only_a_mention_that_a_person_wrote_is_answered(demo):
+    world = demo.slack.world
+    for extra, is_answered in (
+        ({"text": f"<@{CHAIR}> help"}, False),
+        ({"bot_id": "B0OTHER"}, False),
+        ({"subtype": "channel_topic"}, False),
+        ({"subtype": "file_share"}, True),
+        ({"subtype": "thread_broadcast"}, True),
+    ):
+        before = len(demo.slack.messages(CHANNEL, MEMBER))
+        event = {"user": MEMBER, "text": "<@U0QUORATE> help", "ts": world.ts(), **extra}
+        world.announce(world.message_event(world.channels[CHANNEL], event))
+        await demo.slack.settled()
+        assert len(demo.slack.messages(CHANNEL, MEMBER)) - before == is_answered, extra
+
+
+async def test_a_commands_word_in_the_messages_tab_gets_a_button_that_runs_it(demo):
+    tab = demo.slack.dm_channel(MEMBER)
+    for text, title in {"Away": "I’m away", "absennol": "I’m away", "rules?": "Terms of reference"}.items():
+        await demo.slack.say(MEMBER, tab, text)
+        await demo.slack.settled()
+        await demo.slack.press(MEMBER, tab, demo.slack.messages(tab, MEMBER)[-1]["ts"], "decision.chosen")
+        assert demo.slack.view(MEMBER)["title"] == title, text
+        await demo.slack.close(MEMBER)
+    for text, offered in {"cancel proxy": "/quorate acting", "help all": "/quorate budgets"}.items():
+        await demo.slack.say(MEMBER, tab, text)
+        await demo.slack.settled()
+        assert offered in str(demo.slack.messages(tab, MEMBER)[-1]["blocks"]), text
+
+
 async def test_each_short_command_opens_its_screen(visit):
     window, chair = await visit(CHAIR), "Carys Llewellyn"
     screens = {"away": "What will you miss?", "new": "Urgent vote", "admin": "Budgets", "status": "Yet to vote"}

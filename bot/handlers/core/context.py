@@ -230,9 +230,11 @@ class HandlerContext:
         return keep_words(view, tap.typed, await self.words(tap)) if tap.typed else view
 
     async def send_ephemeral(self, tap: Interaction, said: str, blocks: Sequence[dict[str, Any]] | None = None) -> None:
-        """Show a message to this person alone, in the channel where they acted. Failures are ignored."""
+        """Show a message to this person alone, where they acted or wrote. Failures are ignored."""
         if tap.channel:
-            posting = self.client.chat_postEphemeral(channel=tap.channel, user=tap.act.person, text=said, blocks=blocks)
+            posting = self.client.chat_postEphemeral(
+                channel=tap.channel, user=tap.act.person, text=said, blocks=blocks, thread_ts=tap.event.get("thread_ts")
+            )
             with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
                 await self.call_with_deadline(posting)
 

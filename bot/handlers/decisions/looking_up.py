@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import html
+import re
 import secrets
 from contextlib import suppress
 
@@ -18,6 +20,7 @@ from bot.services.people.in_body import TermsQuery, find_standing
 from bot.services.votes.typed_votes import is_like_a_vote
 from bot.views.components.blocks import Message, note
 from bot.views.components.help import first as first_help
+from bot.views.components.help import offer_command
 from bot.views.components.help import page as help_page
 from bot.views.duties.home import home
 from bot.views.votes import explanation
@@ -58,12 +61,25 @@ async def help_(desk: HandlerContext, tap: Interaction) -> Answer:
     return build_ephemeral(message.text, message.blocks)
 
 
+def split_mention(text: str, bot: str) -> tuple[bool, str]:
+    """Return whether a message mentions the user `bot`, and its text without the mention."""
+    rest, count = re.subn(rf"<@{re.escape(bot)}(?:\|[^>]*)?>[,:]?", " ", text)
+    return count > 0, rest.strip()
+
+
 async def answer_direct_message(desk: HandlerContext, tap: Interaction) -> None:
-    """Answer anything typed in the app's Messages tab with help, and warn that a typed vote does not count."""
-    message = await _render_help(desk, tap)
-    if is_like_a_vote(str(tap.event.get("text", ""))):
-        warning = note([(await desk.words(tap)).say("help-typed-vote")])
-        message = Message(f"{warning.text}\n{message.text}", [*warning.blocks, *message.blocks])
+    """Answer privately what was typed in the Messages tab, or with a mention of Quorate.
+
+    A command's word gets a button that runs it, because a message can't open a form and must never record anything.
+    Anything else gets the help, with a warning if it looks like a vote.
+    """
+    text = html.unescape(split_mention(str(tap.event.get("text", "")), tap.bot)[1])
+    words = await desk.words(tap)
+    if is_like_a_vote(text):
+        warning, commands = note([words.say("help-typed-vote")]), await _render_help(desk, tap)
+        message = Message(f"{warning.text}\n{commands.text}", [*warning.blocks, *commands.blocks])
+    else:
+        message = offer_command(text, words) or await _render_help(desk, tap)
     await desk.send_ephemeral(tap, message.text, message.blocks)
 
 

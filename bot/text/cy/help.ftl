@@ -7,6 +7,7 @@ typed-too-long = Nid oedd lle i’r rhan hon o’ch testun:
 typed-not-recorded = Ni chofnodwyd dim, oherwydd ni ellir cadw’r geiriau ychwanegol. I barhau hebddynt, defnyddiwch y botwm.
 help-unknown = Nid oes gorchymyn o’r enw “{ $typed }”.
 help-typed-vote = Ni chofnodwyd pleidlais. I bleidleisio, defnyddiwch y botymau ar y cynnig neu ar y tab Home.
+help-typed-command = Nid oes dim wedi’i wneud eto. I redeg y gorchymyn hwn, defnyddiwch y botwm.
 button-help-all = Pob gorchymyn
 button-open-home = Agor Home
 help-group-find = Chwilio am rywbeth

@@ -7,6 +7,7 @@ typed-too-long = This part of your text did not fit:
 typed-not-recorded = Nothing was recorded, because the extra words can’t be kept. To continue without them, use the button.
 help-unknown = There’s no command called “{ $typed }”.
 help-typed-vote = No vote was recorded. To vote, use the buttons on the proposal or on Home.
+help-typed-command = Nothing has been done yet. To run this command, use the button.
 button-help-all = All commands
 button-open-home = Open Home
 help-group-find = Look something up

@@ -6,7 +6,7 @@ from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.arguments import split_argument
-from bot.rules.parsing.commands import COMMAND_BY_PHRASE
+from bot.rules.parsing.commands import COMMAND_BY_PHRASE, command_typed, find_cancelling_command
 from bot.services.people.in_body import Standing
 from bot.text import cut, own
 from bot.text.welsh import WELSH
@@ -175,6 +175,7 @@ MEANT = {
 CHOSEN = "decision.chosen"
 """The action ID of a button that runs the command in its value."""
 OPEN_HOME = "open-home"
+_COMMANDS = frozenset({*(verb for verbs in GROUPS.values() for verb in verbs), *ALIASES, *IN_WELSH})
 _HEADINGS = dict.fromkeys(("stand-in", "declare"), "help-group-vote")
 
 
@@ -205,9 +206,21 @@ def first(
     return message(lines, [*blocks, actions("help", *buttons)])
 
 
+def offer_command(text: str, words: Words) -> Message | None:
+    """Offer the command with which a message starts. Return None if there is none, or it asks for the short help."""
+    name, rest = command_typed(text)
+    if cancelling := find_cancelling_command(name, rest):
+        name, rest = cancelling, ""
+    elif name not in _COMMANDS:
+        name, rest = called_otherwise(name, rest, _COMMANDS, words) or ("help", "")
+    if IN_WELSH.get(name, name) == "help":
+        return page(words) if rest == "all" else None
+    row = actions("help", _render_command(name, rest), button("home.help", words.say("button-help-all"), "all"))
+    return note([words.say("help-typed-command")], row)
+
+
 def _suggest(typed: str, argument: str) -> Block | None:
-    known = {*(verb for verbs in GROUPS.values() for verb in verbs), *ALIASES, *IN_WELSH}
-    for near in get_close_matches(typed, sorted(known), 1):
+    for near in get_close_matches(typed, sorted(_COMMANDS), 1):
         return _render_command(near, argument)
     return None
 
