@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from datetime import date
+from string import ascii_lowercase
 from zoneinfo import ZoneInfo
 
-from bot.rules.parsing.days import day_typed
+from bot.rules.parsing.days import WEEKDAY, day_typed
 from bot.rules.parsing.references import body_typed, decision_typed, telling
 from bot.services.people.in_body import bodies_for, may_sit
 from bot.services.people.names import plain_name
@@ -24,7 +25,26 @@ _CHOICES = {
 }
 _NEGATION = re.compile(r"\b(?:not|never|don.?t|ddim|nid|peidio)\b")
 _DAY = re.compile(r"\b(?:\d{4}-\d\d-\d\d|\d\d?/\d\d?(?:/\d{2,4})?|\d\d?(?:st|nd|rd|th)? [a-z]{3,}(?: \d{4})?)\b")
-_FROM, _UNTIL = re.compile(r"\b(?:from|o)\b"), re.compile(r"\b(?:until|till|to|tan|hyd)\b")
+_DATE = rf"(?:(?:{'|'.join(WEEKDAY)}) )?{_DAY.pattern}"
+_UNTIL = r"(?:until|till|to|tan|hyd|i)"
+_BETWEEN = f"(?: {_UNTIL} | ?[-\N{EN DASH}] ?)"
+_SPANS = tuple(
+    re.compile(pattern)
+    for pattern in (
+        rf"\b(?:(?:from|o) )?(?P<first>{_DATE}|\d\d?(?:st|nd|rd|th)?){_BETWEEN}(?P<last>{_DATE})",
+        rf"\b{_UNTIL} (?P<last>{_DATE})",
+        rf"\b(?:from|o) (?P<first>{_DATE})",
+        rf"\b(?P<first>(?P<last>{_DATE}))",
+    )
+)
+"""The ways to give dates: a range, its end, its start, or one day."""
+_HARMLESS = frozenset(
+    {
+        *("i", "m", "im", "am", "away", "on", "annual", "leave", "holiday", "please", "thanks", "deputy", "proxy"),
+        *("for", "against", "abstain", "in", "favour", "ar", "wyliau", "gwyliau", "yn", "erbyn", "blaid", "ymatal"),
+    }
+)
+"""Words that can't change what the dates beside them mean."""
 _PERIOD = re.compile(r"\b(?:until|till|tan|weeks?|months?|leave|holiday|wythnos|gwyliau)\b")
 _REFERENCE = re.compile(r"\S+-\d{4}-\d+|<?https?://\S+")
 
@@ -61,7 +81,10 @@ def read_typed_cover(tx: Transaction, query: TypedCoverQuery) -> TypedCover:
     key = next((body.key for body in bodies if body.key in telling(text)), "")
     here = [body for body in bodies if (body.key == key if key else body.channel == query.channel)] or [*bodies]
     members = {person for body in here for person in tx.holders(body.id).values() if person}
-    days = _read_days(text, tx.now().astimezone(ZoneInfo(tx.terms(here[0].terms).time_zone)).date())
+    today = tx.now().astimezone(ZoneInfo(tx.terms(here[0].terms).time_zone)).date()
+    has_date = any(_read_day(typed, today) for typed in _DAY.findall(text))
+    names = " ".join([key, *(user.name for user in tx.everybody())]) if has_date else ""
+    days = _read_days(text, today, set(plain_name(names).split()))
     mention = _MENTION.search(query.text)
     person = mention[1] if mention else _find_person(tx, _DAY.sub(" ", text), here, members, query)
     choices = [choice for choice, pattern in _CHOICES.items() if re.search(pattern, _mark_mentions(query.text))]
@@ -71,7 +94,7 @@ def read_typed_cover(tx: Transaction, query: TypedCoverQuery) -> TypedCover:
         person=person,
         is_member=person in members,
         instruction=choices[0] if len(choices) == 1 and not _NEGATION.search(text) else "",
-        is_period=any(days) or bool(_PERIOD.search(text)),
+        is_period=has_date or bool(_PERIOD.search(text)),
         first=days[0],
         last=days[1],
     )
@@ -91,17 +114,33 @@ def _find_vote(tx: Transaction, query: TypedCoverQuery) -> str:
     return vote if isinstance(vote, str) else typed
 
 
-def _read_days(text: str, today: date) -> tuple[str, str]:
-    """Return the first and last day. A date without a year is the next such day."""
-    days = []
-    for typed in _DAY.findall(text):
-        years = (f"{typed}{'/' if '/' in typed else ' '}{year}" for year in (today.year, today.year + 1))
-        days += [day.isoformat() for day in map(day_typed, (typed, *years)) if day and day >= today][:1]
-    if len(days) != 1:
-        return (days[0] if days[0] <= days[-1] else "", days[-1]) if days else ("", "")
-    if _UNTIL.search(text):
-        return "", days[0]
-    return days[0], "" if _FROM.search(text) else days[0]
+def _read_days(text: str, today: date, names: set[str]) -> tuple[str, str]:
+    """Return the first and last day, or blanks unless the whole text is understood. It may include these names."""
+    text = " ".join(text.split())
+    for span in filter(None, (pattern.search(text) for pattern in _SPANS)):
+        others = plain_name(f"{text[: span.start()]} {text[span.end() :]}".replace("_", " ")).split()
+        if all(word in _HARMLESS or word in names for word in others):
+            return _read_span(span.groupdict().get("first", ""), span.groupdict().get("last", ""), today)
+    return "", ""
+
+
+def _read_span(typed_first: str, typed_last: str, today: date) -> tuple[str, str]:
+    last = _read_day(typed_last, today)
+    if last and typed_first and not _DAY.search(typed_first):  # "14-18 Dec" gives the month only once.
+        typed_first = f"{typed_first.rstrip(ascii_lowercase)}/{last.month}/{last.year}"
+    first = _read_day(typed_first, today)
+    if (typed_first and not first) or (typed_last and not last) or (first and last and first > last):
+        return "", ""
+    return first.isoformat() if first else "", last.isoformat() if last else ""
+
+
+def _read_day(typed: str, today: date) -> date | None:
+    """Read a date that is not past. Without a year it is the next such day, which must fall on any weekday given."""
+    weekday, _, rest = typed.partition(" ")
+    typed = rest if weekday in WEEKDAY else typed
+    years = (f"{typed}{'/' if '/' in typed else ' '}{year}" for year in (today.year, today.year + 1))
+    day = next((day for day in map(day_typed, (typed, *years)) if day and day >= today), None)
+    return day if day and WEEKDAY.get(weekday) in (None, day.weekday()) else None
 
 
 def _find_person(tx: Transaction, text: str, bodies: list[Body], members: set[str], query: TypedCoverQuery) -> str:

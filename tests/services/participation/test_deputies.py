@@ -380,3 +380,23 @@ async def test_typed_words_preset_only_what_they_clearly_say(world):
         "cluster": {"key": "cluster"},
     }.items():
         assert await world.ask(read_typed_cover, TypedCoverQuery, MEMBER, text=text) == TypedCover(**presets), text
+
+
+async def test_typed_dates_preset_the_whole_period_or_nothing(world):
+    async def read(text):
+        cover = await world.ask(read_typed_cover, TypedCoverQuery, MEMBER, text=text)
+        assert cover.is_period, text
+        return cover.first, cover.last
+
+    for text in (
+        *("14-18 Dec", "14 \N{EN DASH} 18 December", "from 14th to 18th Dec 2026", "14 until 18 Dec", "14/12-18/12"),
+        *("Mon 14 Dec to Fri 18 Dec", "o 14 i 18 Rhagfyr", "cluster 14 Dec - 18 Dec", "I’m on leave 14-18 Dec."),
+        "2026-12-14 to 2026-12-18",
+    ):
+        assert await read(text) == ("2026-12-14", "2026-12-18"), text
+    assert await read("on 18 Dec") == ("2026-12-18", "2026-12-18")
+    for text in (
+        *("28-3 Jan", "14 and 18 Dec", "14 Dec and 18 Dec", "Monday to 18 Dec", "14 Dec to Friday", "after 14 Dec"),
+        *("14 Dec for two weeks", "31 Nov to 18 Dec", "18 Dec to 14 Dec", "Tue 14 Dec", "14-18 Dec, 4-8 Jan"),
+    ):
+        assert await read(text) == ("", ""), text
