@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import body_words, holder_of, title_of
-from storage.facts import StepKind
+from storage.facts import Said, StepKind
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
@@ -46,6 +46,10 @@ def _map_actors(finding: Finding, brief: DecisionBrief) -> dict[str, str]:
         unruled = {(entry.seat, entry.declared_by) for entry in brief.conflicts if entry.ruling is None}
         seats = [seat for seat, _ in unruled]
         return {seat: who for seat, who in unruled if seats.count(seat) == 1}
+    if finding.code == "lacks-authority":  # A deputy who was sent only to attend makes no statement.
+        deputies = {row.seat: row.alternate for row in brief.seats if row.alternate}
+        stated = {entry.seat: entry.person for entry in brief.statements if entry.kind is Said.LACKS_AUTHORITY}
+        return {**deputies, **(brief.room.there if brief.room else {}), **stated}
     if finding.code == "ceiling" and "blocked_by" in finding.facts:
         return {row.seat: row.cast_by for row in brief.seats if row.via == "alternate"}
     return {}

@@ -10,6 +10,7 @@ from bot.rules.schema.basics import Actor
 from bot.text import Words, holder_of, own, title_of
 from bot.views.components.blocks import Block, Message, actions, asking_first, menu, note, row_button
 from bot.views.decisions import buttons
+from bot.views.decisions.actors import name_actor
 from bot.views.decisions.hindrances import in_dispute
 from bot.views.decisions.money import by_money, keyed, money_label, money_said
 from bot.views.decisions.tallies import describe_show_of_hands
@@ -105,7 +106,7 @@ def rows(brief: DecisionBrief, words: Words) -> list[Row]:
     """List the rarer facts about an open vote for Details, each with its label."""
     labelled = [(money_label(brief, words), money_said(brief, words))]
     statements = {kind: [statement for statement in brief.statements if statement.kind == kind] for kind in Said}
-    if lacking := [holder_of(brief.terms, statement.seat, words) for statement in statements[Said.LACKS_AUTHORITY]]:
+    if lacking := [name_actor(entry.seat, entry.person, brief, words) for entry in statements[Said.LACKS_AUTHORITY]]:
         rule = "deferral" if brief.terms.deferral is not None else "approval"
         facts = {"seats": words.listing(lacking), "cited": words.cited(clause_of(brief, rule))}
         labelled.append((words.say(f"card-{rule}-label"), words.say(f"card-{rule}", **facts)))

@@ -15,6 +15,7 @@ from bot.rules.forecast.ratified import count_proxy_votes, count_votes
 from bot.rules.terms.by_class import as_for
 from bot.services.record.decision_status import FINAL, State, has_casting_vote
 from bot.text import body_words, own
+from bot.text.marks import plainly
 from bot.text.urgent import choose_urgent_key
 from bot.views.decisions.consulted import who_was
 from bot.views.decisions.hindrances import denied, describe_settling, describe_successor, way_out
@@ -277,7 +278,20 @@ def _explain_outcome(put: PutBrief, outcome: Outcome, brief: MeetingBrief, words
 def _describe_reason(finding: Finding, put: PutBrief, brief: MeetingBrief, words: Words) -> str:
     if finding.code == "casting-not-given" and put.casting_declined_by:
         return describe_declined_casting(finding, name_person(put.casting_declined_by, brief, words), words)
+    if finding.code == "lacks-authority":
+        words = _name_deputies(put, brief, words)
     return words.finding(finding, brief.terms)
+
+
+def _name_deputies(put: PutBrief, brief: MeetingBrief, words: Words) -> Words:
+    """Return words that name a seat by the deputy who was in it when the motion was decided."""
+    occupants = {seat: find_occupant(seat, brief, put.decision.closed_at) for seat in brief.holders}
+    deputies = {
+        seat: plainly(name_person(who, brief, words), words.say("somebody"), words.people)
+        for seat, who in occupants.items()
+        if who and who != brief.holders[seat]
+    }
+    return words.naming({**words.held, **deputies}, words.mine, words.people)
 
 
 def _is_the_cause(finding: Finding, outcome: Outcome) -> bool:

@@ -14,10 +14,14 @@ from bot.services.duties.single_task import TaskQuery, find_task
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.votes.statements import LackAuthority, lack_authority
 from bot.text import words
+from bot.views.decisions.consensus import rows
+from bot.views.decisions.result import reasons
 from bot.views.duties.home import home
 from bot.views.duties.task import render_task
 from bot.views.meetings import alternate_confirmations
+from bot.views.minutes.drafted import minutes_blocks
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts
 from tests.services.meeting_world import HELD, add, close, here, look, put
@@ -88,6 +92,21 @@ async def test_a_result_follows_the_member_who_sent_a_deputy_to_attend_and_not_t
     brief = await either.brief(decision)
     assert (brief.outcome.result, brief.outcome.votes_for, brief.outcome.present) == (result, votes, 2)
     assert (await either.ask(verify, VerifyQuery, "")).problems == ()
+
+
+@pytest.mark.parametrize("sent_to_attend", [False, True])
+async def test_a_deferral_names_the_deputy_who_lacked_authority(world, sent_to_attend):
+    meeting, decision = await deputised(world)
+    await says(world, attends=sent_to_attend)
+    if not sent_to_attend:
+        await world.do(lack_authority, LackAuthority, COLLEAGUE, decision=decision)
+        assert f"Person {COLLEAGUE}" in str(rows(await world.brief(decision), words()))
+    assert (await close(world, decision, CHIEF)).result == "deferred"
+    brief = await world.brief(decision)
+    named = f"because Person {COLLEAGUE} (deputy for CCG Chief Finance Officer) did not have authority"
+    assert named in " ".join(reasons(brief, brief.outcome, words().naming(brief.held)))
+    minutes = " ".join(read(minutes_blocks(await look(world, meeting, CHIEF), words())))
+    assert f"because Person {COLLEAGUE} did not have authority" in minutes
 
 
 async def test_who_was_sent_to_attend_votes_no_more_until_the_member_gives_the_authority(world):
