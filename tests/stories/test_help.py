@@ -43,6 +43,14 @@ async def test_words_that_people_try_open_the_right_screen(demo):
         await demo.slack.close(CHAIR)
 
 
+async def test_without_an_open_vote_position_leads_to_the_form_for_views(demo):
+    await demo.slack.command(CHAIR, "C0PCPG", "/quorate position")
+    answer = demo.slack.messages("C0PCPG", CHAIR)[-1]
+    assert "send your views" in shown(answer)
+    await demo.slack.press(CHAIR, "C0PCPG", answer["ts"], "away.open")
+    assert demo.slack.view(CHAIR)["title"] == "I’m away"
+
+
 async def test_without_an_open_vote_quorum_shows_the_rules(demo):
     await demo.slack.command(CHAIR, "C0PCPG", "/quorate quorum")
     assert demo.slack.view(CHAIR)["title"] == "Terms of reference"

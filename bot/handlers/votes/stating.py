@@ -5,12 +5,14 @@ from __future__ import annotations
 from bot.handlers.core.answers import make_modal_handler, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import confirm_command, make_decision_command
+from bot.handlers.core.naming import build_ephemeral, confirm_command, make_decision_command
 from bot.handlers.votes.own_vote import refresh_details
+from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.decisions.committed import RecordCommitted, record_committed
 from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.votes.approvals import NeedApproval, need_approval
+from bot.services.votes.my_votes import MeantQuery, meant
 from bot.services.votes.statements import (
     LackAuthority,
     ShareViews,
@@ -84,6 +86,15 @@ async def save_committed(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_form(desk, tap, await desk.run(record_committed, command), "committed-done")
 
 
+async def on_position_command(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Ask for a written position on an open vote. If there is none, say how to send views ahead of a meeting."""
+    decision = await desk.read(meant, MeantQuery(act=tap.act, typed=tap.text, channel=tap.channel))
+    if isinstance(decision, Refusal) and decision.finding.code == "no-decision-here":
+        message = statement_forms.render_position_ahead(await desk.words(tap))
+        return build_ephemeral(message.text, message.blocks)
+    return await make_decision_command(ask_position, offered_for="position")(desk, tap)
+
+
 ask_position = make_modal_handler(statement_forms.position)
 ask_money = make_modal_handler(statement_forms.money)
 ask_back = make_modal_handler(statement_forms.money_back)
@@ -109,5 +120,5 @@ VERBS = {
     "authority": make_decision_command(lack, offered_for="authority"),
     "authorised": make_decision_command(given, offered_for="authority"),
     "approval": make_decision_command(must_agree, ended=True, offered_for="approval"),
-    "position": make_decision_command(ask_position, offered_for="position"),
+    "position": on_position_command,
 }

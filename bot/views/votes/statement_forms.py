@@ -8,7 +8,7 @@ from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Finding
 from bot.text import Words, body_words, own, strong
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, context, quote, rich, section
+from bot.views.components.blocks import Block, Message, actions, button, context, note, quote, rich, section
 from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
 from bot.views.decisions.buttons import CHOICES
@@ -49,6 +49,11 @@ def against(brief: DecisionBrief, words: Words) -> Block:
     field = form.typed(question("reason", "against-reason", words), lines=True, most=SHORT)
     facts = {"cited": words.cited(clause_of(brief, "ballots"))}
     return _render_form(brief, words, ("vote.against", "against"), words.say("against-intro", **facts), [field])
+
+
+def render_position_ahead(words: Words) -> Message:
+    """Say how to give a position for a meeting at which nothing has been put yet."""
+    return note([words.say("position-ahead")], actions("away", button("away.open", words.say("button-away"), "any")))
 
 
 def position(brief: DecisionBrief, words: Words) -> Block:
