@@ -365,3 +365,25 @@ async def test_the_receipt_for_a_holders_own_vote_offers_the_proxy_until_it_is_c
         await away.workspace.until(lambda: "You voted Against as" in inbox(away, HOLDER)[0], "the proxy's receipt")
         await away.workspace.until(lambda: not find_in_channel(prompt), "the updated receipt")
         await wait_until_gone(away, [HOLDER], [prompt])
+
+
+async def test_the_receipt_shows_both_votes_until_the_member_votes_in_person(away):
+    def find_receipt():
+        messages = reversed(away.slack.messages(CHANNEL, HOLDER))
+        return next((message for message in messages if "You voted For" in shown(message)), None)
+
+    both = "You voted Against as Siân Maddocks’s proxy."
+    await ask(away, "vote", "proxy", instruction="free")
+    await answer(away, HOLDER)
+    await away.workspace.tap(HOLDER, "vote.for")
+    receipt = await away.workspace.until(find_receipt, "the receipt in the channel")
+    await away.slack.press(HOLDER, CHANNEL, receipt["ts"], "proxyvote.against")
+    await away.workspace.until(lambda: both in shown(find_receipt()), "both votes")
+    assert "Against" not in find_receipt()["text"]
+
+    def count_lasting():
+        return sum(both in shown(dm) and "You voted For" in shown(dm) for dm in away.slack.dms(HOLDER))
+
+    await away.workspace.until(count_lasting, "both votes in Messages")
+    await away.workspace.tap(MEMBER, "vote.for")
+    await away.workspace.until(lambda: not count_lasting(), "the proxy to leave the receipt")

@@ -104,6 +104,8 @@ class ReaderBrief:
     has_left_seat: bool = False
     """The reader cast `my_ballot` in a role that they have since left, so can't change it."""
     deputy_vote: DeputyVote | None = None
+    proxies_cast: tuple[tuple[str, Choice], ...] = ()
+    """For each free proxy that the reader has cast, the name of the member who gave it and the choice."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -184,6 +186,7 @@ def reader_on(
         else unconfirmed or _explain_no_part(tx, facts, terms, reader),
         deputy_vote=_find_deputy_vote(tx, facts, terms, reader, frozenset(seats) - barred),
         proxies_to_cast=_list_proxies_to_cast(tx, facts, reader) if is_open else (),
+        proxies_cast=_list_proxies_cast(tx, facts, reader),
     )
 
 
@@ -223,6 +226,16 @@ def _list_proxies_to_cast(tx: Transaction, facts: DecisionFacts, reader: str) ->
     present = facts.room.there if facts.room else {}
     held = (proxy for proxy in unused_proxies(facts) if proxy.holder_person == reader and proxy.grantor not in present)
     return tuple((proxy.id, giver.name if (giver := tx.person(proxy.lodged_by)) else "") for proxy in held)
+
+
+def _list_proxies_cast(tx: Transaction, facts: DecisionFacts, reader: str) -> tuple[tuple[str, Choice], ...]:
+    """Leave out a proxy that has ended, or whose member has since voted in person."""
+    choices = {vote.proxy: vote.choice for vote in facts.proxy_votes if vote.cast_by == reader}
+    if not choices:
+        return ()
+    voted = {ballot.seat for ballot in facts.ballots}
+    cast = (proxy for proxy in facts.proxies_in_force if proxy.id in choices and proxy.grantor not in voted)
+    return tuple((giver.name if (giver := tx.person(proxy.lodged_by)) else "", choices[proxy.id]) for proxy in cast)
 
 
 def reader_of(

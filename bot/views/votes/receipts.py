@@ -53,7 +53,7 @@ def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = 
     proxy = [] if changing else _render_next_proxy(brief, words)
     blocks = [
         *render_title(brief, words),
-        section(strong(voted), *lines),
+        section(strong(voted), *_describe_proxies_cast(brief, words), *lines),
         *(proxy or _render_buttons(brief, words, can_change=is_vote_changeable(brief), changing=changing)),
     ]
     text = summarise(brief, words, words.say("receipt-notified"), *lines)
@@ -77,6 +77,14 @@ def render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool = Fals
         rows = _render_buttons(brief, words, can_change=can_change_vote(brief), changing=changing)
     lines = what_you_can_do(brief, words) or [words.say("you-need-not")]
     return render_notice(brief, words, lines, *rows, summary=[words.say("receipt-checked")])
+
+
+def _describe_proxies_cast(brief: DecisionBrief, words: Words) -> list[str]:
+    lines = []
+    for name, choice in brief.reader.proxies_cast if brief.reader else ():
+        member = own(name, 60) or words.say("somebody-new")
+        lines.append(strong(words.say("proxy-vote-cast", choice=words.say(f"choice-{choice.value}"), member=member)))
+    return lines
 
 
 def _render_next_proxy(brief: DecisionBrief, words: Words) -> list[Block]:
