@@ -387,3 +387,19 @@ async def test_the_receipt_shows_both_votes_until_the_member_votes_in_person(awa
     await away.workspace.until(count_lasting, "both votes in Messages")
     await away.workspace.tap(MEMBER, "vote.for")
     await away.workspace.until(lambda: not count_lasting(), "the proxy to leave the receipt")
+
+
+async def test_the_leads_deputy_is_told_who_can_start_a_vote(away):
+    async def try_to_open():
+        await away.slack.command(DEPUTY, away.slack.dm_channel(DEPUTY), "/quorate open")
+        page = " ".join(read(away.slack.view(DEPUTY)["blocks"]))
+        await away.slack.close(DEPUTY)
+        return page
+
+    await ask(away, "period", "deputy", member=CHAIR)
+    assert "Deputising" not in await try_to_open()
+    await answer(away, DEPUTY)
+    page = await try_to_open()
+    assert "Only the Lead can start a vote between meetings" in page
+    assert "Deputising doesn’t include this. Ask the Lead to do it" in page
+    assert "not a member" not in page

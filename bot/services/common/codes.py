@@ -123,6 +123,7 @@ AROUND_MATTERS: Mapping[str, str] = {
     "approval-too-late": "The minutes have been approved, or the vote between meetings has closed. Facts: ref.",
     # --- a decision that a member proposes -------------------------------------------------------------
     "nobody-to-open": "No one in post can start a vote between meetings, so no one could accept the proposal.",
+    "deputy-may-not-open": "Deputising does not include opening a decision between meetings. Facts: channel, who.",
     "not-asked-for-meeting": "Only those who may call a meeting can answer a request for one.",
     "proposal-answered": "The proposal has already been accepted or declined.",
     # --- petitions -----------------------------------------------------------------------------------

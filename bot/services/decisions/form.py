@@ -6,12 +6,14 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.actors import named, not_met
 from bot.rules.conduct.consulting import unconsulted
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
 from bot.rules.terms.titles import Title
+from bot.services.common.cover import list_current_cover
 from bot.services.common.fields import (
     REASON_LIMIT,
     TEXT_LIMIT,
@@ -41,6 +43,7 @@ from bot.services.people.clocks import clocks_of
 from bot.services.people.on_decision import actors
 from bot.services.record.lost_before import not_its_turn
 from bot.terms.bank_holidays import bank_holidays
+from storage.facts import MandateKind
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -244,7 +247,18 @@ def permitted(
         )
         for actor in actors(tx, body.id, terms, draft.opened_by or tx.act.person)
     ]
-    return next((finding for finding in findings if finding.met), findings[0])
+    finding = next((finding for finding in findings if finding.met), findings[0])
+    return explain_to_deputy(tx, body, draft.opened_by or tx.act.person, draft.channel, finding)
+
+
+def explain_to_deputy(tx: Transaction, body: Body, person: str, way: Channel, finding: Finding) -> Finding:
+    """Tell a deputy who may open a decision, instead of that they are not a member. Return any other finding as is."""
+    if finding.code != "no-seat":
+        return finding
+    if all(cover.person != person for cover in list_current_cover(tx, body.id, MandateKind.ALTERNATE)):
+        return finding
+    rule = tx.terms(body.terms).channels[way]
+    return not_met("deputy-may-not-open", rule, channel=way.value, who=named(rule.opened_by))
 
 
 def _check_period(tx: Transaction, body: Body, form: OpenDecision, deadline: Deadline, now: datetime) -> Finding | None:

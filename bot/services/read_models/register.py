@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.periods import earliest_close, latest_close, open_for, usual_close, voting_begins
 from bot.rules.facts.record import Channel
 from bot.services.common.looking import find_visible_decision
-from bot.services.decisions.form import zone_of
+from bot.services.decisions.form import explain_to_deputy, zone_of
 from bot.services.decisions.proposal import OpeningBrief
 from bot.services.decisions.proposals import may_open_some
 from bot.services.decisions.vote_reminders import reminder_times
@@ -170,7 +170,8 @@ def may_open_in(tx: Transaction, body: Body, person: str, way: Channel) -> Findi
     """Return a finding on whether the terms let a person open a decision in any of their capacities."""
     terms = tx.terms(body.terms)
     findings = [may_open_some(terms, actor, way) for actor in actors(tx, body.id, terms, person)]
-    return next((finding for finding in findings if finding.met), findings[0])
+    finding = next((finding for finding in findings if finding.met), findings[0])
+    return explain_to_deputy(tx, body, person, way, finding)
 
 
 def _default_deadline(terms: Terms, soonest: datetime, now: datetime) -> datetime | None:

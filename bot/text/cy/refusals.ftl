@@ -447,6 +447,8 @@ finding-may-not-open = Dim ond { $who } all { $channel ->
     [urgent] wneud penderfyniad brys
    *[other] roi cynnig gerbron
  }
+finding-deputy-may-not-open = { finding-may-not-open }
+    .next = Nid yw dirprwyo’n cynnwys hyn. Gall { $who } wneud hyn, neu gofynnwch i’r ysgrifennydd ei roi gerbron cyfarfod.
 finding-channel-not-allowed = Nid yw’r rheolau’n caniatáu { $channel ->
     [remote] pleidleisio rhwng cyfarfodydd
     [urgent] penderfyniad brys gan y cadeirydd

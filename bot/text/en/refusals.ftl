@@ -448,6 +448,8 @@ finding-may-not-open = Only { $who } can { $channel ->
     [urgent] take chair’s action
    *[other] put a motion
  }
+finding-deputy-may-not-open = { finding-may-not-open }
+    .next = Deputising doesn’t include this. Ask { $who } to do it, or ask the secretary to put it to a meeting.
 finding-channel-not-allowed = The rules do not allow { $channel ->
     [remote] votes between meetings
     [urgent] chair’s action
