@@ -156,7 +156,9 @@ finding-not-extending = Dim ond { Y($chair) } all ymestyn pleidlais, neu’r swy
 finding-extended-already = Mae’r bleidlais hon eisoes wedi’i hymestyn unwaith
     .next = Os oes angen mwy o amser, tynnwch hi’n ôl a dechreuwch bleidlais newydd.
 finding-no-vote-outstanding = Nid oes neb ar ôl i bleidleisio, felly nid oes angen mwy o amser
+    .next = Arhoswch i’r bleidlais gau.
 finding-no-deadline-to-extend = Nid oes gan gynnig mewn cyfarfod ddyddiad cau i’w ymestyn
+    .next = Caewch y bleidlais yn y cyfarfod pan fydd pawb wedi pleidleisio.
 finding-open-for-the-maximum = Mae’r bleidlais hon eisoes ar agor am gyhyd ag y mae’r rheolau’n ei ganiatáu
 finding-extension-out-of-range = Dewiswch amser ar ôl { $closes_at }, a dim hwyrach na { $latest }
 finding-not-reminding = Dim ond { Y($chair) }, yr ysgrifennydd neu’r person a ddechreuodd y bleidlais all anfon nodyn atgoffa
@@ -447,7 +449,11 @@ finding-may-not-open = Dim ond { $who } all { $channel ->
     [urgent] wneud penderfyniad brys
    *[other] roi cynnig gerbron
  }
-finding-deputy-may-not-open = { finding-may-not-open }
+finding-deputy-may-not-open = Dim ond { $who } all { $channel ->
+    [remote] ddechrau pleidlais rhwng cyfarfodydd
+    [urgent] wneud penderfyniad brys
+   *[other] roi cynnig gerbron
+ }
     .next = Nid yw dirprwyo’n cynnwys hyn. Gall { $who } wneud hyn, neu gofynnwch i’r ysgrifennydd ei roi gerbron cyfarfod.
 finding-channel-not-allowed = Nid yw’r rheolau’n caniatáu { $channel ->
     [remote] pleidleisio rhwng cyfarfodydd

@@ -151,7 +151,9 @@ finding-not-extending = Only the { $chair } can extend a vote, or the next offic
 finding-extended-already = This vote has already been extended once
     .next = If it needs longer, withdraw it and start a new vote.
 finding-no-vote-outstanding = No one has yet to vote, so there is no need for more time
+    .next = Wait for voting to close.
 finding-no-deadline-to-extend = A motion at a meeting has no deadline to extend
+    .next = Close the vote at the meeting when everyone has voted.
 finding-open-for-the-maximum = This vote is already open for as long as the rules allow
 finding-extension-out-of-range = Choose a time after { $closes_at }, and no later than { $latest }
 finding-not-reminding = Only the { $chair }, the secretary or the person who started the vote can send reminders
@@ -448,7 +450,11 @@ finding-may-not-open = Only { $who } can { $channel ->
     [urgent] take chair’s action
    *[other] put a motion
  }
-finding-deputy-may-not-open = { finding-may-not-open }
+finding-deputy-may-not-open = Only { $who } can { $channel ->
+    [remote] start a vote between meetings
+    [urgent] take chair’s action
+   *[other] put a motion
+ }
     .next = Deputising doesn’t include this. Ask { $who } to do it, or ask the secretary to put it to a meeting.
 finding-channel-not-allowed = The rules do not allow { $channel ->
     [remote] votes between meetings
