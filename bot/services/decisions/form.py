@@ -258,7 +258,8 @@ def explain_to_deputy(tx: Transaction, body: Body, person: str, way: Channel, fi
     if all(cover.person != person for cover in list_current_cover(tx, body.id, MandateKind.ALTERNATE)):
         return finding
     rule = tx.terms(body.terms).channels[way]
-    return not_met("deputy-may-not-open", rule, channel=way.value, who=named(rule.opened_by))
+    code = "deputy-may-not-open"
+    return not_met(code, rule, channel=way.value, who=named(rule.opened_by))
 
 
 def _check_period(tx: Transaction, body: Body, form: OpenDecision, deadline: Deadline, now: datetime) -> Finding | None:

@@ -239,6 +239,7 @@ def test_every_code_that_a_service_gives_is_listed_with_its_meaning_and_no_other
         services.parent / "imports/earlier.py",
         services.parent / "compat/meeting_hours.py",
         services.parent / "compat/services.py",
+        services.parent / "compat/extension.py",
     )
     sources = [path.read_text() for path in files if path.stem != "codes"]
     trees = [ast.parse(source) for source in sources]
