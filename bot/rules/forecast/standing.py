@@ -108,10 +108,7 @@ def outlook(
     answered = tuple(sorted(ballot.seat for ballot in record.ballots if ballot.seat in roll.present))
     unmet_offices = [finding for finding in quorum.findings if finding.code == "quorum-office" and finding.met is False]
     outcome = decide(terms, record, at) if phase == "closed" else None
-    open_now = _cut_off_at(record, until)
-    taking_part = next(enumerate_rulings(terms, open_now))
-    can_come = 0 if outcome is not None else _weigh_outstanding(terms, taking_part)
-    is_counted = can_come > 0 and assent(kind, record.channel, record.edition) is None
+    taking_part = next(enumerate_rulings(terms, open_now := _cut_off_at(record, until)))
     return Outlook(
         present=quorum.present,
         quorum=quorum.needed,
@@ -127,8 +124,8 @@ def outlook(
         findings=(*explain_recusals(terms, roll), *quorum.findings),
         phase=phase,
         missing=() if quorum.met else missing(needs, sets, _find_able_seats(terms, record, roll)),
-        can_come=can_come,
-        has_too_few_votes=is_counted and _weigh_cast(terms, {*answered, *roll.proxied}) < (numbers.needed or 0),
+        can_come=0 if outcome is not None else _weigh_outstanding(terms, taking_part),
+        has_too_few_votes=phase == "open" and _lacks_votes(terms, taking_part, {*answered, *roll.proxied}, numbers),
         can_change=False if outcome is not None else _can_change(terms, taking_part, sets),
         nothing_more_needed=outcome is None and phase == "open" and _is_sure_to_carry(terms, open_now, until),
         rulings=tuple(
@@ -204,6 +201,13 @@ def _weigh_outstanding(terms: Terms, record: Record) -> int:
     led = {name for name, lead in terms.leads.items() if lead in answered}
     names = {terms.seat_by_id[seat].organisation for seat in owing} - led
     return terms.weight_of(frozenset(name for name in names if name is not None))
+
+
+def _lacks_votes(terms: Terms, record: Record, answered: Collection[str], numbers: Numbers) -> bool:
+    """Return whether fewer have voted than must be in favour, while others still can. Silence may count instead."""
+    is_silence_assent = assent(terms.decision_class(record.decision_class), record.channel, record.edition) is not None
+    is_short = _weigh_cast(terms, answered) < (numbers.needed or 0)
+    return is_short and not is_silence_assent and _weigh_outstanding(terms, record) > 0
 
 
 def _weigh_cast(terms: Terms, answered: Collection[str]) -> int:

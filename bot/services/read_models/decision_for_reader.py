@@ -18,7 +18,7 @@ from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import Presider, presider, presiding_over
 from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced
-from bot.services.read_models.readers import reader_on
+from bot.services.read_models.readers import ReaderBrief, add_extending, reader_on
 from bot.services.read_models.seats import seat_briefs
 from bot.services.read_models.withheld import decision_shown
 from bot.services.record.approvals import approvals_missing
@@ -105,9 +105,7 @@ def brief_of(
         ratification=None if facts.fallen else facts.ratification,
         next_meeting=next(iter(tx.meetings(body.id, after=now)), None),
         **(_describe_ratifying(tx, facts, now) if _ratifies(outcome) else {"asked_meeting": None, "answered": None}),
-        reader=reader_on(tx, facts, terms, reader, presiding.person if presiding else None, in_full=reckon)
-        if reader
-        else None,
+        reader=_describe_reader(tx, facts, reader, presiding, in_full=reckon) if reader else None,
         attendees=tx.attendees(body.id),
         **_describe_turnout(facts, terms),
         chosen=_find_proxy_choices(facts, reader),
@@ -345,6 +343,14 @@ def _describe_opening(tx: Transaction, decision: Decision, terms: Terms) -> dict
 def _find_corrected(tx: Transaction, decision: Decision) -> str:
     earlier = tx.decision(decision.again_of) if decision.again_of and decision.channel is Channel.URGENT else None
     return earlier.ref if earlier is not None and earlier.corrected_as == decision.ref else ""
+
+
+def _describe_reader(
+    tx: Transaction, facts: DecisionFacts, reader: str, presiding: Presider | None, *, in_full: bool
+) -> ReaderBrief:
+    terms = tx.terms_on(facts.decision)
+    brief = reader_on(tx, facts, terms, reader, presiding.person if presiding else None)
+    return add_extending(tx, facts, terms, brief) if in_full else brief
 
 
 def _build_outlook(facts: DecisionFacts, terms: Terms, reader: str | None, now: datetime) -> Outlook:

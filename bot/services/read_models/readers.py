@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import are_deputies_voteless, may_act
@@ -131,20 +131,15 @@ class MeetingReader:
     records_not_held: bool = False
 
 
-def _is_officer(terms: Terms, roles: frozenset[Role], seats: tuple[str, ...]) -> bool:
-    """Return whether the Chair's duties could pass to this reader. Asking first saves most readers a query."""
-    return not roles.isdisjoint({Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT}) or any(
-        seat in terms.may_preside for seat in seats
-    )
+def add_extending(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: ReaderBrief) -> ReaderBrief:
+    """Add whether the reader may extend the vote. That needs a query, so it is asked only about officers."""
+    is_officer = reader.is_secretariat or any(seat in terms.may_preside for seat in (*reader.seats, *reader.acting_for))
+    can_extend = (reader.is_chair or is_officer) and check_may_extend(tx, facts, terms, reader.person.id) is None
+    return replace(reader, extends=True) if can_extend else reader
 
 
-def reader_on(
-    tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, presiding: str | None, *, in_full: bool = True
-) -> ReaderBrief:
-    """Return a reader's roles in a decision and what they may do, with their own ballot.
-
-    Without `in_full`, as on Home, it leaves out whether they may extend the vote, which needs a query.
-    """
+def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, presiding: str | None) -> ReaderBrief:
+    """Return a reader's roles in a decision and what they may do, with their own ballot."""
     decision = facts.decision
     seats = tuple(seat for seat, person in facts.holders.items() if person == reader)
     accepted = (n.seat for n in facts.nominations if n.person == reader and n.state is OfferState.ACCEPTED)
@@ -156,7 +151,6 @@ def reader_on(
     is_open = decision.state is DecisionState.OPEN
     barred = facts.ruled.barred(dict.fromkeys(seats, reader)).intersection(seats)
     barred |= facts.ruled.barred(dict.fromkeys(acting, reader), acting=True).intersection(acting)
-    can_ask_time = in_full and is_open and _is_officer(terms, roles, (*seats, *acting))
     return ReaderBrief(
         person=tx.person(reader) or Person(team=decision.team, id=reader, name=reader, kind=PersonKind.STRANGER),
         seats=seats,
@@ -173,7 +167,6 @@ def reader_on(
         reminds=may_remind(terms, facts, roles, reader, tx.now()),
         corrects=may_correct(tx, facts, terms, roles, reader) and check_free_to_end(facts, terms, reader) is None,
         edits_title=check_title_editable(tx, facts, terms, roles, reader) is None,
-        extends=can_ask_time and check_may_extend(tx, facts, terms, reader) is None,
         withdraws=check_withdrawal(tx, facts, terms, reader, roles) is None,
         voted_at=own.cast_at if own is not None else None,
         voted_for=voted_for,

@@ -153,7 +153,7 @@ def extend(brief: DecisionBrief, latest: datetime, words: Words) -> Block:
     limits = {"moment": words.deadline(current, brief.zone), "latest": words.deadline(latest, brief.zone)}
     blocks = [
         section(strong(get_title(brief, words)), words.say("extend-intro", **limits)),
-        form.day(question("date", "extend-date", words), entered=f"{preset:%Y-%m-%d}"),
+        form.day(question("date", "extend-date", words, own=limits), entered=f"{preset:%Y-%m-%d}"),
         form.clock_time(question("time", "extend-time", words), entered=f"{preset:%H:%M}", at_once=False),
         context(brief.ref),
     ]
