@@ -41,7 +41,7 @@ _STORIES = {
         decision.withdraw decision.withdraw+ money.back money.back+ money.say money.say+ objection.withdraw open.body position.state position.state+
         result.confirm result.confirm+
         signature.decline signature.decline+ view.share vote.object+ vote.record+ vote.remind vote.check vote.change decision.correct decision.correct+
-        /practice practice.for practice.end agenda.bring decision.extend+
+        /practice practice.for practice.end agenda.bring decision.extend decision.extend+
     """,
     "test_a_decision_is_rescinded_on_the_page": "decision.rescind open.relation",
     "test_the_chair_confirms_one_recorded_casting_vote_and_refuses_another": "entry.confirm entry.refuse",

@@ -232,9 +232,10 @@ class HandlerContext:
     async def send_ephemeral(self, tap: Interaction, said: str, blocks: Sequence[dict[str, Any]] | None = None) -> None:
         """Show a message to this person alone, where they acted or wrote. Failures are ignored."""
         if tap.channel:
-            posting = self.client.chat_postEphemeral(
-                channel=tap.channel, user=tap.act.person, text=said, blocks=blocks, thread_ts=tap.event.get("thread_ts")
-            )
+            place: dict[str, Any] = {"channel": tap.channel}
+            if thread := tap.event.get("thread_ts"):
+                place["thread_ts"] = thread
+            posting = self.client.chat_postEphemeral(**place, user=tap.act.person, text=said, blocks=blocks)
             with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
                 await self.call_with_deadline(posting)
 
