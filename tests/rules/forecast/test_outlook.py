@@ -37,6 +37,17 @@ def test_the_recused_and_the_vacant_owe_nothing_and_those_with_a_lodged_vote_nei
     assert [one.code for one in seen.findings][:1] == ["recusals"]
 
 
+@pytest.mark.parametrize(("count", "is_too_few"), [(8, True), (9, False), (10, False)])
+def test_spending_has_too_few_votes_until_nine_are_cast_whichever_way(count, is_too_few):
+    ballots = tuple(replace(ballot, choice=AGAINST) for ballot in first(cluster(), count))
+    assert outlook(cluster(), remote(ballots=ballots), NOW).has_too_few_votes is is_too_few
+
+
+def test_a_lodged_proxy_can_be_the_ninth_vote():
+    facts = remote(ballots=first(cluster(), 8, skip=("ahp",)), proxies=(proxy("ahp"),))
+    assert not outlook(cluster(), facts, NOW).has_too_few_votes
+
+
 def test_an_alternate_answers_for_the_seat():
     facts = remote(ballots=(through_alternate("gp"),), alternates=(alternate("gp"), alternate("ahp")))
     seen = outlook(cluster(), facts, NOW)
