@@ -186,6 +186,18 @@ def test_an_organisation_whose_lead_answered_has_no_vote_to_come(terms):
     assert outlook(terms(), record(ballots=led), NOW).can_come == units - 1
 
 
+def test_the_votes_of_one_partner_are_too_few_for_unanimity():
+    by_partner = {seat.organisation: seat.id for seat in pmg().seats if seat.votes}
+    ballots = votes(**{seat.replace("-", "_"): FOR for seat in by_partner.values()})
+    assert len(ballots) == 2
+    assert outlook(pmg(), record(ballots=ballots[:1]), NOW).has_too_few_votes
+    assert not outlook(pmg(), record(ballots=ballots), NOW).has_too_few_votes
+
+
+def test_no_votes_are_not_too_few_where_silence_is_assent():
+    assert not outlook(small(LAZY, NONE, silence=True), stands((None,) * 4), NOW).has_too_few_votes
+
+
 class TestSome:
     def test_where_the_ways_are_too_many_to_try_nothing_is_claimed(self):
         barred = frozenset(seat.id for seat in pcpg().seats if seat.id not in pcpg().voters)

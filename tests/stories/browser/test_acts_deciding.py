@@ -84,7 +84,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         Step(who=LEAD, at=OPEN, taps="decision.extend", fills={"time": "16:00"}, sees=("Voting now closes",)),
         Step(who=LEAD, types="/quorate withdraw", fills={"reason": "Not yet."}, sees=("Proposal withdrawn",)),
         Step(who=GP, sees=("has withdrawn", "Not yet.")),
-        Step(who=LEAD, types=f"/quorate explain {REF}", keeps=True, shows=("Deadline extended by",)),
+        Step(who=LEAD, types=f"/quorate explain {REF}", keeps=True, shows=("Withdrawn. No votes count.",)),
         Step(who=LEAD, at=OPEN, taps="decision.again", shows=("Start a new vote",)),
         Step(who=LEAD, types=f"/quorate again {REF}", fills={"date": day, "time": "17:00"}, sees=("Vote started",)),
         Step(who=LEAD, types=f"/quorate again {REF}", fills={"date": day, "time": "17:00"}, sees=("Vote started",)),
