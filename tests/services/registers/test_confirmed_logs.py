@@ -118,7 +118,7 @@ async def test_the_workbook_says_what_can_be_paid(world):
     log = await read_log(world, 2026)
     description = load_workbook(io.BytesIO(workbook.write(log))).worksheets[0]["A2"].value
     assert description.startswith(log.sheets[0].said)
-    assert "Pay only if the status starts “Final” or “Awaiting ratification”, up to any cost" in description
+    assert "Pay only if the status starts “Final” or “Awaiting ratification”, and no more" in description
 
 
 async def test_a_replaced_decision_stays_in_the_log_and_in_its_meetings_return(either):
