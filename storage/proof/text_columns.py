@@ -43,7 +43,7 @@ NOT_SEARCHED = {
 }
 """The columns of long text that no erasure changes, by the reason."""
 NOT_PERSONAL = {
-    "It is the committee's business, whoever entered it.": (
+    "It is the committee's business, no matter who entered it.": (
         *("actionpoints.words", "budgetmoves.reason", "budgets.name", "budgets.source"),
         *("agendaitems.title", "agendaitems.words", "agendaitems.papers", "agendaitems.note"),
         *("agendaitems.confidential", "agendaitems.translated", "agendaitems.former_titles"),
