@@ -42,8 +42,6 @@ POSTGRES_REPEATS = (
     "tests/operating/test_restore_records.py",
     "tests/storage/test_released_erasing.py",
     "tests/storage/test_released_go_on.py",
-    "tests/stories",
-    "tests/outside",
 )
 """Here a test that runs on both databases leaves PostgreSQL to the long tier, so that CI keeps to its time."""
 
