@@ -1,7 +1,12 @@
-"""Finds the reading of an ambiguous clause that caused a refusal, so that only that reading is cited."""
+"""Works out what a refusal rests on, so that it gives a clause as its reason only if that clause says so.
+
+A finding carries the nearest clause, which is not always its reason. A code that is in none of the tables below is a
+plain fact or one of Quorate's own checks, and its refusal cites nothing.
+"""
 
 from __future__ import annotations
 
+from enum import StrEnum
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
@@ -9,10 +14,23 @@ if TYPE_CHECKING:
     from bot.rules.schema.blank_slots import Reading
     from bot.rules.terms.parts import Terms
 
+
+class Basis(StrEnum):
+    CLAUSE = "clause"
+    READING = "reading"
+    """An interpretation of a clause that does not say so in as many words."""
+    DEFAULT = "default"
+    """A setting that no clause gives, and that the committee can change."""
+    SAFEGUARD = "safeguard"
+    """A rule of Quorate's own, which a reader could take for the committee's."""
+    FACT = "fact"
+
+
 RESTS_ON = {
     "acts-for-another": "alternates.must_be_notified",
     "alternate-of-an-alternate": "alternates.must_be_notified",
     "not-notified": "alternates.must_be_notified",
+    "not-named-before": "alternates",
     "inquorate-on-item": "conflicts",
     "proxy-over-limit": "proxies.per_holder",
     "signed-by-decider": "signature",
@@ -20,10 +38,12 @@ RESTS_ON = {
     "no-casting-vote": "casting_vote",
     "consensus-first": "before_a_vote",
     "no-consensus-sought": "before_a_vote",
+    "channel-not-allowed": "allowed",
     "may-not-open": "opened_by",
     "not-in-person": "in_person",
     "open-too-short": "at_least_days",
     "open-too-long": "at_most_days",
+    "open-for-the-maximum": "at_most_days",
     "may-not-call": "called_by",
     "not-agreed": "agreed_by",
     "notice": "clear_days",
@@ -32,11 +52,85 @@ RESTS_ON = {
     "open-many-hours": "at_most_hours",
     "no-position-wanted": "written_position",
 }
-"""For each refusal code, the end of the name of the setting that a different reading would change."""
+"""For each refusal that a setting causes, the end of that setting's name. Its section's clause is the reason, unless
+the section names a reading for that setting."""
+
+STATED = frozenset(
+    {
+        *("no-seat", "not-entitled", "not-a-voting-member", "vote-lost", "ballot-stands", "recused", "members-decide"),
+        *("alternate-too-late", "alternate-too-often", "alternates-have-no-vote", "too-many-deputies"),
+        *("without-authority", "proxy-must-be-instructed", "hands-secret", "hands-reasons", "not-to-preside"),
+        *("too-few-ask", "consultation-needed", "still-discussed", "closes-in-discussion", "vote-comes-later"),
+        *("class-not-here", "class-not-at-this-meeting", "cost-not-here", "first-round-missing", "lost-too-lately"),
+        *("still-in-dispute", "partner-absent", "financial-log", "not-ratified-yet", "veto-too-late"),
+        *("not-the-casting-voter", "not-the-confirmer", "not-signatory", "not-the-signatory", "judged-as-money"),
+        *("matters-needed", "notice-too-early", "matter-not-notified", "matter-notice-short", "blank-open-asked"),
+        *("short-notice", "too-many-recused", "inquorate", "quorum-heads", "quorum-some", "quorum-weighed"),
+        *("quorum-office", "quorum-organisations", "quorum-fallback", "share", "majority", "unanimity"),
+        *("votes-of-some", "votes-weighed", "votes-in-each", "floor", "ceiling"),
+    }
+)
+"""Refusals that arise only where the section that they cite says so."""
+
+INFERRED = frozenset(
+    {
+        *("acts-for-another", "alternate-of-an-alternate", "already-a-member", "deputy-may-not-open"),
+        *("ruled-to-leave", "holder-recused", "signatory-recused", "recused-on-matter", "recused-on-agenda-item"),
+        *("item-unruled", "declarations-unasked", "signed-by-decider", "signatory-voted", "signatory-named-elsewhere"),
+        *("reason-needed", "plan-line-empty", "plan-not-alone", "consensus-unsaid", "partner-wrote"),
+        *("not-in-the-notice", "item-in-notice"),
+    }
+)
+"""Refusals that Quorate infers from a clause, whether or not the terms name a reading."""
+
+SAFEGUARDS = frozenset(
+    {
+        *("proxy-chain", "absent-own-cover", "cover-in-own-vote", "cover-in-own-meeting", "item-still-open"),
+        *("own-conflict", "ruling-own-conflict", "rules-on-the-seat", "recorder-ruled-out", "others-chair-first"),
+        *("ruled-out-of-withdrawing", "money-said-before", "not-the-caller", "extended-already"),
+    }
+)
+
+_MISSING_SECTIONS = {"no-proxies": "proxies", "no-alternates": "alternates"}
+"""Refusals that arise where the terms lack a section, so there is no clause to cite."""
+_LIMITS = ("per_holder", "at_least_days", "at_least_hours", "at_most_days", "at_most_hours")
+"""A limit that needs a reading is not in the clause, so it is a default."""
+_DAY_COUNT = "meetings.clear_days"
+"""A reading of how days are counted leaves the period itself to the clause."""
 
 
 def reading_of(finding: Finding, terms: Terms | None) -> Reading | None:
     """Return the reading of the terms that caused this refusal, or None if the clause alone caused it."""
-    reading = terms.readings.get(finding.reading) if terms is not None else None
-    ending = RESTS_ON.get(finding.code)
-    return reading if reading is not None and ending is not None and reading.setting.endswith(ending) else None
+    if terms is None:
+        return None
+    if section := _MISSING_SECTIONS.get(finding.code):
+        return next((reading for reading in terms.readings.values() if reading.setting == section), None)
+    reading, ending = terms.readings.get(finding.reading), RESTS_ON.get(finding.code)
+    if reading is None or ending is None:
+        return None
+    return reading if _drop_unit(reading.setting).endswith(_drop_unit(ending)) else None
+
+
+def _drop_unit(setting: str) -> str:
+    """One reading covers a voting period, whether it is in days or hours."""
+    return setting.rpartition("_")[0] if setting.endswith(_LIMITS[1:]) else setting
+
+
+def is_default(reading: Reading) -> bool:
+    """Return whether a reading fills a silence in the terms, instead of interpreting a clause."""
+    return not reading.clause or reading.words.startswith("No clause") or reading.setting.endswith(_LIMITS)
+
+
+def find_basis(finding: Finding, terms: Terms | None) -> Basis:
+    """Return what a refusal rests on. Without `terms`, a setting that may be a default is not put down to a clause."""
+    code, reading = finding.code, reading_of(finding, terms)
+    if code in SAFEGUARDS:
+        return Basis.SAFEGUARD
+    if reading is not None and is_default(reading):
+        return Basis.DEFAULT
+    if not finding.clause or code in _MISSING_SECTIONS:
+        return Basis.FACT
+    if code in INFERRED or (reading is not None and reading.setting != _DAY_COUNT):
+        return Basis.READING
+    is_known = terms is not None or not finding.reading
+    return Basis.CLAUSE if code in STATED or (code in RESTS_ON and is_known) else Basis.FACT

@@ -15,7 +15,7 @@ from bot.rules.terms.parts import Terms
 from bot.text.catalogue import ENGLISH, CatalogueError, languages
 from bot.text.marks import own, plainly
 from bot.text.naming import facts_in_words, name_roles
-from bot.text.readings import reading_of
+from bot.text.readings import Basis, find_basis, is_default, reading_of
 from bot.text.tongue import ENGLAND, Tongue
 from bot.text.urgent import choose_urgent_key
 
@@ -65,23 +65,37 @@ class Words(Tongue):
     __slots__ = ()
 
     def finding(self, finding: Finding, terms: Terms | None, *, marked: bool = False) -> str:
-        """Say what a rule found, ending with its clause if it has one. With `marked`, people stay as mentions."""
+        """Say what a rule found, ending with any clause. With `marked`, people stay as mentions. Refusals use `why`."""
         return self._finish(self.bare(finding, terms), finding.clause, marked=marked)
+
+    def why(self, finding: Finding, terms: Terms | None, *, marked: bool = False, part: str = "") -> str:
+        """Say why something is refused, and what that rests on. The attribute `part` replaces the text if it exists."""
+        if finding.met:
+            return self.finding(finding, terms, marked=marked)
+        text = (part and self.bare(finding, terms, part)) or self.bare(finding, terms)
+        basis, clause = find_basis(finding, terms), finding.clause
+        if basis is Basis.READING:
+            kind = "several" if ", " in clause else "named" if clause[:1].isupper() else "one"
+            return self._tidy(self.say("basis-reading", sentence=text, clause=clause, kind=kind), marked=marked)
+        sentence = self._finish(text, clause if basis is Basis.CLAUSE else "", marked=marked)
+        if basis in (Basis.DEFAULT, Basis.SAFEGUARD):
+            return f"{sentence} {self.say(f'basis-{basis}', **self._gather_facts(finding, terms))}"
+        return sentence
 
     def field_error(self, finding: Finding, terms: Terms | None) -> str:
         """Say what is wrong with a form's field, starting with the fix."""
         if finding.met:
             return self.finding(finding, terms)
-        if whole := self.bare(finding, terms, "field"):
-            return self._finish(whole, finding.clause, marked=False)
-        return self._name_people(f"{self.bare(finding, terms, 'next')} {self.finding(finding, terms)}".strip())
+        if self.bare(finding, terms, "field"):
+            return self.why(finding, terms, part="field")
+        return self._name_people(f"{self.bare(finding, terms, 'next')} {self.why(finding, terms)}".strip())
 
     def reason(self, finding: Finding, terms: Terms | None, *, marked: bool = False, act: str = "") -> str:
         """Say what did not happen, why, and what to do next. `act` is the name of the refused action, if known."""
         outcome = _OUTCOME_BY_ACT.get(act, "refused")
-        why = (outcome == "refused-own-vote" and self.bare(finding, terms, "vote")) or self.bare(finding, terms)
-        lines = [self.say(outcome), self._finish(why, finding.clause, marked=marked), self.bare(finding, terms, "next")]
-        if (reading := reading_of(finding, terms)) is not None:
+        why = self.why(finding, terms, marked=marked, part="vote" if outcome == "refused-own-vote" else "")
+        lines = [self.say(outcome), why, self.bare(finding, terms, "next")]
+        if (reading := reading_of(finding, terms)) is not None and not is_default(reading):
             cited = "" if reading.clause == finding.clause else self.cited(reading.clause)
             lines.append(self.say("refusal-reading", said=reading.words.rstrip("."), cited=cited))
         text = " ".join(line for line in lines if line)
@@ -90,7 +104,7 @@ class Words(Tongue):
     def refused(self, answer: object) -> str:
         """Explain a refusal, or list field errors by field name, on one line for a terminal."""
         if isinstance(answer, Refusal):
-            return self.finding(answer.finding, None)
+            return self.why(answer.finding, None)
         errors = getattr(answer, "errors", {})
         return " ".join(self.say("colon", label=name, said=self.field_error(f, None)) for name, f in errors.items())
 
@@ -124,6 +138,9 @@ class Words(Tongue):
             text = self.say("with-clauses", sentence=text, clause=clause)
         else:
             text = self.say("full-stop", sentence=text + self.cited(clause))
+        return self._tidy(text, marked=marked)
+
+    def _tidy(self, text: str, *, marked: bool) -> str:
         text = text if marked else self._name_people(text)
         return text[:1].upper() + text[1:]
 

@@ -224,7 +224,7 @@ async def _describe_declaration(
     desk: HandlerContext, tap: Interaction, result: ConflictDeclared | ItemConflictDeclared | Refusal, words: Words
 ) -> str:
     if isinstance(result, Refusal):
-        return words.say("open-vote-not-declared", reason=words.finding(result.finding, None, marked=True))
+        return words.say("open-vote-not-declared", reason=words.why(result.finding, None, marked=True))
     if result.ruling is not None:
         outcome = words.say(f"own-ruling-done-{result.ruling.value}")
     elif result.asked is None:
@@ -241,7 +241,7 @@ def _describe_entry(result: InterestDeclared | Refusal | FieldErrors, entry: Ent
     if not isinstance(result, InterestDeclared):
         return [
             words.say("interest-not-registered"),
-            words.finding(result.finding, None) if isinstance(result, Refusal) else "",
+            words.why(result.finding, None) if isinstance(result, Refusal) else "",
         ]
     is_change = isinstance(entry, ChangeInterest)
     done = "changed" if is_change else "nothing" if entry.kind == NOTHING else "declared"

@@ -252,9 +252,11 @@ def check_timing(act: str, decision: Decision, now: datetime) -> Finding | None:
 def not_met(terms: Terms, code: str, rule: str, **facts: Fact) -> Finding:
     """Build a failed finding that cites the clause and reading of the section of the terms named by `rule`.
 
-    If the terms have no such section, cite the membership clause, which covers everything that members do.
+    If the terms have no such section, it has no clause. `find_basis` decides whether the refusal gives the clause.
     """
-    section = TERMS_SECTIONS[rule](terms) or terms.membership
+    section = TERMS_SECTIONS[rule](terms)
+    if section is None:
+        return Finding(code=code, met=False, facts=facts, reading="state")
     return Finding(code=code, clause=section.clause, met=False, facts=facts, reading=section.reading)
 
 

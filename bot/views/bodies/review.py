@@ -60,7 +60,7 @@ def review(brief: DraftBrief, looked: Sequence[Remark] | None, words: Words, *, 
     others_missing = [finding for finding in brief.wanting.values() if finding.code != "blank-open-asked"]
     blanks = len(brief.wanting) - len(others_missing)
     problems = [words.say("review-blanks-missing", count=blanks)] if blanks else []
-    problems += [words.finding(finding, brief.terms) for finding in others_missing]
+    problems += [words.why(finding, brief.terms) for finding in others_missing]
     problems += [_describe(remark, brief.terms, words) for remark in remarks if remark.grade is Grade.ERROR]
     warnings = [_describe(remark, brief.terms, words) for remark in remarks if remark.grade is Grade.WARNING]
     blocks = [header(own(brief.draft.name, 100) or words.say("setup-unnamed"))]

@@ -196,7 +196,7 @@ def render_noting(console: Console, _entered: Entered, words: Words) -> Middle:
         return Middle(blocks=result, submit="console-next-item", details=details)
     lines, buttons = [dispute_line(item, brief.terms, words)], []
     if item.unnamed is not None:
-        lines += [words.finding(item.unnamed, brief.terms, marked=True), words.bare(item.unnamed, brief.terms, "next")]
+        lines += [words.why(item.unnamed, brief.terms, marked=True), words.bare(item.unnamed, brief.terms, "next")]
     if item.in_dispute is not None and item.in_dispute.ended is None:
         due = END if item.in_dispute.noticed else NOTICE
         buttons.append(

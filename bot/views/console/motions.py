@@ -234,7 +234,7 @@ def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     elif console.unheard is not None and console.unheard.money:
         taken_back = console.unheard.findings[-1]
         label = words.say("money-others-plan" if taken_back.facts.get("planned") else "money-others")
-        field = Field(name=MONEY, label=label, hint=words.finding(taken_back, terms))
+        field = Field(name=MONEY, label=label, hint=words.why(taken_back, terms))
         blocks.append(form.picked(field, [(console.unheard.money, words.say("money-others-none"), "")]))
     if console.outstanding and not console.is_waiting:
         details.append(words.say("console-close-anyway.hint"))

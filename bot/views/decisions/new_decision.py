@@ -61,7 +61,7 @@ def _render_vote(routes: DecisionRoutes, words: Words) -> list[Block]:
             _render_route(heading, lines, row_button("decision.open", "submit-propose", vote.body.id, heading, words))
         ]
     if not vote.may_open.met:
-        return [context(words.finding(vote.may_open, terms))]
+        return [context(words.why(vote.may_open, terms))]
     return [_render_route(heading, lines, row_button("decision.open", "submit-opening", vote.body.id, heading, words))]
 
 

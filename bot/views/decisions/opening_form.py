@@ -69,7 +69,7 @@ def opening(
     rule = brief.terms.channels[channel]
     blocks = [render_committee([(item.body.id, item.body.name) for item in bodies], brief.body.id, "open.body", words)]
     if not brief.may_open.met:
-        blocks.append(context(words.finding(brief.may_open, brief.terms)))
+        blocks.append(context(words.why(brief.may_open, brief.terms)))
     if rule.alone:
         blocks += [section(words.say("urgent-intro")), *([] if after else _offer_urgent_vote(brief, words))]
     elif form_of == "urgent":

@@ -36,7 +36,7 @@ def what_you_can_do(brief: DecisionBrief, words: Words) -> list[str]:
 
 def _explain_no_vote(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> str:
     if reader.not_yet is not None:
-        return words.finding(reader.not_yet, brief.terms)
+        return words.why(reader.not_yet, brief.terms)
     key, rule = ("you-attend", "attendance") if reader.attendee else ("you-have-no-seat", "membership")
     return words.say(key, cited=words.cited(clause_of(brief, rule)))
 
@@ -76,7 +76,7 @@ def your_vote(brief: DecisionBrief, words: Words) -> list[str]:
 def explain_voteless_deputy(brief: DecisionBrief, words: Words) -> str:
     """Tell a deputy on this decision why the terms give them no vote. Return "" for anyone else."""
     reader = brief.reader
-    return words.finding(reader.not_yet, brief.terms) if reader and reader.acting_for and reader.not_yet else ""
+    return words.why(reader.not_yet, brief.terms) if reader and reader.acting_for and reader.not_yet else ""
 
 
 def warn_of_casting_only(brief: DecisionBrief, words: Words) -> str:

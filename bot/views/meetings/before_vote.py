@@ -69,7 +69,7 @@ def unheard(left: Unheard, decision: str, words: Words) -> Block:
     lines = [
         words.say(
             "pair",
-            first=words.finding(finding, left.terms, marked=True),
+            first=words.why(finding, left.terms, marked=True),
             second=words.bare(finding, left.terms, "next"),
         )
         for finding in left.findings

@@ -65,7 +65,7 @@ def _list_rules(brief: DatesBrief, words: Words) -> list[str]:
 
 
 def _list_remarks(brief: DatesBrief, proposal: Proposal, words: Words) -> list[str]:
-    lines = [words.finding(proposal.notice, brief.terms)] if proposal.notice.met is not True else []
+    lines = [words.why(proposal.notice, brief.terms)] if proposal.notice.met is not True else []
     if proposal.moved:
         lines.append(words.say(f"dates-moved-{proposal.moved}", day=words.due(proposal.usual)))
     if proposal.late and proposal.latest is not None:

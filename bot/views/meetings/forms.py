@@ -52,7 +52,7 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
     else:
         blocks.append(rich(paragraph(own(brief.body.name, 100), bold=True)))
     if brief.refusal is not None:
-        blocks.append(context(words.finding(brief.refusal, brief.terms)))
+        blocks.append(context(words.why(brief.refusal, brief.terms)))
     else:
         kinds = [(kind, kind_of_meeting(brief.terms, kind, words)) for kind in brief.kinds]
         field = Field(name="kind", label=words.say("call-kind"), action="call.kind")
@@ -111,7 +111,7 @@ def _render_notice_check(brief: CallingBrief, words: Words) -> list[Block]:
         error = "" if brief.notice is None else words.field_error(brief.notice, brief.terms)
         return [context(error or words.say("call-past"))]
     if brief.only_past is not None:
-        return [context(f"{words.finding(brief.only_past, brief.terms)} {words.say('call-only-past')}")]
+        return [context(f"{words.why(brief.only_past, brief.terms)} {words.say('call-only-past')}")]
     if brief.can_consent:
         return ask_consent(brief, words)
     lines = []

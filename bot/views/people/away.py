@@ -174,7 +174,7 @@ def _explain_missing_cover(away: AwayBrief, wanted: str, words: Words) -> list[B
         finding = away.obstacles.get(DEPUTY)
     if finding is not None and finding.code == "proxy-must-be-instructed":
         return [context(words.say("away-no-open-proxy", cited=words.cited(finding.clause)))]
-    return [context(words.finding(finding, away.terms))] if finding else []
+    return [context(words.why(finding, away.terms))] if finding else []
 
 
 def _ask_role(away: AwayBrief, cover: str, words: Words) -> list[Block]:
@@ -207,7 +207,7 @@ def _ask_proxy(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> lis
     blocks = [form.one_of(Field(name="holder", label=words.say("away-proxy"), hint=hint), holders, entered=wanted)]
     if wanted and wanted not in dict(holders):
         reason = away.unavailable.get(wanted, "no-vote")
-        why = words.say(f"away-holder-{reason}") if isinstance(reason, str) else words.finding(reason, away.terms)
+        why = words.say(f"away-holder-{reason}") if isinstance(reason, str) else words.why(reason, away.terms)
         lead = words.say("away-holder-unavailable", who=person(wanted))
         blocks.append(context(f"{lead} {why}"))
     if away.chosen.kind == VOTE or (rule is not None and rule.must_be_instructed):

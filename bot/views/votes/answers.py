@@ -132,7 +132,7 @@ def _ask_deputy_to_vote(brief: DecisionBrief, offer: Nomination, words: Words) -
     if not running(brief) or _has_answered(brief, offer.seat):
         return spent(brief, {}, words)
     if brief.reader is not None and brief.reader.not_yet is not None:
-        return render_notice(brief, words, [words.finding(brief.reader.not_yet, brief.terms)])
+        return render_notice(brief, words, [words.why(brief.reader.not_yet, brief.terms)])
     on_behalf = words.say("request-as-deputy", seat=sitting(brief, offer.seat, words))
     warning = words.say("request-member-barred") if member_barred(brief, offer.seat) else ""
     return render_request(brief, words, on_behalf, warning)

@@ -162,7 +162,7 @@ def describe_errors(
     for name, finding in errors.items():
         if finding.code == UNANIMOUS_BUT_SHORT:  # It is asked once the errors are corrected.
             continue
-        text = words.finding(finding, pending.terms)
+        text = words.why(finding, pending.terms)
         if finding.code == "proxy-against":
             text = words.say("outcome-proxy-against")
         elif name == PRESENT:

@@ -29,7 +29,7 @@ def proposing(
     values = entered or {}
     blocks = [
         context(own(about.body.name, 100)),
-        section(words.finding(about.may_open, about.terms)),
+        section(words.why(about.may_open, about.terms)),
         form.typed(question("title", "open-title", words), entered=values.get("title", ""), most=TITLE),
         form.typed(
             Field(name="text", label=words.say("open-proposal")), entered=values.get("text", ""), lines=True, most=TEXT

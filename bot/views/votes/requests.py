@@ -57,7 +57,7 @@ def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
             return render_request(brief, words, words.say("discussion-you"))
         return _render_settled(brief, words, "request-discussion-over")
     if data.get("here") and running(brief) and reader is not None and reader.not_yet is not None:
-        return render_notice(brief, words, [words.finding(reader.not_yet, brief.terms)])
+        return render_notice(brief, words, [words.why(reader.not_yet, brief.terms)])
     if not _is_owed(brief):
         return None
     if data.get("everybody"):
