@@ -107,10 +107,12 @@ async def test_marks_in_a_title_stay_words(workspace, title):
 
 
 @pytest.mark.parametrize("title", ["<!channel> everybody", "Now @here: pay", "<!subteam^S1|board>"])
-async def test_whoever_calls_everybody_in_a_title_is_answered_at_the_field(workspace, title):
-    outcome = await _send(workspace, title=title)
-    assert "notify a whole channel" in outcome.errors["title"]
-    assert workspace.slack.view("U0LEAD") is not None
+async def test_a_mention_of_everyone_in_a_title_is_accepted_and_notifies_no_one(workspace, title):
+    assert (await _send(workspace, title=title)).errors == {}
+    await workspace.until(
+        lambda: len([m for m in workspace.slack.messages(CHANNEL, "U0LEAD") if m["bot"]]) >= 3, "the card"
+    )
+    assert not [entry for entry in workspace.slack.ledger.find("chat.*") if entry.pages]
 
 
 async def test_ten_thousand_characters_are_refused_at_the_field(workspace):

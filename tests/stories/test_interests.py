@@ -65,9 +65,9 @@ async def test_the_register_is_read_by_members_and_brought_up_to_date_from_it(wo
     assert "caretaker" not in await register(workspace, "U0DENTAL")
 
 
-async def test_a_guest_is_told_which_clause_stands_in_the_way_and_whom_to_ask(workspace):
+async def test_a_guest_is_told_what_stands_in_the_way_and_whom_to_ask(workspace):
     shown = await register(workspace, "U0GUEST")
-    assert "(clause 3.2.7)" in shown
+    assert "Only people on this committee can declare or read interests." in shown
     assert "tell the secretary" in shown
 
 

@@ -107,7 +107,6 @@ async def test_a_first_attempt_that_differed_is_logged_and_told_even_if_the_form
 async def test_a_returned_draft_comes_with_the_reason_and_resumes_at_the_summary(workspace):
     await ask_chair(workspace)
     await workspace.answer(CHAIR, REQUEST, "setup.return")
-    assert "reason" in (await submit(workspace, CHAIR, reason="Ask @channel")).errors
     assert (await submit(workspace, CHAIR, reason="We allow proxies now.")).result == "clear"
     told = await workspace.told(SECRETARY, "asked for changes to the rules for Hall Committee")
     assert "We allow proxies now." in str(told["blocks"])

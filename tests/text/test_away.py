@@ -26,7 +26,6 @@ ABOUT_SLACK = {
     "tells officers about the channel itself": "channel-alert-* message-alert-channel guest-by-hand-*"
     " channel-language* button-channel-* setup-language review-channel review-public review-shared",
     "tells someone who is moving to Slack what to type there": "link-code-how",
-    "explains why a mention is refused": "finding-calls-everybody",
 }
 EXEMPT = [name for names in (NEVER_AWAY | ABOUT_SLACK).values() for name in names.split()]
 

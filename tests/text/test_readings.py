@@ -22,15 +22,13 @@ TERMS = read_terms(terms_data(), FILL)
     ("language", "how"), [("en", "How this is read: "), ("cy", "Sut mae hyn yn cael ei ddarllen: ")]
 )
 def test_the_reading_stands_in_the_refusal_with_its_clause(language, how):
-    reading = TERMS.readings["proxy-is-no-presence"]
-    finding = Finding(
-        code="proxy-over-limit", clause="3.2.2", met=False, facts={"holder": "gp", "most": 1}, reading=reading.name
-    )
+    reading = TERMS.readings["alternate-is-notified"]
+    finding = Finding(code="alternate-of-an-alternate", clause="3.1.1", met=False, reading=reading.name)
     said = words(language).reason(finding, TERMS)
     assert said.endswith(f"{how}{reading.words.removesuffix('.')}.")
-    assert said.count("3.2.2") == 1
+    assert said.count("3.1.1") == 1
     elsewhere = words(language).reason(replace(finding, clause="9"), TERMS)
-    assert elsewhere.endswith(f"{reading.words.removesuffix('.')}{words(language).cited('3.2.2')}.")
+    assert elsewhere.endswith(f"{reading.words.removesuffix('.')}{words(language).cited('3.1.1')}.")
 
 
 @pytest.mark.parametrize("reading", ["", "entry", "state", "a-reading-of-other-terms"])

@@ -117,10 +117,10 @@ def test_cover_that_is_not_available_is_left_out_with_the_reason():
     assert any("(clause 4.2)" in line for line in read(too_often["blocks"]))
 
 
-def test_someone_who_is_not_a_member_gets_the_clause_and_no_form():
+def test_someone_who_is_not_a_member_gets_the_reason_and_no_form():
     view = render_form(for_vote(b.opened(reader=b.reader("finance", attendee="finance", seats=()))), SAY, "deputy")
     assert "submit" not in view
-    assert "(clause 2.2)" in " ".join(read(view["blocks"]))
+    assert "Only members can ask someone to cover for them." in " ".join(read(view["blocks"]))
 
 
 def test_the_confirmation_says_that_a_request_is_not_yet_cover():

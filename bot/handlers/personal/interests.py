@@ -27,6 +27,7 @@ from bot.services.interests.declarations import (
     ChangeInterest,
     DeclareInterest,
     EndInterest,
+    InterestEnded,
     declare_interest,
     end_interest,
 )
@@ -116,7 +117,9 @@ async def change(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def end(desk: HandlerContext, tap: Interaction) -> Answer:
     command = EndInterest(act=tap.act, interest=tap.value, ends_on=tap.entered("ends_on"))
-    return await respond_to_form(desk, tap, await desk.run(end_interest, command), "interest-ended-done")
+    result = await desk.run(end_interest, command)
+    is_ahead = isinstance(result, InterestEnded) and result.is_ahead
+    return await respond_to_form(desk, tap, result, "interest-ending-done" if is_ahead else "interest-ended-done")
 
 
 async def use(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -69,25 +69,24 @@ def declare_nothing(tx: Transaction, command: DeclareNothing) -> DeclaredNothing
     if seat is None:
         finding = finding or not_met(meeting.terms, "no-seat-to-declare-for", "declaring")
         return refuse_at(tx, "nothing-declared", finding, meeting)
-    finding = finding or _check_not_answered(tx, meeting, seat)
+    finding = finding or _check_no_interest(tx, meeting, seat)
     if finding is not None:
         return refuse_at(tx, "nothing-declared", finding, meeting)
 
-    fact = NothingDeclared(
-        team=tx.team, id=tx.new_id(), meeting=meeting.meeting.id, seat=seat, person=person, at=tx.now()
-    )
-    tx.add_nothing_declared(fact)
+    if all(nil_return.seat != seat for nil_return in tx.nothing_declared(meeting.meeting.id)):
+        fact = NothingDeclared(
+            team=tx.team, id=tx.new_id(), meeting=meeting.meeting.id, seat=seat, person=person, at=tx.now()
+        )
+        tx.add_nothing_declared(fact)
     tx.log(meeting.body.id, "slack:meeting:nothing-declared", {"meeting": meeting.meeting.id, "of_seat": seat})
     limit_to_own_messages(tx, meeting, meeting.holders.get(seat) or person)
     return DeclaredNothing(meeting=meeting.meeting.id, seat=seat, left=len(silent_seats(tx, meeting)))
 
 
-def _check_not_answered(tx: Transaction, meeting: MeetingFacts, seat: str) -> Finding | None:
-    """Return a finding if the seat has already declared an interest, or that it has nothing to declare."""
+def _check_no_interest(tx: Transaction, meeting: MeetingFacts, seat: str) -> Finding | None:
+    """Return a finding if the seat has already declared an interest."""
     if any(conflict.seat == seat for conflict in list_declared_at(tx, meeting.meeting.id)):
         return not_met(meeting.terms, "declared-something", "declaring", seat=seat)
-    if any(nil_return.seat == seat for nil_return in tx.nothing_declared(meeting.meeting.id)):
-        return not_met(meeting.terms, "declared-nothing-already", "declaring", seat=seat)
     return None
 
 

@@ -15,7 +15,6 @@ WHILE_OPEN: Mapping[str, str] = {
         "The member missed too many meetings or votes, and has no vote until they attend. Facts: number, what."
     ),
     "not-reminding": "Only the person in the chair, the proposer or the secretary can send reminders.",
-    "reminded-already": "Members were reminded recently. Facts: ref, reminded_at, again_at (ISO instants).",
     "nobody-to-remind": "Everyone except the user has already voted or responded. Facts: ref.",
     "not-extending": "Only the Chair can extend a vote, or the next officer if the Chair is away or has an interest.",
     "extended-already": "A vote can be extended by hand only once.",
@@ -352,7 +351,6 @@ CODES: Mapping[str, str] = {
     "not-moving-on": "Only the person in the chair can move from consensus to a vote. Facts: presiding (person).",
     "too-late-to-vote": "Too little time is left for a vote. Facts: ref, closes_at, earliest (ISO instants).",
     "no-such-reference": "No decision has this reference. Facts: typed, near (the one most like it, or none).",
-    "calls-everybody": "The text would notify a whole channel or user group. Facts: mention.",
     "words-empty": "Some text is required.",
     "words-too-long": "The text is too long. Facts: length, limit, over.",
     "count-disputed": "The result depends on members who say that they were wrongly counted. Facts: ref, count.",
@@ -545,7 +543,6 @@ CODES: Mapping[str, str] = {
     "moved-nowhere": "The meeting is already at that date and time. Facts: held_at (ISO instant).",
     "not-invited-now": "The invitation has already been cancelled. Facts: person.",
     "declared-something": "An interest has already been declared for the seat. Facts: seat.",
-    "declared-nothing-already": "The seat is already recorded as having nothing to declare. Facts: seat.",
     "no-seat-here": "Only someone who holds a seat can share views.",
     "inquorate-on-item": (
         "The meeting is not quorate for the item without those recused. Facts: present, needed, seats."
@@ -585,7 +582,6 @@ CODES: Mapping[str, str] = {
     "length-unknown": "The meeting's length is not one of the options. Facts: none.",
     "change-before-first": "The interest would have changed before it began. Facts: first (ISO day).",
     "last-day-before-first": "The interest would end before it began. Facts: first (ISO day).",
-    "last-day-ahead": "The last day of an ended interest cannot be in the future. Facts: today (ISO day).",
     "authority-missing": "The form must say whether the alternate has delegated authority.",
     "scope-unknown": "The period of cover is not one of the options.",
     "meeting-unknown": "The chosen meeting is not an upcoming one.",

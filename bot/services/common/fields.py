@@ -25,10 +25,6 @@ AMOUNT_DIGITS = 12
 """The maximum number of digits in an amount in pence."""
 
 _LOCAL_TIME = re.compile(r"(?P<wall>\d{4}-\d{2}-\d{2}T\d{2}:\d{2})(?::00)?(?P<offset>[+-]\d{2}:\d{2}|Z)?", re.ASCII)
-_GROUP_MENTION = re.compile(
-    r"(?:<|&lt;)!(?:channel|here|everyone|group|subteam\^)[^>&\s]*(?:>|&gt;)?|(?<![\w.@])@(?:channel|here|everyone)\b",
-    re.IGNORECASE,
-)
 """Matches a mention of a whole channel or user group, in Slack's markup or as typed."""
 _LINE_BREAK = re.compile(r"\r\n?|[\u0085\u2028\u2029]")
 
@@ -71,19 +67,13 @@ def clean_text(text: str, *, lines: bool = False) -> str:
 
 
 def check_words(text: str, *, name: str, limit: int, required: bool = True) -> Finding | None:
-    """Return a finding if cleaned text is required but empty, is too long, or mentions a channel or group.
-
-    Length is counted in UTF-16 units, as Slack counts it. Such a mention would notify no one when sent, but its author
-    meant it to, and it would stay in the record permanently.
-    """
+    """Return a finding if cleaned text is required but empty, or is too long in Slack's UTF-16 units."""
     length = len(text.encode("utf-16-le")) // 2
     if required and not text:
         return Finding(code=f"{name}-empty", met=False, reading="entry")
     if length > limit:
         facts = {"length": length, "limit": limit, "over": length - limit}
         return Finding(code=f"{name}-too-long", met=False, facts=facts, reading="entry")
-    if (everybody := _GROUP_MENTION.search(text)) is not None:
-        return Finding(code="calls-everybody", met=False, facts={"mention": everybody[0]}, reading="entry")
     return None
 
 

@@ -27,8 +27,8 @@ if TYPE_CHECKING:
     from bot.services.record.facts import DecisionFacts
     from storage.transaction import Transaction
 
-APART = timedelta(hours=4)
-"""The minimum interval between manual reminders about the same decision."""
+_DOUBLE_TAP = timedelta(minutes=1)
+"""A second request within this time is answered as done, so no one gets the same reminder twice at once."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,8 +66,10 @@ def remind_now(tx: Transaction, command: RemindNow) -> RemindedNow | Refusal:
     if (finding := _check_may_remind(terms, facts, roles, reminders, now)) is not None:
         return refuse(tx, "reminding", finding, decision)
 
-    tx.update_decision(decision.id, reminded_at=now)
     people = tuple(dict.fromkeys(reminder.person for reminder in reminders))
+    if decision.reminded_at is not None and now < decision.reminded_at + _DOUBLE_TAP:
+        return RemindedNow(decision=decision.id, ref=decision.ref, people=people)
+    tx.update_decision(decision.id, reminded_at=now)
     tx.log(decision.body, "slack:decision:reminded", {"ref": decision.ref, "people": len(people)}, decision=decision.id)
 
     slot = f"asked:{now.isoformat()}"
@@ -86,14 +88,10 @@ def may_remind(terms: Terms, facts: DecisionFacts, roles: frozenset[Role], perso
 def _check_may_remind(
     terms: Terms, facts: DecisionFacts, roles: frozenset[Role], reminders: list[Asked], now: datetime
 ) -> Finding | None:
-    """Return why no reminder can be sent (no permission, too soon, or no one to remind), or None."""
+    """Return why no reminder can be sent (no permission, or no one to remind), or None."""
     decision = facts.decision
     if (finding := check_permission("reminding", roles, decision=decision, terms=terms, now=now)) is not None:
         return finding
-    at = decision.reminded_at
-    if at is not None and now < at + APART:
-        times = {"reminded_at": at.isoformat(), "again_at": (at + APART).isoformat()}
-        return Finding(code="reminded-already", met=False, facts={"ref": decision.ref, **times}, reading="state")
     if not reminders:
         return Finding(code="nobody-to-remind", met=False, facts={"ref": decision.ref}, reading="state")
     return None

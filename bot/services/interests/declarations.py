@@ -86,6 +86,8 @@ class InterestEnded:
     interest: str
     body: str
     ends_on: date
+    is_ahead: bool = False
+    """Whether the last day is still to come."""
 
 
 def declare_interest(tx: Transaction, command: DeclareInterest) -> InterestDeclared | Refusal | FieldErrors:
@@ -122,7 +124,7 @@ def change_interest(tx: Transaction, command: ChangeInterest) -> InterestDeclare
 
 
 def end_interest(tx: Transaction, command: EndInterest) -> InterestEnded | Refusal | FieldErrors:
-    """Record that an interest is over; it stays on record with its last day."""
+    """Record that an interest is over, or when it will be. It stays on record with its last day."""
     loaded = _lock_own_interest(tx, "interest-change", command.interest)
     if isinstance(loaded, Refusal):
         return loaded
@@ -131,15 +133,31 @@ def end_interest(tx: Transaction, command: EndInterest) -> InterestEnded | Refus
     today = day_in(tx.terms(body.terms), now)
     last = read_day(command.ends_on) if command.ends_on else today
     error = last if isinstance(last, Finding) else misplaced(interest.starts_on, last)
-    if error is None and isinstance(last, date) and last > today:
-        facts = {"today": today.isoformat()}
-        error = Finding(code="last-day-ahead", met=False, facts=facts, reading="entry")
     if error is not None or isinstance(last, Finding):
         return FieldErrors(errors={"ends_on": error} if error else {})
+    if last > today:
+        return _set_last_day(tx, interest, last)
 
     tx.end_interest(interest.id, InterestEnd.ENDED, now, last)
     tx.log(body.id, "slack:interest:ended", {"interest": interest.id, "ends_on": last.isoformat()})
     return InterestEnded(interest=interest.id, body=body.id, ends_on=last)
+
+
+def _set_last_day(tx: Transaction, interest: Interest, last: date) -> InterestEnded | Refusal | FieldErrors:
+    """Change a declaration's last day, so that the interest stays in the register until then."""
+    change = ChangeInterest(
+        act=tx.act,
+        interest=interest.id,
+        kind=interest.kind,
+        nature=interest.nature,
+        organisation=interest.organisation,
+        starts_on=interest.starts_on.isoformat() if interest.starts_on else "",
+        ends_on=last.isoformat(),
+    )
+    changed = change_interest(tx, change)
+    if isinstance(changed, Refusal | FieldErrors):
+        return changed
+    return InterestEnded(interest=changed.interest, body=interest.body, ends_on=last, is_ahead=True)
 
 
 def _lock_own_interest(tx: Transaction, act: str, interest_id: str) -> tuple[Interest, Body] | Refusal:

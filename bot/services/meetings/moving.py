@@ -203,7 +203,7 @@ def move_meeting(tx: Transaction, command: MoveMeeting) -> MeetingMoved | VenueC
     errors, consent = _check_new_date(tx, meeting, chosen, notice_at, command.consent)
     for name, error in (
         ("place", check_words(place, name="note", limit=PLACE_LIMIT, required=False)),
-        ("reason", check_words(reason, name="reason", limit=REASON_LIMIT)),
+        ("reason", check_words(reason, name="reason", limit=REASON_LIMIT, required=False)),
     ):
         if error is not None:
             errors[name] = error

@@ -64,7 +64,7 @@ def stand_down(tx: Transaction, command: StandDown) -> StoodDown | Refusal | Fie
         return refuse_at(tx, "stand-down", finding, meeting)
     now = tx.now()
     reason = clean_text(command.reason, lines=True) or meeting.sitting.reason
-    if (error := check_words(reason, name="reason", limit=REASON_LIMIT)) is not None:
+    if (error := check_words(reason, name="reason", limit=REASON_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"reason": error})
     required = stands_down(meeting.terms)
     if can_record_not_held(tx, meeting, command.act.person):

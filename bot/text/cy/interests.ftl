@@ -47,6 +47,7 @@ own-ruling-done-take-part = Gallwch bleidleisio o hyd. I newid hyn, datganwch et
 interest-declared-done = Wedi’i ychwanegu at y gofrestr.
 interest-nothing-done = Nid oes gennych ddim i’w ddatgan.
 interest-changed-done = Mae’r gofrestr wedi’i diweddaru.
+interest-ending-done = Wedi’i gadw. Bydd y buddiant yn aros ar y gofrestr tan ei ddiwrnod olaf.
 interest-ended-done = Wedi’i dynnu o’r gofrestr.
 interest-late-done = Mae’r gofrestr yn dangos eich bod wedi datgan hyn { $days ->
     [two] { $days } ddiwrnod

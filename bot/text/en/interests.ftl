@@ -47,6 +47,7 @@ own-ruling-done-take-part = You can still vote. To change this, declare again.
 interest-declared-done = Added to the register.
 interest-nothing-done = You have nothing to declare.
 interest-changed-done = Register updated.
+interest-ending-done = Saved. The interest stays in the register until its last day.
 interest-ended-done = Removed from the register.
 interest-late-done = The register shows that you declared this { $days } days after it started.
 interest-change-late-done = The register shows that you declared this { $days } days after it changed.

@@ -157,8 +157,6 @@ finding-no-deadline-to-extend = A motion at a meeting has no deadline to extend
 finding-open-for-the-maximum = This vote is already open for as long as the rules allow
 finding-extension-out-of-range = Choose a time after { $closes_at }, and no later than { $latest }
 finding-not-reminding = Only the { $chair }, the secretary or the person who started the vote can send reminders
-finding-reminded-already = Members were already reminded on { $reminded_at }
-    .next = You can send another reminder from { $again_at }.
 finding-nobody-to-remind = Everyone else has already voted or responded
 finding-early-close = { $why ->
     [all-answered] Everyone who can vote has voted, so voting can close early
@@ -402,8 +400,6 @@ finding-item-unruled = A ruling is still needed on an interest declared by { $se
     .next = The person in the chair must rule first, from their messages.
 finding-declared-something = An interest has already been declared for { $seat } at this meeting
     .next = If that was a mistake, use Declared in error on your receipt or ruling.
-finding-declared-nothing-already = { $seat } is already recorded as having nothing to declare
-    .next = If an interest comes up, declare it on the item.
 finding-declarations-unasked = { $count ->
     [one] 1 member present has
    *[other] { $count } members present have
@@ -431,7 +427,6 @@ finding-kind-unknown = Choose the type of interest
 finding-nature-empty = Describe your interest
 finding-last-day-before-first = Choose { $first } or later. The end can’t be before the start
 finding-change-before-first = Choose { $first } or later, or leave this blank. The change can’t be before the interest started
-finding-last-day-ahead = Choose { $today } or earlier. To set a future end date, change the declaration instead
 finding-same-matter-unanswered = Choose whether this continues the earlier proposal
 finding-recused-on-matter = You can’t take chair’s action on this, because of the ruling on your interest in { $ref }
     .next = Members can decide it by a vote or at a meeting.
@@ -486,7 +481,6 @@ finding-text-empty = Enter the proposal
 finding-reason-empty = Give a reason
 finding-words-empty = Enter some text
 finding-plan-line-empty = Enter the line of the agreed plan
-finding-calls-everybody = Remove “{ $mention }”. It would notify a whole channel or group
 finding-sum-not-in-both = Use the same amounts in both languages. { $named } appears in only one
 finding-class-unknown = Choose the type of decision
 finding-class-has-no-money = Choose a type for spending, or remove the cost. This type is for decisions with no spending

@@ -130,7 +130,7 @@ def stand_down(brief: MeetingBrief, words: Words) -> Block:
     seats = [holder_of(brief.terms, seat, words.naming(brief.held)) for seat in brief.stand_down_waits]
     was_not_held = brief.reader is not None and brief.reader.records_not_held
     intro = words.say("stand-down-not-held" if was_not_held else "stand-down-intro", seats=words.listing(seats))
-    fields = [form.typed(question("reason", "stand-down-reason", words), lines=True, most=500)]
+    fields = [form.typed(question("reason", "stand-down-reason", words, optional=True), lines=True, most=500)]
     return _render_form(brief, "meeting.stand-down", "stand-down", intro, fields, words)
 
 

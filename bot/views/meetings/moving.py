@@ -47,7 +47,7 @@ def moving(brief: MovingBrief, words: Words, entered: Mapping[str, str] | None =
     local = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone))
     typed = {"date": f"{local:%Y-%m-%d}", "time": f"{local:%H:%M}", "place": brief.place, **(entered or {})}
     day = words.deadline(brief.meeting.held_at, brief.meeting.zone)
-    venue, reason = ("call-place", "stand-down-reason") if brief.is_venue_only else ("move-place", "move-reason")
+    venue = "call-place" if brief.is_venue_only else "move-place"
     blocks = [
         rich(paragraph(words.say("meeting-name", body=own(brief.body.name, 100), date=day), bold=True)),
         *([] if brief.is_venue_only else _render_date_fields(brief, words, typed)),
@@ -55,7 +55,10 @@ def moving(brief: MovingBrief, words: Words, entered: Mapping[str, str] | None =
             question("place", venue, words, optional=not brief.is_venue_only), entered=typed["place"], most=PLACE_LIMIT
         ),
         form.typed(
-            question("reason", reason, words, optional=True), entered=typed.get("reason", ""), lines=True, most=REASON
+            question("reason", "stand-down-reason", words, optional=True),
+            entered=typed.get("reason", ""),
+            lines=True,
+            most=REASON,
         ),
     ]
     name = "change-venue" if brief.is_venue_only else "move-meeting"

@@ -44,8 +44,9 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     """Return the minutes: attendance, a summary, each item, actions, the financial log, approval, and then Part II."""
     words = by_name(brief, words)
     if brief.sitting.state is SittingState.STOOD_DOWN:
-        reason = Para(runs=typed(brief.sitting.reason, words), look="note")
-        notice: list[Part] = [_make_sentence("paper-stood-down", words), reason]
+        notice: list[Part] = [_make_sentence("paper-stood-down", words)]
+        if brief.sitting.reason:
+            notice.append(Para(runs=typed(brief.sitting.reason, words), look="note"))
         return paper_of(brief, "minutes", words.say("paper-status-stood-down"), notice, words)
     lead = "" if brief.sitting.minutes is MinutesState.APPROVED else words.say("paper-until-approved")
     lead = describe_outside_approval(brief, words) or lead

@@ -29,7 +29,7 @@ async def a_week_of_notice(room):
 @clause("3.1.2")
 async def guests_are_invited_for_an_item(room):
     """The Lead can invite a non-voting guest to speak on an item."""
-    assert "3.1.2" in await room.types("GP", "/quorate invite")
+    assert "can invite guests" in await room.types("GP", "/quorate invite")
     await room.types("LEAD", "/quorate invite")
     await room.sends("LEAD", item=room.choice("LEAD", "Flu clinics"), person="U0ALTERNATE2", access="no")
     assert "Town hall" in await room.told("ALTERNATE2", "Flu clinics")

@@ -124,9 +124,9 @@ async def test_the_lead_can_withdraw_it_and_open_it_again_under_the_class_for_mo
     refused(await says(world, decision, by="gp"), "decision-withdrawn")
 
 
-async def test_a_reason_is_needed_and_calls_nobody(world):
+async def test_a_reason_is_needed(world):
     decision = await world.opened(**HIDDEN)
-    for reason, code in (("  ", "reason-empty"), ("x" * 501, "reason-too-long"), ("@channel rent", "calls-everybody")):
+    for reason, code in (("  ", "reason-empty"), ("x" * 501, "reason-too-long")):
         answer = await says(world, decision, reason=reason)
         assert isinstance(answer, FieldErrors)
         assert answer.errors["reason"].code == code

@@ -174,12 +174,15 @@ async def test_there_is_no_changing_an_interest_into_nothing(world):
     assert answer.errors["kind"].code == "kind-unknown"
 
 
-@pytest.mark.parametrize(("ahead", "code"), [(0, None), (1, "last-day-ahead")])
-async def test_what_is_over_ended_today_at_the_latest(world, ahead, code):
+@pytest.mark.parametrize(("ahead", "listed"), [(0, [0, 0, 0]), (1, [1, 1, 0])])
+async def test_an_interest_that_is_given_a_later_last_day_stays_in_the_register_until_then(world, ahead, listed):
     made = await declare(world)
-    last = (world.now + timedelta(days=ahead)).date().isoformat()
-    answer = await end(world, made.interest, ends_on=last)
-    assert (answer.errors["ends_on"].code if code else answer.ends_on.isoformat()) == (code or last)
+    last = (world.now + timedelta(days=ahead)).date()
+    answer = await end(world, made.interest, ends_on=last.isoformat())
+    assert (answer.ends_on, answer.is_ahead) == (last, bool(ahead))
+    for count in listed:
+        assert [len(p.interests) for p in (await register(world)).people if p.person == PEOPLE["pharmacy"]] == [count]
+        world.now += timedelta(days=1)
 
 
 async def test_an_interest_past_its_last_day_leaves_the_register_by_itself(world):

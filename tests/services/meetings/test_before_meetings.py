@@ -55,7 +55,8 @@ async def test_one_tap_says_that_there_is_nothing_to_declare_for_this_meeting(ei
     brief = await look(either, meeting, PEOPLE["gp"])
     assert (brief.around.nothing, "gp" in brief.around.silent, brief.around.mine) == (("gp",), False, ())
     assert "slack:meeting:nothing-declared" in await either.events()
-    refused(await nothing(either, meeting, "gp"), "declared-nothing-already", "3.2.7")
+    assert await nothing(either, meeting, "gp") == answer
+    assert (await look(either, meeting, PEOPLE["gp"])).around.nothing == ("gp",)
 
 
 @pytest.mark.parametrize(("ahead", "asks"), [(1, True), (2, False)])

@@ -122,11 +122,9 @@ async def test_nobody_else_stands_a_meeting_down_and_the_same_person_twice_is_on
     refused(await world.do(stand_down, StandDown, CHAIR, meeting=meeting, reason="Snow"), "meeting-over")
 
 
-async def test_standing_down_needs_a_reason_and_ends_what_may_be_done_at_it(world):
+async def test_standing_down_needs_no_reason_and_ends_what_may_be_done_at_it(world):
     meeting = await called(world)
-    answer = await world.do(stand_down, StandDown, LEAD, meeting=meeting)
-    assert answer.errors["reason"].code == "reason-empty"
-    assert (await world.do(stand_down, StandDown, LEAD, meeting=meeting, reason="Snow")).missing == ()
+    assert (await world.do(stand_down, StandDown, LEAD, meeting=meeting)).missing == ()
     world.now = HELD
     refused(await world.do(begin, Begin, LEAD, meeting=meeting), "meeting-over")
     refused(await agree(world, meeting, "lead"), "meeting-over")

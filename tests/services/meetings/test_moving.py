@@ -101,12 +101,12 @@ async def test_a_meeting_that_has_begun_or_was_stood_down_stays_where_it_is(worl
     refused(await move(world, other, date="2026-12-20"), "meeting-over")
 
 
-async def test_it_needs_a_reason_and_another_moment(world):
+async def test_it_needs_another_moment_but_no_reason(world):
     meeting = await called(world)
-    assert (await move(world, meeting, reason=" ")).errors["reason"].code == "reason-empty"
     same = await move(world, meeting, date="2026-12-03", time="14:00")
     assert same.errors["date"].code == "moved-nowhere"
     assert (await move(world, meeting, date="")).errors["date"].code == "meeting-date-missing"
+    assert (await move(world, meeting, reason=" ")).meeting == meeting
 
 
 async def test_a_meeting_that_nobody_called_is_given_its_first_notice_by_the_move(world):

@@ -36,7 +36,7 @@ def test_who_has_voted_already_is_you_and_can_change_it_there():
     said, tapped, _ = refusal("already-voted", b.opened(names=NAMES, reader=voter), seat="dental")
     assert said == [
         (
-            "Nothing was recorded. You’ve already voted, so no one else can vote for you (clause 3). "
+            "Nothing was recorded. You’ve already voted, so no one else can vote for you. "
             "You can change your vote until voting closes."
         ),
         "“Wound-care clinic” (cluster-2026-3). Voting closes Tue 1 Dec 2026, 5pm.",
@@ -54,7 +54,7 @@ def test_where_a_vote_stands_no_button_offers_to_change_it():
 @pytest.mark.parametrize(("seat", "called"), [("gp", "Ffion Morris"), ("lead", "Cluster Lead")])
 def test_somebody_else_has_a_name_or_the_title_of_the_seat(seat, called):
     said, tapped, _ = refusal("already-voted", b.opened(names=NAMES, reader=b.reader()), seat=seat)
-    assert said[0].startswith(f"Nothing was recorded. {called} has already voted, and that vote counts (clause 3).")
+    assert said[0].startswith(f"Nothing was recorded. {called} has already voted, and that vote counts.")
     assert tapped == []
 
 
