@@ -78,9 +78,9 @@ class Words(Tongue):
             kind = "several" if ", " in clause else "named" if clause[:1].isupper() else "one"
             return self._tidy(self.say("basis-reading", sentence=text, clause=clause, kind=kind), marked=marked)
         sentence = self._finish(text, clause if basis is Basis.CLAUSE else "", marked=marked)
-        if basis in (Basis.DEFAULT, Basis.SAFEGUARD):
-            return f"{sentence} {self.say(f'basis-{basis}', **self._gather_facts(finding, terms))}"
-        return sentence
+        if basis is Basis.DEFAULT:
+            return f"{sentence} {self.say('basis-default', **self._gather_facts(finding, terms))}"
+        return f"{sentence} {self.say('basis-safeguard')}" if basis is Basis.SAFEGUARD else sentence
 
     def field_error(self, finding: Finding, terms: Terms | None) -> str:
         """Say what is wrong with a form's field, starting with the fix."""

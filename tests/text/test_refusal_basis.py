@@ -72,13 +72,14 @@ def vary(data, setting):
 
 
 def list_refusals_by_default(model):
-    """Return each refusal that goes away when a setting that no clause gives is changed."""
+    """Return each refusal that names a reading for which there is no clause, or that changing its setting ends."""
     data, found = terms_data(model), []
     terms = read_terms(data)
     refusals = {act: answer for act, answer in try_everything(terms).items() if answer.met is False}
     for reading in terms.readings.values():
         if reading.setting.startswith("duties") or (reading.clause and "No clause" not in reading.words):
             continue
+        found += [finding for finding in refusals.values() if finding.reading == reading.name]
         for other in vary(data, reading.setting):
             found += [refusals[act] for act, answer in try_everything(other).items() if answer.met and act in refusals]
     return terms, [finding for finding in found if finding.code not in {"no-seat", "not-entitled"}]
