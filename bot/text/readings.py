@@ -108,6 +108,8 @@ def reading_of(finding: Finding, terms: Terms | None) -> Reading | None:
     reading, ending = terms.readings.get(finding.reading), RESTS_ON.get(finding.code)
     if reading is None or ending is None:
         return None
+    if not finding.clause and not reading.clause:  # The reading is all that the section rests on.
+        return reading
     return reading if _drop_unit(reading.setting).endswith(_drop_unit(ending)) else None
 
 

@@ -28,6 +28,7 @@ from tests.services.world import terms_data
 NOW = datetime(2026, 11, 2, 9, tzinfo=UTC)
 CITES = {"en": re.compile(r"\bclauses? \w"), "cy": re.compile(r"\b[cg]ymal(au)? \w")}
 DEFAULT = {"en": "This is a default, which the ", "cy": "Rhagosodiad yw hwn, a gall "}
+SILENT = re.compile("[Nn]o clause|not say")
 OTHER_VALUES = (True, False, 0, 1, 2, 50, ["member", "secretariat"], ["chair"], ["secretariat"])
 CITING = {*readings.RESTS_ON, *readings.STATED, *readings.INFERRED}
 
@@ -79,7 +80,8 @@ def list_refusals_by_default(model):
     for reading in terms.readings.values():
         if reading.setting.startswith("duties") or (reading.clause and "No clause" not in reading.words):
             continue
-        found += [finding for finding in refusals.values() if finding.reading == reading.name]
+        if SILENT.search(reading.words):
+            found += [finding for finding in refusals.values() if finding.reading == reading.name]
         for other in vary(data, reading.setting):
             found += [refusals[act] for act, answer in try_everything(other).items() if answer.met and act in refusals]
     return terms, [finding for finding in found if finding.code not in {"no-seat", "not-entitled"}]
@@ -97,7 +99,7 @@ def test_a_refusal_that_a_default_causes_is_called_a_default_and_cites_no_clause
 
 @pytest.mark.parametrize("model", MODELS)
 def test_a_reading_that_says_that_no_clause_applies_is_treated_as_a_default(model):
-    silent = [each for each in load_terms(model).readings.values() if re.search("[Nn]o clause|not say", each.words)]
+    silent = [each for each in load_terms(model).readings.values() if SILENT.search(each.words)]
     causes = tuple(readings.RESTS_ON.values())
     assert [each.name for each in silent if each.setting.endswith(causes) and not readings.is_default(each)] == []
 
