@@ -39,7 +39,7 @@
       "on": "Vote by .*Wound-care clinic"
 - who: U0PHARMACY
   place: C0CLUSTER
-  words: "Everyone has voted. Votes stay hidden until voting closes."
+  words: "Everyone has voted, so voting closes in 5 minutes. Until then, votes stay hidden and can be changed."
   button: Skip to the close
   until: {user: U0PHARMACY, place: C0CLUSTER, says: "Carried|Not carried|No decision"}
   deeds:

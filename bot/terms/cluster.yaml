@@ -136,13 +136,20 @@ readings:
   - name: consensus-everywhere
     number: 28
     clause: "3.2.6"
-    words: Clause 3.2.1 also applies between meetings. Members are first asked whether they agree, and vote only if some do not.
+    words: Clause 3.2.1 also applies between meetings. Members are first asked whether they agree, and vote only if some do not. Silence does not prevent a consensus, so they have at least 1 day.
     setting: consensus.before_a_vote
-  - name: remote-open-for
+  - name: open-for-an-hour
     number: 17
-    clause: "3.2.6"
-    words: No clause sets a voting period. A vote between meetings stays open for at least 1 day.
-    setting: channels.remote.open_for.at_least_days
+    words: No clause sets a voting period. A vote between meetings needs at least 1 hour, so it can close the same day. With a consensus stage, it needs 1 day.
+    setting: channels.remote.open_for
+  - name: planned-open-for-a-day
+    number: 17
+    words: Spending agreed in the IMTP can pass without a vote, so members have at least 1 day to call one.
+    setting: classes.planned.open_for
+  - name: closes-when-all-have-voted
+    number: 18
+    words: A vote between meetings closes 5 minutes after everyone has voted, even within its first hour. Until then, votes can be changed.
+    setting: channels.remote.early_close
   - name: who-opens-in-a-meeting
     number: 30
     words: No clause says who can put a motion. Any member or the secretary can.
@@ -263,7 +270,10 @@ blanks:
       - name: agreement
         title: "Yes, and members vote only if some disagree"
         reading: consensus-everywhere
-        instead: {consensus.before_a_vote: [meeting, remote], consensus.reading: consensus-everywhere}
+        instead:
+          consensus.before_a_vote: [meeting, remote]
+          consensus.reading: consensus-everywhere
+          channels.remote.open_for: {at_least_days: 1, reading: open-for-an-hour}
   - name: signatory_asked
     clause: "3.2.8"
     kind: choice
@@ -406,6 +416,7 @@ classes:
     needs_signature: true
     ratification_only: true
     needs_plan_line: true
+    open_for: {at_least_days: 1, reading: planned-open-for-a-day}
     vote:
       clause: "3.2.4"
       words: no less than 75% of members will secure a decision (xx representatives)
@@ -426,7 +437,8 @@ channels:
     reading: presence-is-an-answer
     opened_by: [chair]
     needs_ratification: true
-    open_for: {at_least_days: 1, reading: remote-open-for}
+    open_for: {at_least_hours: 1, reading: open-for-an-hour}
+    early_close: {when: all-answered, wait_minutes: 5, reading: closes-when-all-have-voted}
     reminders:
       - {days_before: 1}
   urgent:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from zoneinfo import ZoneInfo
 
 from playwright.async_api import expect
 
@@ -23,8 +24,10 @@ async def open_decision(window, now):
     await expect(window.dialog).to_be_visible()
     await window.picture("form-empty")
     await window.fill(**{"class": "Financial"})
-    await window.fill(date=_day(now, 0), time="23:59")
-    await expect(window.dialog).to_contain_text("at least 1 day")
+    soon = datetime.fromisoformat(now).astimezone(ZoneInfo("Europe/London")) + timedelta(minutes=45)
+    soon += timedelta(minutes=soon.hour == soon.minute == 0)  # Midnight is refused for another reason.
+    await window.fill(date=f"{soon:%F}", time=f"{soon:%R}")
+    await expect(window.dialog).to_contain_text("at least 1 hour")
     await window.picture("form-too-early")
     await window.fill(
         title=TITLE,

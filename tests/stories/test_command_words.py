@@ -129,7 +129,7 @@ async def test_a_members_urgent_proposal_reaches_the_chair_as_urgent(workspace):
     await workspace.answer(LEAD, "Will you start this urgent vote?", "proposal.take")
     await submit(workspace, LEAD)
     vote = await find_decision(workspace, "Replace the fridge")
-    assert timedelta(days=1) <= vote.closes_at - vote.opened_at < timedelta(days=1, hours=2)
+    assert timedelta(hours=1) <= vote.closes_at - vote.opened_at < timedelta(hours=3)
 
 
 async def test_chairs_action_turns_into_an_urgent_vote_with_what_was_entered(workspace):

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
+from zoneinfo import ZoneInfo
+
 import pytest
 
 from tests.examples import each
@@ -24,6 +27,13 @@ async def workspace(tmp_path):
         open_one.day = next(at for one, at in moments.items() if one.endswith(":close"))[:10]
         await open_one.slack.command("U0LEAD", CHANNEL, "/quorate open")
         yield open_one
+
+
+async def _find_too_soon(workspace):
+    """Return the date and time half an hour from now."""
+    now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
+    soon = now.astimezone(ZoneInfo("Europe/London")) + timedelta(minutes=30)
+    return f"{soon:%F}", f"{soon:%R}"
 
 
 async def _send(workspace, **changes):
@@ -70,16 +80,16 @@ async def test_what_was_entered_wrongly_is_said_at_its_field_and_nothing_is_open
 
 
 async def test_a_deadline_within_the_notice_that_the_terms_ask_is_refused_with_the_earliest_one(workspace):
-    state = await workspace.move(seconds=1)
-    outcome = await _send(workspace, date=state["now"][:10], time="23:59")
+    day, time = await _find_too_soon(workspace)
+    outcome = await _send(workspace, date=day, time=time)
     assert set(outcome.errors) <= {"date", "time"}
     assert outcome.errors
 
 
 async def test_a_deadline_too_soon_is_said_while_the_form_is_open(workspace):
-    state = await workspace.move(seconds=1)
-    await workspace.slack.press_view("U0LEAD", "open.date", state["now"][:10])
-    await workspace.slack.press_view("U0LEAD", "open.time", "23:59")
+    day, time = await _find_too_soon(workspace)
+    await workspace.slack.press_view("U0LEAD", "open.date", day)
+    await workspace.slack.press_view("U0LEAD", "open.time", time)
     view = await workspace.until(
         lambda: "arliest" in str(workspace.slack.view("U0LEAD")) and workspace.slack.view("U0LEAD"),
         "a word on the deadline",

@@ -67,7 +67,7 @@ async def test_an_urgent_vote_without_a_cost_is_ordinary_and_its_preset_close_ou
     assert (await submit(workspace, LEAD, **FRIDGE)).errors == {}
     vote = await find_decision(workspace, FRIDGE["title"])
     assert vote.decision_class == "ordinary"
-    assert timedelta(days=1) <= vote.closes_at - vote.opened_at < timedelta(days=1, hours=2)
+    assert timedelta(hours=1) <= vote.closes_at - vote.opened_at < timedelta(hours=3)
 
 
 async def test_a_sum_in_the_proposal_cannot_pass_as_ordinary_by_leaving_the_cost_blank(workspace):
@@ -138,7 +138,7 @@ async def test_the_chooser_follows_the_rules_of_the_chosen_committee(workspace):
         "Vote between meetings",
         "Members vote in Slack. The next meeting ratifies it.",
         "Urgent vote",
-        "Closes in 1 day, the shortest time allowed. Also needs ratifying.",
+        "Closes in 1 hour, the shortest time allowed. Also needs ratifying.",
         "Chair’s action",
         "You decide now and members are told. Spending needs a signatory.",
         "Additional meeting",

@@ -45,6 +45,13 @@ def list_card_states():
         "discussion": {"periods": Periods(discussed_until=b.OPENED)},
         "quorum at risk": {"outlook": b.outlook()},
         "everyone has voted": {"seats": b.seats(answered=everyone), "outlook": quorate},
+        "closes early": {"periods": Periods(closes_early=True)},
+        "closes early, urgent": {"periods": Periods(closes_early=True, is_urgent=True), "outlook": b.outlook()},
+        "closing": {
+            "seats": b.seats(answered=everyone),
+            "outlook": quorate,
+            "periods": Periods(closes_early=True, is_closing=True),
+        },
         "planned": {"decision_class": "planned", "opened_as": "planned", "needs_no_vote": True},
         "confidential copy": {"confidential": "Staffing"},
         "confidential": {"confidential": "Staffing", "withheld": True, "title": "", "text": "", "amount_pence": None},
@@ -60,6 +67,9 @@ def messages(own, words):
         yield f"card ({state})", card(in_state(state, title=own, text=own), words)
     discussion = in_state("discussion", title=own, text=own, reader=b.reader())
     yield "reminder (discussion)", reminder(discussion, {"slot": "discussion"}, words)
+    early = in_state("closes early, urgent", title=own, text=own, reader=b.reader())
+    yield "reminder (closes early)", reminder(early, {"slot": "opened"}, words)
+    yield "receipt (closes early)", render_own_vote(replace(early, reader=VOTER), words)
     voted = in_state("plain", title=own, reader=VOTER)
     yield "receipt (voted)", render_own_vote(voted, words)
     yield "receipt (changing)", render_own_vote(voted, words, changing=True)

@@ -107,6 +107,8 @@ def check_voting_period(
     section = period if period.clause or period.reading else channel_rules
     facts: dict[str, Fact] = {"closes_at": closes_at.isoformat()}
     clause = section.clause or channel_rules.clause
+    if closes_at < earliest:
+        clause = section.clause  # A minimum that has only a reading is a default, which no clause requires.
     if closes_at < earliest and period.at_least_hours:
         facts |= {"hours": period.at_least_hours, "earliest": earliest.isoformat()}
         return Finding(code="open-few-hours", clause=clause, met=False, facts=facts, reading=section.reading)

@@ -13,19 +13,37 @@ from bot.rules.editing.classes import (
     reshaping,
     write_remote_mode,
 )
-from bot.rules.editing.questions import NO, YES, Topic, UnfitAnswerError, ask_number, ask_whether, choose, put, tick
+from bot.rules.editing.questions import (
+    CLAUSE,
+    NO,
+    YES,
+    Question,
+    Topic,
+    UnfitAnswerError,
+    ask_number,
+    ask_whether,
+    choose,
+    put,
+    tick,
+)
 from bot.rules.facts.record import Channel
-from bot.rules.schema.basics import MAX_NUMBER
+from bot.rules.schema.basics import MAX_NUMBER, OWN_RULE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from bot.rules.editing.questions import Answers, Data, Question, Source
+    from bot.rules.editing.questions import Answers, Data, Source
+    from bot.rules.schema.slots import EarlyCloseForm
     from bot.rules.schema.unchecked_slots import UncheckedForm
 
 AGREEMENT = "agreement-"
 """Starts the ID of the unchecked rule by which a role must agree to a chair's action."""
 _TAKERS = {"chair": ["chair"], "officers": ["chair", "vice-chair"], "secretary": ["secretariat"]}
+_WAITS = {"wait": 5, "at-once": 0}
+"""The answers by which a vote closes when everyone has voted, each with its wait in minutes."""
+_HOURS_IN_A_DAY = 24
+_PLANNED_DEFAULT = "planned-open-for-a-day"
+"""The reading by which the supplied cluster's planned spending has a period of its own."""
 
 
 def list_actors(source: Source) -> list[str]:
@@ -43,7 +61,18 @@ def _ask_remote(source: Source) -> Iterator[Question]:
     yield tick("starters", channel.opened_by, list_actors(source), optional=True)
     if channel.open_for.at_least_hours is None:
         yield ask_number("days", channel.open_for.at_least_days or None, unit=channel.open_for.days)
+    else:
+        yield Question(name="hours", kind="number", value=str(channel.open_for.at_least_hours))
+    yield choose("early", _read_early_close(channel.early_close), (NO, *_WAITS))
     yield ask_whether("ratified", channel.needs_ratification)
+
+
+def _read_early_close(rule: EarlyCloseForm | None) -> str | None:
+    """Return the answer that stands for this rule, or None if the form can't express it."""
+    if rule is None:
+        return NO
+    is_plain = rule.when == "all-answered" and not rule.after_days
+    return next((name for name, minutes in _WAITS.items() if is_plain and minutes == rule.wait_minutes), None)
 
 
 def _write_remote(source: Source, answers: Answers) -> None:
@@ -63,10 +92,31 @@ def _write_remote(source: Source, answers: Answers) -> None:
     if answers.has_changed("starters", "ratified") or not channel["allowed"]:
         channel = answers.cite(channel, allowed=True, opened_by=answers.get_several("starters"))
         put(channel, "needs_ratification", answers["ratified"] == YES)
-    if answers.has_changed("days"):
-        channel["open_for"] = answers.cite(channel.get("open_for"), at_least_days=answers.get_number("days") or 0)
+    if answers.has_changed("days", "hours"):
+        _write_period(data, channel, answers)
+    if answers.has_changed("early"):
+        _write_early_close(channel, answers)
     channels["remote"] = channel
     return _update_ratification(data, answers)
+
+
+def _write_period(data: Data, channel: Data, answers: Answers) -> None:
+    """Set the minimum period. Planned spending that has its default of a day gets the longer of the two."""
+    days, hours = answers.get_number("days") or 0, answers.get_number("hours", least=1)
+    least = {"at_least_hours": hours} if hours else {"at_least_days": days}
+    reading = None if answers[CLAUSE] else OWN_RULE  # Without either, a refusal would cite the channel's clause.
+    channel["open_for"] = period = answers.cite(channel.get("open_for"), reading=reading, **least)
+    is_longer = days > 1 or (hours or 0) > _HOURS_IN_A_DAY or (days == 1 and "days" in period)
+    for kind in data["classes"]:
+        if kind.get("ratification_only") and kind.get("open_for", {}).get("reading") in (_PLANNED_DEFAULT, OWN_RULE):
+            kind["open_for"] = {**(period if is_longer else {"at_least_days": 1}), "reading": OWN_RULE}
+
+
+def _write_early_close(channel: Data, answers: Answers) -> None:
+    if answers["early"] == NO:
+        channel.pop("early_close", None)
+    else:
+        channel["early_close"] = answers.cite(when="all-answered", wait_minutes=_WAITS[answers["early"]] or None)
 
 
 def _update_ratification(data: Data, answers: Answers) -> None:

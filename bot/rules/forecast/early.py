@@ -43,7 +43,8 @@ def may_close_early(terms: Terms, record: Record, at: datetime, *, pending: Coll
     owing = still_to_come(terms, now)
     closed = replace(record, closes_at=at)
     if rule.when == "all-answered":
-        if owing or judge_votes(terms, closed).result is Result.UNDETERMINED:
+        # Without a consensus, the time that is left is needed to hold the vote.
+        if owing or judge_votes(terms, closed).result in (Result.UNDETERMINED, Result.NO_CONSENSUS):
             return _build_finding(terms, record, "open" if owing else "too-soon", met=False)
         return _build_finding(terms, record, "all-answered", met=True)
     if terms.decision_class(record.decision_class).financial:

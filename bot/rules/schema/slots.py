@@ -106,10 +106,12 @@ class EarlyCloseForm(Said):
     """Lets a vote close early, after `after_days`, once everyone has voted or the outcome is certain.
 
     An outcome is never certain while ballots can be changed, so `outcome-certain` requires `may_change: false`.
+    The vote stays open for `wait_minutes` after the last vote or change of vote, so that a slip can be put right.
     """
 
     when: Literal["all-answered", "outcome-certain"]
     after_days: Small = 0
+    wait_minutes: Small = 0
 
 
 class ConsultForm(Said):

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.engine.decide import decide
-from bot.rules.facts.findings import Outcome, Result, Waiting
+from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
 from bot.rules.forecast.early import may_close_early
 from bot.services.agenda.coming import update_agendas
@@ -29,6 +29,7 @@ from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
+from bot.services.record.early_close import compute_wait_end, find_last_answer
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import ended
@@ -40,7 +41,6 @@ from storage.facts import Act, Decision, DecisionState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from storage.transaction import Transaction
 
@@ -136,7 +136,7 @@ def _find_early_close(tx: Transaction, decision: Decision, now: datetime) -> tup
     facts = load_facts(tx, decision)
     if facts.needs_no_vote:
         return None  # Members have until the deadline to call a vote.
-    closed_at = max([now, *(ballot.cast_at + JUST_AFTER for ballot in facts.ballots)])
+    closed_at = max(now, find_last_answer(facts) + JUST_AFTER)
     finding = check_early_close(terms, facts, closed_at)
     # After a restore, a vote on record may be one that its member had changed, so everyone gets the full time.
     return (closed_at, finding) if finding.met and not was_open_in_restore(tx, decision) else None
@@ -147,7 +147,9 @@ def check_early_close(terms: Terms, facts: DecisionFacts, at: datetime) -> Findi
 
     If a member said that the decision commits money and then retracted, others keep the remaining time to say so.
     """
-    pending = [conflict.seat for conflict in facts.conflicts if conflict.ruling is None]
+    if (wait_end := compute_wait_end(terms, facts)) is not None and at < wait_end:
+        return Finding(code="early-close", met=False, facts={"why": "too-soon"})
+    pending = [conflict.seat for conflict in facts.conflicts if conflict.ruling is None and conflict.declared_at <= at]
     record = build_record(facts, at_close=True)
     if facts.decision.money_class is not None:
         record = replace(record, opened_as=facts.decision.decision_class)

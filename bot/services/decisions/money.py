@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import open_for, put_off
+from bot.rules.days.dates import DAY
 from bot.rules.decision.money import find_money_class, reclassify_as_money
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel
@@ -313,14 +314,12 @@ def _check_may_flag(tx: Transaction, decision: Decision, terms: Terms, right: Ri
 
 
 def _extend_deadline(terms: Terms, kind: DecisionClass, decision: Decision, now: datetime) -> datetime | None:
-    """Return the deadline, extended if necessary so that members get the new class's full voting period from now."""
+    """Return the deadline, extended if necessary so that members get the new class's period, and at least a day."""
     if decision.closes_at is None or decision.channel is Channel.URGENT:
         return decision.closes_at
     period = open_for(terms, kind, decision.channel)
-    holidays = bank_holidays(terms.holidays, now.year)
-    return put_off(
-        terms, period, decision.closes_at, max(now, decision.votes_from or now), zone=decision.zone, holidays=holidays
-    )
+    start, holidays = max(now, decision.votes_from or now), bank_holidays(terms.holidays, now.year)
+    return put_off(terms, period, decision.closes_at, start, zone=decision.zone, holidays=holidays, least=DAY)
 
 
 def _announce_class_change(

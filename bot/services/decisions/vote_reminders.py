@@ -184,6 +184,9 @@ def queue_vote_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, sl
     If very many votes are outstanding, post a single reminder in the channel instead.
     """
     reminders = list_vote_reminders(terms, facts)
+    if slot == LAST_CALL and not is_crowd(reminders):
+        held = _list_held_requests(tx, facts.decision)
+        reminders = [reminder for reminder in reminders if reminder not in held]
     if is_large := is_crowd(reminders):
         remind_all(tx, facts.decision, slot)
     for conflict in () if is_large else missing_rulings(facts):
@@ -193,6 +196,14 @@ def queue_vote_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, sl
     for reminder in select_direct(tx, reminders) if is_large else reminders:
         queue_vote_reminder(tx, facts.decision, reminder, slot, _choose_send_time(tx, facts.decision, reminder.person))
     return len(reminders)
+
+
+def _list_held_requests(tx: Transaction, decision: Decision) -> list[Asked]:
+    """List the opening requests that quiet hours still hold back. A reminder would arrive at the same moment."""
+    terms, start = tx.terms_on(decision), decision.votes_from or decision.opened_at
+    latest = (decision.closes_at or start) - timedelta(minutes=CUTOFF_MINUTES)
+    requests = list_opening_requests(tx, decision)
+    return [request for request in requests if when_awake(tx, request.person, terms, start, latest) >= tx.now()]
 
 
 def remind_all(tx: Transaction, decision: Decision, slot: str) -> None:

@@ -29,6 +29,7 @@ from bot.services.record.chosen_budget import find_report_options
 from bot.services.record.displaced_votes import find_displaced_seats
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import dispute_of, is_in_force, list_successors
+from bot.services.record.early_close import closes_when_all_vote, is_in_last_wait
 from bot.services.record.entries import (
     WaitingEntry,
     is_answerable,
@@ -43,7 +44,7 @@ from bot.services.record.first_asked import find_first_asked
 from bot.services.record.meeting_entries import find_waiting_answer
 from bot.services.record.outcomes import find_rescinded, outcome_now
 from bot.services.record.owing_votes import list_outstanding_votes
-from bot.services.record.periods import periods_of
+from bot.services.record.periods import Periods, periods_of
 from bot.services.record.presence_denials import ratified_since
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.ratification_votes import count_refusal
@@ -121,9 +122,18 @@ def brief_of(
         **_find_later_meetings(tx, facts, outcome),
         ratified_by=_name_ratifiers(tx, facts.ratification) if names and facts.ratification else {},
         room=facts.room,
-        periods=periods_of(tx, decision, outcome, now),
+        periods=_describe_periods(tx, facts, outcome, now, in_full=reckon),
     )
     return decision_shown(tx, brief, decision, reader or tx.act.person)
+
+
+def _describe_periods(
+    tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now: datetime, *, in_full: bool
+) -> Periods:
+    periods = periods_of(tx, facts.decision, outcome, now)
+    if not closes_when_all_vote(tx.terms_on(facts.decision), facts):
+        return periods
+    return replace(periods, closes_early=True, is_closing=in_full and is_in_last_wait(tx, facts))
 
 
 def _describe_ratifying(tx: Transaction, facts: DecisionFacts, now: datetime) -> dict[str, Any]:

@@ -37,6 +37,10 @@ class Periods:
     """It is an urgent vote, and is still open."""
     downtime_minutes: int = 0
     """For a closed vote, how long Quorate was unavailable, if that was much of the time for voting."""
+    closes_early: bool = False
+    """It is open, and closes before its deadline if everyone votes."""
+    is_closing: bool = False
+    """Everyone has voted, and it closes after the wait. Only a brief with an outlook says so."""
 
 
 NO_PERIODS = Periods()

@@ -156,10 +156,13 @@ def _list_deadlines(tx: Transaction, body: Body, reader: str) -> Iterator[Entry]
 
 
 def _build_deadline(tx: Transaction, body: Body, decision: Decision, closes_at: datetime) -> Entry:
-    """Build the entry for a voting deadline, which moves if it is extended, or a member flags or unflags spending."""
+    """Build the entry for a voting deadline, which moves if it is extended, spending is flagged or it closes early."""
     withdrawn = decision.state is DecisionState.WITHDRAWN
     changes = [flag.at for flag in tx.money_words(decision.id)] if decision.money_class else []
     changes += filter(None, (decision.extended_at, decision.chair_extended_at))
+    if decision.state is DecisionState.CLOSED and decision.closed_at is not None and decision.closed_at < closes_at:
+        closes_at = decision.closed_at
+        changes.append(closes_at)
     return Entry(
         uid=f"deadline-{decision.id}",
         kind=EntryKind.DEADLINE,

@@ -33,7 +33,9 @@ from bot.services.meetings.ratification_notices import compute_notice_time, list
 from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.checkpoints import check_daily, next_check
+from bot.services.record.early_close import compute_wait_end
 from bot.services.record.ratification_meetings import compute_follow_up_time
+from bot.services.record.rules_input import load_facts
 from bot.services.record.urgency import compute_last_call
 from bot.services.reminders.calendar_invitations import has_outdated_invitations
 from bot.services.reminders.redrawn_digests import told_changes
@@ -232,6 +234,7 @@ def _list_decision_check_times(tx: Transaction, decision: Decision) -> Iterator[
     early = terms.channels[decision.channel].early_close
     if early is not None:
         yield later(voting_starts, early.after_days)
+        yield compute_wait_end(terms, load_facts(tx, decision))
         silence = terms.decision_class(decision.judged_as).silence
         if silence is not None:
             yield later(voting_starts, silence.after_days)

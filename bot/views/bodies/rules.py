@@ -259,7 +259,11 @@ class _Writer:
             return [self._cite(self._say("rule-not-allowed"), channel.clause)]
         rule = self._describe_period(channel.open_for)
         rule = self._say("rule-then-ratified", rule=rule) if channel.needs_ratification else rule
-        return [self._cite(rule, channel.clause, channel.open_for.clause)]
+        lines = [self._cite(rule, channel.clause, channel.open_for.clause)]
+        if (early := channel.early_close) is not None:
+            rule = self._say("rule-early-close", why=early.when, minutes=early.wait_minutes, days=early.after_days)
+            lines.append(self._cite(rule, early.clause))
+        return lines
 
     def _describe_period(self, period: OpenFor) -> str:
         limits = {}

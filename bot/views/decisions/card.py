@@ -9,7 +9,15 @@ from bot.views.components.blocks import Block, Message, header, message, section
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import many_recused
 from bot.views.decisions.consensus import IN_THE_WAY, knows_block, steps_taken, to_answer
-from bot.views.decisions.details import by_when, closing_time, in_place_of, kept, list_extensions
+from bot.views.decisions.details import (
+    by_when,
+    closing_time,
+    describe_last_wait,
+    in_place_of,
+    kept,
+    list_early_close,
+    list_extensions,
+)
 from bot.views.decisions.funding import paid_from
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.periods import is_veto
@@ -53,13 +61,15 @@ def card(brief: DecisionBrief, words: Words) -> Message:
 
 
 def _render_open(brief: DecisionBrief, words: Words) -> Message:
-    status = by_when(brief, words)
+    status = words.say("closing-soon") if brief.periods.is_closing else by_when(brief, words)
+    is_complete = brief.periods.is_closing or (has_everyone_voted(brief) and not brief.consenting)
+    early = [] if is_complete else list_early_close(brief, words)
     lines = [line for line in (*standing(brief, words), *_list_warnings(brief, words)) if line]
     shown = list(lines)
     if not brief.needs_no_vote and not brief.periods.discussed_until:
         shown[0] = f"{strong(lines[0])}  {render_dots(brief)}".rstrip()
     blocks = [
-        *_render_heading(brief, words, join_facts(strong(status), *list_status_facts(brief, words))),
+        *_render_heading(brief, words, join_facts(strong(status), *list_status_facts(brief, words)), *early),
         *render_proposal(brief, words),
         section(*shown),
         *to_answer(brief, words),
@@ -84,12 +94,12 @@ def _render_ended(brief: DecisionBrief, words: Words, status: str, result: str) 
     )
 
 
-def _render_heading(brief: DecisionBrief, words: Words, status: str) -> list[Block]:
+def _render_heading(brief: DecisionBrief, words: Words, *status: str) -> list[Block]:
     """Render the card's header and status. A confidential title stays out of the header, which previews show."""
     title, is_open_to_all = format_title(brief, words), brief.confidential is None
     heading = header(title if is_open_to_all else words.say("card-confidential-title"))
     below = "" if is_open_to_all or brief.withheld else strong(title)
-    return [{**heading, "block_id": CARD_BLOCK}, section(below, status, kept(brief, words))]
+    return [{**heading, "block_id": CARD_BLOCK}, section(below, *status, kept(brief, words))]
 
 
 def standing(brief: DecisionBrief, words: Words) -> list[str]:
@@ -102,6 +112,8 @@ def standing(brief: DecisionBrief, words: Words) -> list[str]:
         return [so_far(brief, words)]
     if brief.consenting:
         needs = _describe_consensus(brief, words)
+    elif brief.periods.is_closing:
+        needs = [describe_last_wait(brief, words)]
     elif has_everyone_voted(brief) and brief.closes_at is not None:
         needs = [words.say("card-can-change" if brief.terms.ballots.may_change else "card-result-at-close")]
     else:

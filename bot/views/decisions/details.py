@@ -100,6 +100,23 @@ def by_when(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
     return words.say("card-answer-by-text" if brief.consenting else "told-appointed-vote", moment=moment)
 
 
+def get_wait_minutes(brief: DecisionBrief) -> int:
+    """Return how long the vote stays open after everyone has voted, if it closes early."""
+    rule = brief.terms.channels[brief.channel].early_close
+    return rule.wait_minutes if rule else 0
+
+
+def list_early_close(brief: DecisionBrief, words: Words) -> list[str]:
+    """Say that the vote can close before its deadline, if it can. This doesn't change as others vote."""
+    is_shown = brief.periods.closes_early and not brief.periods.discussed_until
+    return [words.say("closes-when-all-agree" if brief.consenting else "closes-when-all-vote")] if is_shown else []
+
+
+def describe_last_wait(brief: DecisionBrief, words: Words) -> str:
+    """Say when a vote closes now that everyone has voted. A time would show when someone changed their vote."""
+    return words.say("closing-after-wait", minutes=get_wait_minutes(brief))
+
+
 def list_extensions(brief: DecisionBrief, words: Words) -> list[str]:
     """Say who extended the deadline, and whether the terms did."""
     who = brief.periods.extended_by

@@ -81,11 +81,11 @@ def _name_period(count: int, unit: str, words: Words) -> str:
 
 
 def _describe_shortest_vote(vote: OpeningBrief, words: Words) -> str:
-    """Give the minimum voting period if one figure holds for every type of decision, and otherwise a date."""
+    """Give the minimum voting period if one figure holds for every type that goes to a vote, and otherwise a date."""
     terms, kinds = vote.terms, (*list_types(vote.terms, Channel.REMOTE), *vote.terms.bands)
     periods = {
         (period.at_least_hours, "hours") if period.at_least_hours else (period.at_least_days, period.days)
-        for period in (open_for(terms, kind, Channel.REMOTE) for kind in kinds)
+        for period in (open_for(terms, kind, Channel.REMOTE) for kind in kinds if not kind.ratification_only)
     }
     if len(periods) == 1 and not any(discussion(terms, kind, Channel.REMOTE) for kind in kinds):
         ((count, unit),) = periods

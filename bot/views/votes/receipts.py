@@ -10,7 +10,7 @@ from bot.views.components.cover import proxy_choices
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import own_lines_for, render_choices
-from bot.views.decisions.details import closing_time
+from bot.views.decisions.details import closing_time, get_wait_minutes, list_early_close
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.readers import (
     can_change_vote,
@@ -109,6 +109,7 @@ def deputy_voted(brief: DecisionBrief, data: Data, words: Words) -> Message:
         return render_notice(brief, words, [lead, words.say("receipt-ended") if is_member else ""])
     can_replace = can_change_vote(brief)
     notes = [words.say("deputy-vote-replace", moment=closing_time(brief, words))] if can_replace else []
+    notes += list_early_close(brief, words) if can_replace else []
     rows = _render_buttons(brief, words, can_change=can_replace, changing=False)
     return render_notice(
         brief, words, [describe_deputy_vote(brief, vote, words), *notes], *rows, summary=[lead, *notes]
@@ -124,7 +125,14 @@ def _list_next_steps(brief: DecisionBrief, words: Words) -> list[str]:
         return [words.say("receipt-stands")]
     if brief.closes_at is None:
         return [words.say("receipt-change-open")]
-    return [words.say("receipt-change", moment=closing_time(brief, words))]
+    return [_describe_time_to_change(brief, words)]
+
+
+def _describe_time_to_change(brief: DecisionBrief, words: Words) -> str:
+    moment = closing_time(brief, words)
+    if brief.periods.closes_early:
+        return words.say("receipt-change-until-all", moment=moment, minutes=get_wait_minutes(brief))
+    return words.say("receipt-change", moment=moment)
 
 
 def _render_buttons(brief: DecisionBrief, words: Words, *, can_change: bool, changing: bool) -> list[Block]:

@@ -12,7 +12,7 @@ from bot.views.components.blocks import Message, actions, header, message
 from bot.views.components.cover import describe_not_covered
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.details import by_when, list_extensions
+from bot.views.decisions.details import by_when, list_early_close, list_extensions
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.titles import sitting
@@ -40,7 +40,7 @@ def render_request(brief: DecisionBrief, words: Words, *notes: str, heading: str
         usual = "request-discussion"
     else:
         usual = "request-response" if brief.consenting else "request-vote"
-    blocks = [header(heading or words.say(usual)), *render_vote(brief, words, *notes)]
+    blocks = [header(heading or words.say(usual)), *render_vote(brief, words, *list_early_close(brief, words), *notes)]
     lead, facts = by_when(brief, words), (*notes, *summarise_proposal(brief, words))
     text = summarise(brief, words, heading, lead, *facts) if heading else summarise(brief, words, lead, *facts)
     footer = join_facts(

@@ -20,6 +20,7 @@ from bot.views.components.blocks import (
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import answering, awaits_confirmation, knows_block, move_on, recused, to_answer
+from bot.views.decisions.details import list_early_close
 from bot.views.decisions.entries import render_entry_request
 from bot.views.decisions.hindrances import disputed, in_dispute
 from bot.views.decisions.layout import Heading, Part, Quote, compose_about, get_cost
@@ -61,7 +62,7 @@ def consensus_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message
     parts: list[Part] = [Quote(statement.words), words.say(f"{key}.note")]
     if running(brief) and brief.consenting:
         change = words.say("consensus-receipt-change", moment=until(brief, words), **body_words(brief.terms))
-        parts += [change, answering(brief, words)]
+        parts += [change, *list_early_close(brief, words), answering(brief, words)]
     return compose_about(brief, words, words.say(key), *parts)
 
 

@@ -12,7 +12,15 @@ from bot.views.decisions import buttons
 from bot.views.decisions.card import list_public_votes, list_voting_rules
 from bot.views.decisions.conflicts import list_interest_rulings, many_recused
 from bot.views.decisions.consensus import concerns, deadline_words, own_lines_for, render_choices, rows
-from bot.views.decisions.details import by_when, closing_time, list_background, list_extensions, render_withheld
+from bot.views.decisions.details import (
+    by_when,
+    closing_time,
+    describe_last_wait,
+    list_background,
+    list_early_close,
+    list_extensions,
+    render_withheld,
+)
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import list_outstanding, silent
 from bot.views.decisions.prospects import lacking, no_way, prospects, rulings
@@ -80,7 +88,8 @@ def _render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool) -> l
         lines.append(by_when(brief, words) + words.cited(rule.clause if rule else ""))
     at_meeting = "card-being-recorded" if brief.is_being_recorded else "card-members-present"
     closes = "card-urgent-closes" if brief.periods.is_urgent else "details-closes" if brief.closes_at else at_meeting
-    first, *rest = [*lines, words.say(closes, moment=closing_time(brief, words))]
+    deadline = [words.say(closes, moment=closing_time(brief, words)), *list_early_close(brief, words)]
+    first, *rest = [*lines, *([describe_last_wait(brief, words)] if brief.periods.is_closing else deadline)]
     if can_vote(brief) or (changing and can_change_vote(brief)):
         return [section(strong(first), *rest), *render_choices(brief, words)]
     return [section(strong(first), *rest, accessory=buttons.change(brief, words) if can_change_vote(brief) else None)]

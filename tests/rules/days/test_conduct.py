@@ -61,17 +61,18 @@ class TestOpening:
         [
             (timedelta(), "closes-in-the-past"),
             (-DAY, "closes-in-the-past"),
-            (DAY - timedelta(seconds=1), "open-too-short"),
+            (timedelta(hours=1, seconds=-1), "open-few-hours"),
+            (timedelta(hours=1), None),
             (DAY, None),
         ],
     )
-    def test_a_remote_vote_stays_open_for_a_day(self, closes, code):
+    def test_a_remote_vote_stays_open_for_an_hour(self, closes, code):
         finding = self.open(closes_at=NOW + closes, now=NOW)
         assert said(finding) == code
-        if code == "open-too-short":
-            assert finding.facts["days"] == 1
-            assert finding.facts["earliest"] == (NOW + DAY).isoformat()
-            assert finding.reading == "remote-open-for"
+        if code == "open-few-hours":
+            assert finding.facts["hours"] == 1
+            assert finding.facts["earliest"] == (NOW + timedelta(hours=1)).isoformat()
+            assert (finding.clause, finding.reading) == ("", "open-for-an-hour")
 
     def test_an_unknown_class_is_a_fault_of_whoever_asks(self):
         with pytest.raises(ValueError, match="financial"):

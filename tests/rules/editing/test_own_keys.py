@@ -126,3 +126,28 @@ def test_a_change_keeps_the_effect_of_every_choice(name):
     written = Written(data=model.data, fill={**model.fill, **last})
     changed = edit_rule(written, "place", {"holidays": "Scotland"})
     assert [change.what for change in changes(read(written), read(changed))] == ["holidays"]
+
+
+@pytest.mark.parametrize(
+    ("name", "question", "other"),
+    [
+        ("cluster", "early", "no"),
+        ("cluster", "early", "at-once"),
+        ("charity", "early", "wait"),
+        ("cluster", "hours", "72"),
+    ],
+)
+def test_changing_when_a_vote_closes_and_back_restores_the_rules(name, question, other):
+    before = load(name)
+    changed = change(before, "remote", **{question: other})
+    assert get_answers(changed, "remote")[question] == other
+    assert changes(read(before), read(changed))
+    restored = change(changed, "remote", **{question: get_answers(before, "remote")[question]})
+    assert not changes(read(before), read(restored))
+
+
+@pytest.mark.parametrize(("hours", "planned"), [(2, 24), (23, 24), (24, 24), (25, 25)])
+def test_planned_spending_gets_the_longer_of_a_day_and_the_minimum(hours, planned):
+    terms = read(change(load("cluster"), "remote", hours=str(hours)))
+    assert terms.channels["remote"].open_for.least.total_seconds() == hours * 3600
+    assert terms.classes["planned"].open_for.least.total_seconds() == planned * 3600

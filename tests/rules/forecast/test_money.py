@@ -149,7 +149,7 @@ def test_of_several_classes_for_money_the_one_that_asks_for_most_judges_it():
     ],
 )
 def test_members_get_the_time_that_the_terms_give_a_vote_and_it_ends_at_the_same_hour(left, moved):
-    how = open_for(cluster(), cluster().classes["financial"], REMOTE)
+    how = open_for(cluster(), cluster().classes["planned"], REMOTE)
     closes = NOON + timedelta(days=5)
     assert put_off(cluster(), how, closes, closes - left, zone="Europe/London") == closes + timedelta(days=moved)
 

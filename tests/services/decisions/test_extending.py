@@ -75,7 +75,7 @@ async def test_a_maximum_in_the_terms_is_kept(world):
     await adopt_with(
         world,
         lambda terms: terms["channels"]["remote"].update(
-            open_for={"at_least_days": 1, "at_most_days": 9, "reading": "remote-open-for"}
+            open_for={"at_least_days": 1, "at_most_days": 9, "reading": "open-for-an-hour"}
         ),
     )
     latest = world.now + timedelta(days=9)

@@ -68,13 +68,13 @@ async def test_every_wrong_field_is_named_at_once(world):
 
 async def test_a_deadline_below_the_terms_minimum_is_answered_at_the_date_with_the_sum(world):
     world.now = START - timedelta(microseconds=1)
-    on_the_line = START + timedelta(days=1)
-    answer = await world.open(date=f"{on_the_line:%Y-%m-%d}", time="08:59")
+    on_the_line = START + timedelta(hours=1)
+    answer = await world.open(date=f"{on_the_line:%Y-%m-%d}", time="09:59")
     assert isinstance(answer, FieldErrors)
-    assert answer.errors["date"].clause == "3.2.6"
+    assert (answer.errors["date"].clause, answer.errors["date"].reading) == ("", "open-for-an-hour")
     assert answer.errors["date"].facts
     world.now = START - timedelta(microseconds=1)
-    assert isinstance(await world.open(date=f"{on_the_line:%Y-%m-%d}", time="09:00"), Opened)
+    assert isinstance(await world.open(date=f"{on_the_line:%Y-%m-%d}", time="10:00"), Opened)
 
 
 async def test_the_deadline_with_which_the_form_begins_can_be_sent_as_it_stands(world):
@@ -86,13 +86,13 @@ async def test_the_deadline_with_which_the_form_begins_can_be_sent_as_it_stands(
 
 async def test_a_deadline_that_is_too_short_is_named_while_the_rest_is_still_empty(world):
     wrong = await world.ask(
-        check_opening, OpenDecision, PEOPLE["lead"], **_form(world, title="", date="2026-11-25", time="08:59")
+        check_opening, OpenDecision, PEOPLE["lead"], **_form(world, title="", date="2026-11-24", time="09:59")
     )
     assert {field: finding.code for field, finding in wrong.errors.items()} == {
         "title": "title-empty",
-        "date": "open-too-short",
+        "date": "open-few-hours",
     }
-    assert wrong.errors["date"].facts["days"] == 1
+    assert wrong.errors["date"].facts["hours"] == 1
 
 
 @pytest.mark.parametrize(
@@ -100,7 +100,8 @@ async def test_a_deadline_that_is_too_short_is_named_while_the_rest_is_still_emp
     [("2026-11-23", "deadline-past"), ("2026-11-24", "open-too-short"), ("2026-11-25", None), ("2028-11-25", None)],
 )
 async def test_a_day_of_which_no_time_will_do_is_named_before_a_time_is_chosen(world, day, code):
-    wrong = await world.ask(check_opening, OpenDecision, PEOPLE["lead"], **_form(world, date=day, time=""))
+    form = _form(world, date=day, time="", decision_class="planned", plan_line="IMTP 4.2")
+    wrong = await world.ask(check_opening, OpenDecision, PEOPLE["lead"], **form)
     codes = {field: finding.code for field, finding in wrong.errors.items()}
     assert codes == {"time": "deadline-missing"} | ({"date": code} if code else {})
 
@@ -143,7 +144,7 @@ async def test_ones_own_page_and_the_list_of_meetings_know_what_one_may_begin(wo
 async def test_the_form_for_a_new_decision_knows_who_may_and_from_when(world):
     (lead,) = await world.ask(bodies_to_open_in, BodiesQuery, PEOPLE["lead"], channel=CHANNEL)
     assert lead.may_open.met
-    assert START + timedelta(days=1) < lead.earliest <= START + timedelta(days=1, minutes=1)
+    assert START + timedelta(hours=1) < lead.earliest <= START + timedelta(hours=1, minutes=1)
     (member,) = await world.ask(bodies_to_open_in, BodiesQuery, PEOPLE["gp"])
     assert member.may_open.met is False
     assert member.may_open.clause == "3.2.6"

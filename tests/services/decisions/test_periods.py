@@ -53,7 +53,7 @@ async def test_the_terms_say_by_whose_bank_holidays(world, country, day):
     world.now = BEFORE_SAINT_PATRICK
     body = await world.adopt(key="second", channel="C2", terms=working(1, country))
     (form,) = await world.ask(bodies_to_open_in, BodiesQuery, PEOPLE["lead"], channel="C2")
-    assert form.earliest.isoformat() == f"{day}T10:01:00+00:00"
+    assert form.earliest_of["financial"].isoformat() == f"{day}T10:01:00+00:00"
     assert await check(world, body=body.body, date=day, time="10:01") is None
 
 
@@ -63,7 +63,7 @@ async def test_a_class_with_a_period_of_its_own_has_its_own_earliest_deadline(wo
     kind["open_for"] = {"at_least_days": 5, "clause": "3.2.4"}
     await world.adopt(key="second", channel="C2", terms=terms)
     (form,) = await world.ask(bodies_to_open_in, BodiesQuery, PEOPLE["lead"], channel="C2")
-    assert form.earliest_of["ordinary"] - form.earliest_of["financial"] == timedelta(days=4)
+    assert form.earliest_of["ordinary"] - form.earliest_of["financial"] == timedelta(days=5, hours=-1)
     assert form.earliest == form.earliest_of["financial"]
 
 

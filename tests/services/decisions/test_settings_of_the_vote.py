@@ -29,8 +29,8 @@ async def governed(world: World, ballots=None, early=None, **slots) -> World:
     """The same people under other terms."""
     terms = copy.deepcopy(terms_data()) | slots
     terms["ballots"] |= ballots or {}
-    if early:
-        terms["channels"]["remote"]["early_close"] = early
+    terms["channels"]["remote"]["early_close"] = early
+    terms["readings"] = [reading for reading in terms["readings"] if reading["name"] != "closes-when-all-have-voted"]
     adopted = await world.adopt(key="other", channel="C2", terms=terms)
     world.body = adopted.body
     if not await world.look(lambda tx: tx.meetings(world.body)):
@@ -104,8 +104,9 @@ class TestEarlyClose:
         assert await self.swept(world, decision) is DecisionState.CLOSED
 
     async def test_not_where_the_terms_say_nothing_of_it(self, world):
-        decision = await world.opened()
+        decision = await (await governed(world)).opened()
         await world.votes(decision, SEATS)
+        world.now += timedelta(hours=1)
         assert await self.swept(world, decision) is DecisionState.OPEN
         command = CloseEarly(act=world.act("", ""), decision=decision)
         assert isinstance(await world.store.run(close_early, command), NotDue)

@@ -139,7 +139,7 @@ async def test_a_meeting_goes_on_when_new_terms_drop_the_class_that_is_voted_on(
     terms = deepcopy(terms_data())
     terms["classes"] = [one for one in terms["classes"] if one["id"] != "planned"]
     terms["titles"] = {}
-    terms["readings"] = [one for one in terms["readings"] if one["name"] != "ratification-only"]
+    terms["readings"] = [one for one in terms["readings"] if "planned" not in one.get("setting", "")]
     await changed(world, terms)
     (vote,) = (await look(world, meeting, LEAD)).open_votes
     assert vote.quorum.met

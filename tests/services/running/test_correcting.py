@@ -54,7 +54,7 @@ async def test_what_is_wrong_with_the_form_leaves_the_decision_as_it_was(world):
     decision = await world.opened()
     before = await world.rows()
     assert isinstance(await corrects(world, decision, title=""), FieldErrors)
-    assert isinstance(await corrects(world, decision, date="2026-11-24"), FieldErrors)
+    assert isinstance(await corrects(world, decision, date="2026-11-24", time="09:30"), FieldErrors)
     assert await world.rows() == before
 
 

@@ -12,7 +12,7 @@ IN_FAVOUR = ("LEAD", "GP", "DENTAL", "NURSING", "AHP", "PHARMACY", "OPTOMETRY")
 
 
 async def test_an_urgent_vote_is_decided_within_a_day(demo):
-    """It closes a day later, rounded up to the hour. Seven of twelve are a quorum and a majority."""
+    """It closes 90 minutes later, rounded up to the hour. Seven of twelve are a quorum and a majority."""
     room = Room(demo, CHANNEL, datetime.fromisoformat((await demo.move(seconds=1))["now"]))
     started = room.now
     await room.types("LEAD", "/quorate new")
@@ -22,12 +22,26 @@ async def test_an_urgent_vote_is_decided_within_a_day(demo):
         await room.taps(member, "vote.for", on=TITLE)
     await room.taps("MEDICINES", "vote.against", on=TITLE)
 
-    await room.goes_to(started + timedelta(hours=23))
+    await room.goes_to(started + timedelta(minutes=85))
     card = await room.said("8 of 12 have voted")
     assert TITLE in card
     assert "7 for" not in card
 
-    await room.goes_to(started + timedelta(hours=26))
+    await room.goes_to(started + timedelta(hours=3))
     result = await room.said("7 for, 1 against")
     assert TITLE in result
     assert "Carried" in result
+
+
+async def test_a_vote_in_which_everyone_has_voted_closes_five_minutes_later(demo):
+    room = Room(demo, CHANNEL, datetime.fromisoformat((await demo.move(seconds=1))["now"]))
+    await room.types("LEAD", "/quorate new")
+    await room.taps("LEAD", "decision.urgent-vote")
+    await room.sends("LEAD", title=TITLE, text="That we see its patients at the health centre this week.")
+    assert "or until everyone has voted" in await room.said(TITLE)
+    for member in (*IN_FAVOUR, "MEDICINES", "THIRDSECTOR", "MENTALHEALTH", "SENIORMANAGER", "DEVELOPMENTMANAGER"):
+        await room.taps(member, "vote.for", on=TITLE)
+    assert "Voting closes 5 minutes after the last vote" in await room.said("All 12 have voted")
+
+    await room.goes_to(room.now + timedelta(minutes=10))
+    assert "Carried" in await room.said("12 for, 0 against")

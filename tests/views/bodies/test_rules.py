@@ -47,9 +47,10 @@ def test_the_cluster():
         "Ordinary decisions": "7 of 12 in favour (clause 3.2.4)",
         "Spending": "9 of 12 in favour, plus a signatory (clause 3.2.4)",
         "Agreed in the plan (IMTP)": "Ratified at a meeting without a vote, plus a signatory (clause 3.2.3)"
-        " / If a member calls a vote: 9 of 12 in favour (clause 3.2.4)",
+        " / If a member calls a vote: 9 of 12 in favour (clause 3.2.4) / Between meetings: open for at least 1 day",
         "Tied vote": "The motion falls. No casting vote.",
-        "Votes between meetings": "Open for at least 1 day, then ratified at the next meeting (clause 3.2.6)",
+        "Votes between meetings": "Open for at least 1 hour, then ratified at the next meeting (clause 3.2.6)"
+        " / Closes early when everyone has voted, after a wait of 5 minutes",
         "Chair’s action": "Allowed if urgent. Spending needs a signatory (clause 3.2.8)",
         "Notice of meetings": "5 clear days, or 7 if extraordinary (clauses 5.5, 5.1)",
         "Deadlines": "Papers: 5 clear days before the meeting (clause 5.5)"
