@@ -117,6 +117,7 @@ ACTS = {
     "view-shared": "send their views",
     "short-notice": "give or withdraw consent to short notice",
     "venue": "change the venue",
+    "apologies": "record a member's apologies",
     "standing-in": "name a member to take the chair",
     "beginning": "start the meeting",
     "presiding": "record who is in the chair",

@@ -34,7 +34,7 @@ class DecisionRoutes:
     meeting_kind: str
     """The kind of meeting that is called outside the schedule, or "" if the rules have none."""
     calling: CallingBrief | None
-    """None if the reader cannot call that kind of meeting."""
+    """None if the reader can neither call nor draft that kind of meeting."""
     can_petition: bool
     """The rules oblige a meeting if enough members request it."""
     is_member: bool
@@ -71,7 +71,7 @@ def read_routes(tx: Transaction, query: BodiesQuery) -> DecisionRoutes | None:
         vote=vote,
         can_act_urgently=bool(may_open_in(tx, body, act.person, Channel.URGENT).met),
         meeting_kind=kind,
-        calling=call if call is not None and kind in call.kinds else None,
+        calling=call if call is not None and kind in call.kinds and call.only_past is None else None,
         is_member=Role.HOLDER in roles_in(tx, body, act.person),
         can_petition=where_to_ask(tx, AskingQuery(act=act, body=body.id)) is not None,
         next_meeting=_find_next_meeting(tx, body, query),

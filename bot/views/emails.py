@@ -71,7 +71,7 @@ IN_FULL = frozenset({
     "seat-follows", "handover-asked", "handover-answered", "terms-coming", "terms-in-force", "terms-offer",
     "activation-request", "confirmation-prompt", "confirmations-missing", "publication-notice", "details-withheld",
     "practice-card", "practice-receipt", "practice-result", "petition", "petition-due", "person-alert",
-    "meeting-request-answered", "entry-refused", "write-up-summary", "write-up-receipt",
+    "meeting-request-answered", "meeting-draft-sent", "entry-refused", "write-up-summary", "write-up-receipt",
     "record-restored", "restore-notice", "restore-votes", "restore-redo", "digest", "browser-new", "browser-disowned",
     "code-unsent",
     "address-ended", "address-given", "address-check-news", "address-changed", "short-notice", "rules-left",

@@ -72,6 +72,8 @@ class Sending:
     at: datetime
     attends: bool = False
     """Whether the deputy was sent only to attend, and not to vote."""
+    stand_in: str | None = None
+    """The person's own seat, if they are a member whom the Chair nominated. They then chair, and keep that seat."""
 
 
 class Denies(StrEnum):

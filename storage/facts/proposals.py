@@ -1,7 +1,8 @@
-"""A member's proposal for a vote or a meeting, addressed to those who may start or call one."""
+"""A member's or secretary's proposal for a vote or a meeting, addressed to those who may start or call one."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -31,3 +32,13 @@ class Proposal:
     """How the member wants it decided: `BY_URGENT_VOTE`, `BY_MEETING`, or None for an ordinary vote."""
     budget: str | None = None
     """The ID of the budget that the member chose, "-" if they chose none, or None if they were not asked."""
+    form: Mapping[str, object] | None = None
+    """The other answers needed to start the vote or call the meeting, by field name. None if it has none."""
+
+    def get_answer(self, name: str) -> str:
+        return str((self.form or {}).get(name, ""))
+
+    @property
+    def is_withdrawn(self) -> bool:
+        """Whether its sender ended it without a vote. Callers check first that no meeting was called for it."""
+        return self.answered_by == self.proposed_by and self.decision is None

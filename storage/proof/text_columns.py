@@ -55,7 +55,7 @@ NOT_PERSONAL = {
         *("guidances.title", "guidances.words", "letterheads.name", "marks.title", "marks.whom", "marks.note"),
         *("matterquestions.form", "meetingentries.note", "movings.reason", "notedrafts.shown", "notedrafts.typed"),
         *("petitions.title", "petitions.form", "proposals.title", "proposals.text", "proposals.reason"),
-        *("ratifications.note", "recordcorrections.preview"),
+        *("proposals.form", "ratifications.note", "recordcorrections.preview"),
         *("sentups.title", "sentups.words", "sentups.attention", "sentups.concern", "sentups.own"),
         *("sittings.matters", "sittings.place", "sittings.financial_log", "sittings.reason"),
         *("subgroups.name", "subgroups.purpose", "tableddecisions.looked_at", "translations.words", "uploads.title"),

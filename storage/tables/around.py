@@ -41,6 +41,7 @@ class Sendings(Row, table=True):
     sent: bool | None
     at: datetime = column(Instant())
     attends: bool = flag(default=False)
+    stand_in: str | None = None
     __table_args__ = (_reference_meeting(), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))
 
 

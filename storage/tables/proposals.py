@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import datetime
 
 from sqlalchemy import Index, Text
 from sqlmodel import Field
 
-from storage.columns import Instant
+from storage.columns import Document, Instant
 from storage.tables.base import Row, column, holds, owned, where
 
 
@@ -26,6 +27,7 @@ class Proposals(Row, table=True):
     answered_at: datetime | None = column(Instant(), nullable=True)
     route: str | None = None
     budget: str | None = None
+    form: Mapping[str, object] | None = column(Document(), nullable=True)
     __table_args__ = (
         owned("bodies", "body"),
         owned("decisions", "decision"),

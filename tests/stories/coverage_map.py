@@ -12,7 +12,8 @@ _STORIES = {
         console.hands console.others console.supporters meeting.run+ notes
         action.done agenda.add agenda.add+ agenda.agree agenda.confidential agenda.confidential+ agenda.leave-out agenda.show call.date home.meetings
         alternate.not-sent item.conflict item.rule.speak mandate.accept meeting.acting meeting.acting+
-        meeting.action meeting.action+ meeting.agree-stand-down meeting.apologies meeting.attendance
+        meeting.action meeting.action+ meeting.agree-stand-down meeting.apologies meeting.apologies+
+        meeting.attendance
         meeting.attendance+ meeting.call meeting.call+ meeting.close meeting.close+
         meeting.invite meeting.invite+ meeting.preside meeting.preside+ meeting.put
         meeting.put+ meeting.run meeting.settle+ meeting.stand-down meeting.stand-down+
@@ -49,6 +50,7 @@ _STORIES = {
         correct.open correct.form correct.back correct.pick correct.change+ correct.discard correct.accept correct.save+
         correct.drop correct.oppose correct.confirm correct.settle correct.settle+
     """,
+    "test_the_secretary_records_that_the_lead_nominated_a_member": "meeting.nomination",
     "test_the_secretary_enters_a_late_count_again": "console.recount console.names console.numbers",
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """
         /alternate /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms
@@ -131,10 +133,11 @@ _STORIES = {
     "test_whoever_votes_against_gives_the_reason_with_which_alone_it_counts": "vote.against+",
     "test_members_have_a_meeting_called": "petition.ask petition.ask+ petition.join petition.call",
     "test_a_member_proposes_a_decision_and_the_lead_takes_it_up": """
-        decision.propose+ proposal.decline proposal.decline+ proposal.take
+        decision.propose+ proposal.decline proposal.decline+ proposal.take proposal.edit proposal.withdraw
     """,
     "test_the_chooser_leads_to_an_urgent_vote_and_an_extraordinary_meeting": """
         decision.new decision.open decision.urgent-vote meeting.call-extra meeting.request meeting.request+ new.body
+        meeting.call-draft meeting.withdraw-draft
         meeting.decline-request meeting.decline-request+
     """,
     "test_a_member_of_two_committees_declares_on_a_vote_and_in_the_register": "interest.body interest.register",

@@ -30,7 +30,7 @@ async def test_a_proposal_keeps_its_budget_and_a_votes_preset_follows_its_closin
     await workspace.slack.command(GP, CHANNEL, "/quorate open")
     assert read_preset(member).startswith("Fund 2026")
     await member.submit(title="Next year’s plan", text="That we fund the plan.", amount="12000", budget="Fund 2027")
-    await workspace.answer(LEAD, "Next year’s plan", "proposal.take")
+    await workspace.answer(LEAD, "Next year’s plan", "proposal.edit")
     assert read_preset(lead).startswith("Fund 2027")
     await workspace.slack.close(LEAD)
 

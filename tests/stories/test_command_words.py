@@ -127,7 +127,6 @@ async def test_a_members_urgent_proposal_reaches_the_chair_as_urgent(workspace):
         assert workspace.slack.view(MEMBER)["title"] == "Propose urgent vote"
     await submit(workspace, MEMBER, text="That we replace it.")
     await workspace.answer(LEAD, "Will you start this urgent vote?", "proposal.take")
-    await submit(workspace, LEAD)
     vote = await find_decision(workspace, "Replace the fridge")
     assert timedelta(hours=1) <= vote.closes_at - vote.opened_at < timedelta(hours=3)
 

@@ -158,11 +158,10 @@ async def test_a_member_proposes_and_the_chair_starts_the_vote(workspace):
     await submit(workspace, MEMBER, **FRIDGE, amount="450")
     receipt = await workspace.told(MEMBER, "Proposal sent to")
     assert all(part in str(receipt["blocks"]) for part in (FRIDGE["title"], FRIDGE["text"], LEAD))
-    await press_row(workspace, LEAD, "Review a member’s proposal")
+    await press_row(workspace, LEAD, "Review a proposed vote")
     assert all(part in str(workspace.slack.view(LEAD)) for part in (FRIDGE["text"], MEMBER, "450"))
     await workspace.slack.close(LEAD)
     await workspace.answer(LEAD, "Will you start this vote?", "proposal.take")
-    await submit(workspace, LEAD)
     assert (await find_decision(workspace, FRIDGE["title"])).decision_class == "financial"
     await workspace.told(MEMBER, "started the vote")
     card = await workspace.said(FRIDGE["title"])
@@ -194,8 +193,7 @@ async def test_a_chair_who_cannot_call_a_meeting_asks_the_voting_members_who_can
     await submit(workspace, frances, time="14:00", matters="Beds this winter")
     for person in (linda, frances, imran):
         assert not workspace.slack.actions(await workspace.told(person, "called the meeting for"))
-    await submit(workspace, imran, time="15:00")
-    assert "already" in read_page(workspace, imran)
+    assert "already" in str((await submit(workspace, imran, time="15:00")).errors)
 
 
 async def test_the_command_calls_an_extraordinary_meeting_of_the_channels_committee(workspace):

@@ -30,7 +30,7 @@ def routes(vote: OpeningBrief, **changes) -> DecisionRoutes:
         vote=vote,
         can_act_urgently=True,
         meeting_kind=find_extra_meeting_kind(vote.terms),
-        calling=SimpleNamespace(earliest=b.CLOSES.date()),
+        calling=SimpleNamespace(earliest=b.CLOSES.date(), asks=()),
         can_petition=False,
         is_member=True,
         callers=("Carys Llewellyn",),

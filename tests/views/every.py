@@ -147,6 +147,11 @@ def data(own: str) -> dict[str, dict[str, object]]:
         },
         "proposal-sent": {**dict.fromkeys(("title", "text", "body"), own), "asked": "U0LEAD"},
         "meeting-request-answered": {**dict.fromkeys(("title", "reason", "body"), own), "answered_by": "U0LEAD"},
+        "meeting-draft-sent": {
+            **dict.fromkeys(("title", "place", "matters", "body"), own),
+            "asked": "U0LEAD",
+            "starts_at": "2027-01-14T14:00:00+00:00",
+        },
         "proposal-answered": {"title": own, "reason": own, "by": "U0LEAD"},
         "withdrawn": {"by": "U0LEAD", "reason": own},
         "practice-card": {

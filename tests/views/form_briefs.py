@@ -21,6 +21,7 @@ from bot.text import words
 from bot.views.bodies import budget_moves, budgets, guidance, matters
 from bot.views.decisions import opening_form
 from bot.views.meetings import before_vote, confidences, edit_agenda, papers, uploads
+from bot.views.meetings.apologies import render_apologies_form
 from bot.views.minutes import corrections, notes
 from bot.views.votes import (
     abstaining,
@@ -68,6 +69,7 @@ def _render_vote_forms(opening, own):
         code="may-not-open", clause="3.2.6", met=False, facts={"by": "gp", "who": ("chair",), "channel": "remote"}
     )
     yield "propose", proposals.proposing(replace(opening, may_open=refusal, proposes=True), SAY)
+    yield "whose apologies", render_apologies_form("M1", "U0SECRETARY", [("U0GP", own)], SAY)
     yield "decline a proposal", proposals.declining("P1", SAY)
     yield "ask to abstain", abstaining.asking(vote.id, own, ("gp", "dental"), b.terms(), SAY)
     yield "block", statement_forms.concern(vote, SAY, block=True)

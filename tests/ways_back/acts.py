@@ -186,13 +186,14 @@ CONFIRMED: dict[str, dict[str, str | Shown | None]] = {
 
 OTHERS = {
     "They only run another act, or are part of one": """
-        take_step run_for_new_person count_doubts store_minutes store_earlier_minutes
+        take_step start_proposal call_drafted_meeting run_for_new_person count_doubts store_minutes store_earlier_minutes
     """,
     "Drafts and requests, which take effect only through another act": """
         draft_change draft_votes draft_wording discard_change accept_objection correct propose decline ask_to_return
         ask_to_declare ask_for_meeting ask_chair_for_meeting decline_request start_draft keep_answers choose_terms
         fill_blanks seat_people take_list name_officers set_first_days submit_draft discard_draft record_attempt
-        save_interview check_action change_rule date_change keep_document
+        save_interview check_action change_rule date_change keep_document draft_meeting withdraw_proposal
+        withdraw_request record_nomination
     """,
     "Statements that are never counted": """
         confirm_yearly declare_nothing nobody_declares share_view share_views state_position declare_interest
@@ -201,7 +202,7 @@ OTHERS = {
     "Arranging and running a meeting, without deciding anything": """
         call_meeting move_meeting stand_down answer_short_notice begin prepare_agenda add_item add_items edit_item
         move_item remove_item leave_out agree_agenda send_agenda bring_to_meeting add_paper upload_paper remove_paper
-        send_papers invite_guest take_item settle_item finish_item set_progress
+        send_papers invite_guest take_item settle_item finish_item set_progress record_apologies
     """,
     "Notes, tasks and copies": """
         keep_draft save_drafts save_notes amend_notes answer_correction send_minutes copy_minutes witness_record

@@ -11,7 +11,7 @@ from bot.evidence.verifier.counting import Ended, certain
 from bot.evidence.verifier.terms import Terms
 from bot.evidence.verifier.unnamed import hands_recorded, named_records
 
-QUESTIONS = ("there", "sent", "ruled")
+QUESTIONS = ("nominated", "there", "sent", "ruled")
 REVEALED = "revealed"
 """The result of a tie that a correction revealed. `decided` reports it as undetermined."""
 MAX_DOUBTS = 6
@@ -106,10 +106,12 @@ def incomplete(terms: Terms, record: Any) -> bool:
 
 
 def unanswered(record: Any, question: str) -> list[tuple[str, int]]:
-    """List the missing answers to a question: who was present, sent an alternate, or is barred by an interest.
+    """List the missing answers to a question: who was nominated, was present, sent an alternate, or is barred.
 
     Each is `(seat, -1)`, or the name of a list in the record and an index into it.
     """
+    if question == "nominated":
+        return [(record["presiding"], -1)] if record.get("stand_in_unconfirmed") else []
     if question == "there":
         return [(seat, -1) for seat in sorted(record["unsure"])]
     if question == "sent":
@@ -136,7 +138,9 @@ def answered(terms: Terms, record: Any, question: str, doubts: list[tuple[str, i
     """Yield the record under each combination of answers to a question, starting with all yes."""
     for count in range(len(doubts) + 1):
         for noes in combinations(doubts, count):
-            if question == "there":
+            if question == "nominated":
+                yield {**record, "stands_in": record["stands_in"] and not noes, "stand_in_unconfirmed": False}
+            elif question == "there":
                 yield {**record, "present": [s for s in record["present"] if (s, -1) not in noes], "unsure": []}
             elif question == "ruled":
                 yield barred(record, noes)

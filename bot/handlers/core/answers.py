@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from bot.handlers.core.context import Answer, Handler, HandlerContext
+from bot.handlers.core.context import Answer, Handler, HandlerContext, find_origin
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors
@@ -115,3 +115,22 @@ async def respond_to_form(desk: HandlerContext, tap: Interaction, result: object
     if field in tap.all_entered:
         return {"response_action": "errors", "errors": {field: words_with_names.field_error(result.finding, terms)}}
     return {"response_action": "update", "view": await render_refusal_page(desk, tap, result.finding)}
+
+
+async def keep_refused_form(desk: HandlerContext, tap: Interaction, refusal: Refusal) -> Answer:
+    """Show a refusal on the form's first field, so that what was typed is not lost."""
+    return await respond_to_form(desk, tap, FieldErrors(errors={"": refusal.finding}), "")
+
+
+async def confirm_sent(desk: HandlerContext, tap: Interaction, result: object, done: str) -> Answer:
+    """Close a form whose sender gets a receipt. A confirmation by direct message would only repeat that."""
+    return await respond_to_form(desk, tap, result, done) if find_origin(tap) else {"response_action": "clear"}
+
+
+async def show_outcome(desk: HandlerContext, tap: Interaction, result: object, done: str) -> None:
+    """Answer a button that acts at once. A message shows the outcome by itself, but a page must be replaced."""
+    if isinstance(result, Refusal):
+        await desk.open_modal(tap, await render_refusal_page(desk, tap, result.finding))
+    elif tap.view.get("type") == "modal":
+        words = await desk.words(tap)
+        await desk.update_modal(tap, pages.page(words, "draft-answered", [words.say(done)]))

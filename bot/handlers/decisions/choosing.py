@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.handlers.core.answers import respond_to_form
+from bot.handlers.core.answers import respond_to_form, show_outcome
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.rules.facts.findings import Finding
+from bot.rules.facts.findings import Finding, Refusal
+from bot.services.common.fields import FieldErrors
 from bot.services.decision_routes import read_routes
+from bot.services.meetings.calling import CallingQuery, calling
+from bot.services.meetings.drafts import call_drafted_meeting, get_drafted_values
 from bot.services.petitions.meeting_requests import AskForMeeting
 from bot.services.petitions.single_requests import (
     DeclineRequest,
@@ -16,6 +19,7 @@ from bot.services.petitions.single_requests import (
     ask_chair_for_meeting,
     decline_request,
     find_request,
+    withdraw_request,
 )
 from bot.services.read_models.register import BodiesQuery
 from bot.views.components import pages
@@ -24,6 +28,8 @@ from bot.views.decisions.new_decision import URGENT_SUFFIX, render_chooser
 from bot.views.meetings import forms as meeting_forms
 from bot.views.votes.meeting_requests import render_decline_form
 from bot.views.votes.petitions import render_request_form
+from bot.views.votes.proposals import add_lead
+from storage.facts.proposals import Proposal
 
 
 async def open_chooser(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -44,6 +50,9 @@ async def open_meeting_form(desk: HandlerContext, tap: Interaction) -> Answer:
     """
     found, words = await desk.read(find_request, RequestQuery(act=tap.act, proposal=tap.value)), await desk.words(tap)
     request = ""
+    if not isinstance(found, Finding) and found.form is not None:
+        await desk.open_modal(tap, await _render_draft(desk, tap, found))
+        return None
     if not isinstance(found, Finding):
         request, tap = found.id, replace(tap, value=found.body, typed=found.title)
     elif found.code != "no-such-offer":
@@ -54,6 +63,41 @@ async def open_meeting_form(desk: HandlerContext, tap: Interaction) -> Answer:
         return await open_chooser(desk, tap)
     entered = {"date": routes.earliest.isoformat()} if routes.earliest else {}
     await desk.open_modal(tap, meeting_forms.calling(routes.calling, words, entered, request))
+    return None
+
+
+async def _render_draft(desk: HandlerContext, tap: Interaction, draft: Proposal, *problems: Finding) -> Block:
+    """Render the form that calls a drafted meeting. `problems` say why it could not be called as it is."""
+    values, words = get_drafted_values(draft), await desk.words(tap)
+    query = CallingQuery(
+        act=tap.act, body=draft.body, kind=values["kind"], date=values["date"], time=values["time"], settled=True
+    )
+    brief = await desk.read(calling, query)
+    if brief is not None and brief.past is not None:  # The form would otherwise enter it as having been held.
+        brief, values = await desk.read(calling, replace(query, date="", time="")), values | {"date": ""}
+    if brief is None:
+        return pages.not_found(words)
+    view = meeting_forms.calling(brief, words, values, draft.id)
+    reasons = [words.field_error(problem, brief.terms) for problem in problems if problem != brief.notice]
+    return add_lead(view, words.say("meeting-draft.not-called"), *reasons) if problems else view
+
+
+async def call_draft(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Call a meeting as it was drafted or, if that is no longer possible, open its form and say why."""
+    query = RequestQuery(act=replace(tap.act, on_page=True), proposal=tap.value)
+    result = await desk.run(call_drafted_meeting, query)
+    if isinstance(result, FieldErrors):
+        draft = await desk.read(find_request, query)
+        if not isinstance(draft, Finding):
+            await desk.open_modal(tap, await _render_draft(desk, tap, draft, *result.errors.values()))
+            return None
+        result = Refusal(finding=draft)
+    await show_outcome(desk, tap, result, "meeting-called-done")
+    return None
+
+
+async def withdraw_draft(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.run(withdraw_request, RequestQuery(act=tap.act, proposal=tap.value))
     return None
 
 
@@ -96,6 +140,8 @@ ACTIONS = {
     "decision.new": open_chooser,
     "new.body": change_committee,
     "meeting.call-extra": open_meeting_form,
+    "meeting.call-draft": call_draft,
+    "meeting.withdraw-draft": withdraw_draft,
     "meeting.request": open_request_form,
     "meeting.decline-request": open_decline_form,
 }

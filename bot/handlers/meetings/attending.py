@@ -13,6 +13,7 @@ from bot.handlers.core.typed_people import describe_typed_address, run_for_perso
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, note_acting, note_others
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
+from bot.services.meetings.recorded_nominations import RecordNomination, record_nomination
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meetings import NamedMeeting, named_meeting
 from bot.text import Words
@@ -102,7 +103,16 @@ async def chair(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_meeting_form(desk, tap, result, "preside-done")
 
 
+async def on_nomination(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Record that the Chair nominated the member who is in the chair."""
+    meeting, _, seat = tap.value.partition(" ")
+    result = await desk.run(record_nomination, RecordNomination(act=tap.act_on_page, meeting=meeting, seat=seat))
+    await refresh_run_modal(desk, replace(tap, value=meeting), result, "nomination-done")
+    return None
+
+
 ACTIONS = {
+    "meeting.nomination": on_nomination,
     "meeting.everybody": everybody,
     "meeting.nobody-declares": nobody,
     "meeting.attendance": _make_people_form_opener(views.attendance, "attendance"),

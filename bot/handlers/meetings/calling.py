@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
+from bot.handlers.core.answers import confirm_sent, keep_refused_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
@@ -21,11 +24,14 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallingQuery, CallMeeting, MeetingCalled, call_meeting, calling
 from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
 from bot.services.meetings.dates import DatesQuery, find_where_to_enter, where_to_call
+from bot.services.meetings.drafts import DraftMeeting, draft_meeting
 from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
+from bot.services.meetings.recorded_apologies import RecordApologies, list_possible_absentees, record_apologies
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.meetings.venue import VenueChanged
-from bot.services.petitions.meeting_requests import AskingQuery, where_to_ask
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.petitions.meeting_requests import AskingQuery, MeetingAsked, where_to_ask
 from bot.services.read_models.meeting import MeetingBrief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
 from bot.views.components import pages
@@ -33,6 +39,7 @@ from bot.views.components.blocks import Message
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import moving as views
 from bot.views.meetings import pages as meeting_pages
+from bot.views.meetings.apologies import render_apologies_form
 from bot.views.votes import petitions
 from storage.facts import PresenceState
 
@@ -90,11 +97,12 @@ async def redraw_call(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def call(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Call a meeting, from the submitted form."""
+    """Call a meeting from the submitted form, or send a secretary's draft to those who may call it."""
     body, _, request = tap.value.partition(" ")
-    command = CallMeeting(
+    body = tap.entered("body") or body
+    command = (DraftMeeting if not request and await _is_draft(desk, tap, body) else CallMeeting)(
         act=tap.act,
-        body=tap.entered("body") or body,
+        body=body,
         proposal=request,
         kind=tap.entered("kind"),
         date=tap.entered("date"),
@@ -107,11 +115,25 @@ async def call(desk: HandlerContext, tap: Interaction) -> Answer:
         notice_date=tap.entered("notice_date"),
         notice_time=tap.entered("notice_time"),
     )
-    result = await desk.run(call_meeting, command)
+    result = await (
+        desk.run(draft_meeting, command) if isinstance(command, DraftMeeting) else desk.run(call_meeting, command)
+    )
+    if isinstance(result, Refusal):
+        return await keep_refused_form(desk, replace(tap, value=command.body), result)
+    if isinstance(result, MeetingAsked):
+        return await confirm_sent(desk, tap, result, "meeting-requested-done")
     if isinstance(result, MeetingCalled) and result.is_past:
         view = await render_editor(desk, tap, await read_meeting_brief(desk, tap, result.meeting))
         return {"response_action": "update", "view": view}
     return await respond_to_meeting_form(desk, tap, result, "meeting-called-done")
+
+
+async def _is_draft(desk: HandlerContext, tap: Interaction, body: str) -> bool:
+    kind, date, time = (tap.entered(name) for name in ("kind", "date", "time"))
+    brief = await desk.read(
+        calling, CallingQuery(act=tap.act, body=body, kind=kind, date=date, time=time, settled=True)
+    )
+    return brief is not None and bool(brief.asks) and brief.kind == kind
 
 
 def _get_consent(tap: Interaction) -> tuple[str, ...]:
@@ -167,6 +189,22 @@ async def note_me(desk: HandlerContext, tap: Interaction) -> Answer:
     if not isinstance(result, Refusal):
         await desk.send_ephemeral(tap, (await desk.words(tap)).say(f"noted-{state.value}"))
     return None
+
+
+async def on_apologies(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Ask a secretary whose apologies they are. Anyone else sends their own."""
+    members = await desk.read(list_possible_absentees, MeetingQuery(act=tap.act, meeting=tap.value))
+    if not members:
+        return await note_me(desk, tap)
+    await desk.open_modal(tap, render_apologies_form(tap.value, tap.act.person, members, await desk.words(tap)))
+    return None
+
+
+async def save_apologies(desk: HandlerContext, tap: Interaction) -> Answer:
+    people = tuple(filter(None, tap.entered("people").split(",")))
+    result = await desk.run(record_apologies, RecordApologies(act=tap.act, meeting=tap.value, people=people))
+    done = "noted-apologies" if people == (tap.act.person,) else "apologies-recorded-done"
+    return await respond_to_meeting_form(desk, tap, result, done)
 
 
 async def type_me(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -249,7 +287,7 @@ ACTIONS = {
     "meeting.stand-down": make_meeting_handler(meeting_forms.stand_down),
     "meeting.agree-stand-down": agree_stand_down,
     "meeting.here": note_me,
-    "meeting.apologies": note_me,
+    "meeting.apologies": on_apologies,
     "meeting.come": note_me,
     "meeting.leave": note_me,
     "meeting.consent": answer_consent,
@@ -262,6 +300,7 @@ ACTIONS = {
 }
 VIEWS = {
     "meeting.call": call,
+    "meeting.apologies": save_apologies,
     "meeting.stand-down": stand,
     "meeting.move": move,
 }

@@ -1,8 +1,8 @@
 """The entry point of the rules engine: `decide` gives a decision's result, what it waits for, and the reasons.
 
-Three questions can be unanswered: whether a member was present, whether they sent the alternate who acted for them, and
-whether a declared interest bars someone. Each combination of answers is a scenario, which `decide_certain` decides. A
-result is reported only if every scenario gives the same one.
+Four questions can be unanswered: whether the chair nominated the member who presided, whether a member was present,
+whether they sent the alternate who acted for them, and whether a declared interest bars someone. Each combination of
+answers is a scenario, which `decide_certain` decides. A result is reported only if every scenario gives the same one.
 """
 
 from __future__ import annotations
@@ -84,7 +84,8 @@ def _decide_named(terms: Terms, record: Record) -> Outcome:
 
 def _decide_despite_doubts(terms: Terms, record: Record) -> Outcome:
     has_unruled_ballot = any(ballot.unruled for ballot in record.ballots)
-    if not (record.unsure or record.unruled or record.alternates or record.proxies or has_unruled_ballot):
+    is_in_doubt = record.unsure or record.unruled or record.stand_in_unconfirmed
+    if not (is_in_doubt or record.alternates or record.proxies or has_unruled_ballot):
         return decide_certain(terms, record)  # No answer can be missing.
     decider = make_cached_decider(terms)
     return _decide_all_scenarios(terms, record, _QUESTIONS, _choose_strategy(terms, record, decider), decider)
@@ -108,7 +109,7 @@ def _withhold_result(outcome: Outcome, entry: Entry) -> Outcome:
 def count_missing_answers(record: Record) -> int:
     """Count the missing answers that could affect the outcome: rulings, and members' confirmations of attendance."""
     unconfirmed = () if record.weighed is Weighed.APART else _list_unconfirmed(record)
-    return len((*_list_unruled(record), *unconfirmed, *record.unsure))
+    return len((*_list_unruled(record), *unconfirmed, *record.unsure, *_list_unconfirmed_stand_in(record)))
 
 
 def enumerate_rulings(terms: Terms, record: Record) -> Iterator[Record]:
@@ -244,6 +245,17 @@ def _list_unconfirmed(record: Record) -> tuple[_Subject, ...]:
     return tuple(alternate for alternate in record.alternates if alternate.unconfirmed)
 
 
+def _list_unconfirmed_stand_in(record: Record) -> tuple[_Subject, ...]:
+    return (record.presiding,) if record.stand_in_unconfirmed and record.presiding else ()
+
+
+def _apply_not_nominated(record: Record, not_nominated: Collection[_Subject]) -> Record:
+    """Return the record with the chair's answer. The member who presided keeps their own seat and vote either way."""
+    if not record.stand_in_unconfirmed:
+        return record
+    return replace(record, stands_in=record.stands_in and not not_nominated, stand_in_unconfirmed=False)
+
+
 def _apply_not_sent(record: Record, not_sent: Collection[_Subject]) -> Record:
     """Return the record as if these alternates were not sent, so that neither their presence nor their votes count."""
     seats = {_get_seat(subject) for subject in not_sent}
@@ -302,6 +314,10 @@ class _Question(NamedTuple):
     waits_for: Waiting
 
 
+_WAS_NOMINATED = _Question(
+    _list_unconfirmed_stand_in, _apply_not_nominated, lambda terms: terms.stand_in or terms.membership,
+    "stand-in-unconfirmed", "stand-in-needed", Waiting.MEMBER,
+)  # fmt: skip
 _WAS_PRESENT = _Question(
     lambda record: tuple(sorted(record.unsure)),
     lambda record, absent: replace(record, present=record.present.difference(absent), unsure=frozenset()),
@@ -316,4 +332,4 @@ _MAY_VOTE = _Question(
     _list_unruled, _apply_recusals, lambda terms: terms.conflicts,
     "ruling-missing", "ruling-needed", Waiting.RULING,
 )  # fmt: skip
-_QUESTIONS = (_WAS_PRESENT, _WAS_SENT, _MAY_VOTE)
+_QUESTIONS = (_WAS_NOMINATED, _WAS_PRESENT, _WAS_SENT, _MAY_VOTE)

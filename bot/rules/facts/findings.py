@@ -169,6 +169,8 @@ CODES: Mapping[str, str] = {
         "These members have not confirmed their alternates; the result is unaffected. facts: seats"
     ),
     "confirmation-needed": "These members have not confirmed their alternates; the result depends on it. facts: seats",
+    "stand-in-unconfirmed": "The chair has not confirmed nominating this seat; the result is unaffected. facts: seats",
+    "stand-in-needed": "The chair has not confirmed nominating this seat; the result depends on it. facts: seats",
     "presence-unconfirmed": (
         "These members gave a proxy but others marked them present; the result is unaffected. facts: seats"
     ),

@@ -228,6 +228,8 @@ class Record:
     rules_met: frozenset[str] = frozenset()
     """The IDs of the unchecked rules that someone has confirmed as met, or as not applying."""
     rules_not_met: frozenset[str] = frozenset()
+    stand_in_unconfirmed: bool = False
+    """`stands_in` rests on someone else's word, and the chair has not yet confirmed it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

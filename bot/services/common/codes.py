@@ -124,7 +124,11 @@ AROUND_MATTERS: Mapping[str, str] = {
     "nobody-to-open": "No one in post can start a vote between meetings, so no one could accept the proposal.",
     "deputy-may-not-open": "Deputising does not include opening a decision between meetings. Facts: channel, who.",
     "not-asked-for-meeting": "Only those who may call a meeting can answer a request for one.",
-    "proposal-answered": "The proposal has already been accepted or declined.",
+    "proposal-answered": "The proposal has already been accepted, declined or withdrawn.",
+    "apologies-for-members": "Apologies can be recorded only for members, and at least one must be chosen.",
+    "not-the-proposer": "Only the person who sent a proposal or a draft can withdraw it.",
+    "nomination-not-possible": "That member is not in the chair for the absent Chair, or the Chair denies it.",
+    "not-recording-apologies": "Only a secretary can record someone else's apologies before a meeting.",
     # --- petitions -----------------------------------------------------------------------------------
     "no-meeting-on-request": "The terms do not let members require a meeting.",
     "petition-over": "The request has been met or is no longer needed.",

@@ -132,7 +132,7 @@ PERMISSIONS: Mapping[str, Authority] = {
     "membership-confirmation": _permit(When.ALWAYS, "not-a-member-here", "going-on", Role.HOLDER),
     "guidance": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
     "erasure": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "proposal": _permit(When.ALWAYS, "not-a-member-here", "membership", Role.HOLDER),
+    "proposal": _permit(When.ALWAYS, "not-a-member-here", "membership", Role.HOLDER, Role.SECRETARIAT),
     "petition": _permit(When.ALWAYS, "not-a-member-here", "membership", Role.HOLDER),
     "petition-joining": _permit(When.ALWAYS, "not-a-member-here", "membership", Role.HOLDER, matter=Matter.OFFER),
     "agenda-after-vote": _permit(When.CLOSED, "not-with-this-body", "meeting", *_PARTICIPANTS),
@@ -168,6 +168,7 @@ PERMISSIONS: Mapping[str, Authority] = {
     "agenda-item": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS),
     "agenda-edit": _permit_at_meeting(Phase.AHEAD, "not-editing-agenda", *_MEETING_RUNNERS, Role.AGENDA_SETTER),
     "presence": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS, Role.INVITED),
+    "apologies": _permit_at_meeting(Phase.AHEAD, "not-recording-apologies", Role.SECRETARIAT),
     "invitation": _permit_at_meeting(Phase.OPEN, "not-inviting", *INVITERS, Role.SECRETARIAT, rule="invitation"),
     "invitation-end": _permit_at_meeting(Phase.OPEN, "not-inviting", *INVITERS, Role.SECRETARIAT, rule="invitation"),
     "nothing-declared": _permit_at_meeting(

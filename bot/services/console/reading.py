@@ -18,6 +18,7 @@ from bot.services.meetings.mistaken_hands import count_hands
 from bot.services.meetings.quorum import out_of_reach
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.recorded_casting import find_voter_to_record
+from bot.services.meetings.recorded_nominations import find_possible_nominee
 from bot.services.meetings.replacing import list_replaceable
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
@@ -86,6 +87,8 @@ class Console:
     not_awaited: frozenset[str] = frozenset()
     """The outstanding seats in which no one can vote for themselves, because the meeting has ended."""
     can_hand_over: bool = True
+    possible_nominee: str = ""
+    """Without a quorum, the seat of the member in the chair, if it can be recorded that the Chair nominated them."""
     can_appoint: bool = False
     can_close_vote: bool = False
     counted: Counter[Choice] | None = None
@@ -120,6 +123,7 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         is_hidden=is_item_hidden(tx, step.item, reader),
         has_dispersed=shown.has_dispersed,
         can_hand_over=can_hand_over(tx, meeting, query.act),
+        possible_nominee=find_possible_nominee(tx, meeting) if step.stage is Stage.NOT_QUORATE else "",
         can_appoint=_is_in_charge(tx, meeting, reader),
         is_early=before_its_time(meeting, tx.now()) is not None,
     )

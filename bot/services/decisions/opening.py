@@ -25,7 +25,7 @@ from bot.services.decisions.matter_interests import apply_to_decision, join_matt
 from bot.services.decisions.money import carry_spending
 from bot.services.decisions.open_votes import check_no_open_vote
 from bot.services.decisions.proposal import Draft, OpenDecision, as_kept
-from bot.services.decisions.proposals import take_up
+from bot.services.decisions.proposals import check_unanswered, take_up
 from bot.services.decisions.reopening import (
     again_of,
     check_free_to_restart,
@@ -121,6 +121,8 @@ def open_decision(tx: Transaction, command: OpenDecision) -> Opened | ToBeSecond
 
     If the terms let one person decide alone, it closes at once. If it needs seconders or a review, it waits for them.
     """
+    if (finding := check_unanswered(tx, command.body, command.proposal)) is not None:
+        return refuse_in(tx, "decision", finding, body=command.body)
     ready = ready_to_open(tx, command)
     if isinstance(ready, Refusal | FieldErrors):
         return ready

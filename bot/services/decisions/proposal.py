@@ -149,6 +149,6 @@ class OpeningBrief:
     """The budgets that are current or future today."""
     today: date | None = None
     proposes: bool = False
-    """Whether the reader is a member who cannot start a vote between meetings, but can propose one."""
+    """Whether the reader is a member or secretary who cannot start a vote between meetings, but can propose one."""
     can_vote_instead: bool = False
     """For the urgent route, whether the reader can start or propose a vote between meetings."""

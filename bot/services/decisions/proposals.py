@@ -1,4 +1,4 @@
-"""Let a member propose a vote between meetings. Someone who may start one takes it up, or declines with a reason."""
+"""Let a member or secretary propose a vote between meetings. Someone who may start one does so, or declines."""
 
 from __future__ import annotations
 
@@ -12,15 +12,20 @@ from bot.services.common.fields import (
     REASON_LIMIT,
     TEXT_LIMIT,
     TITLE_LIMIT,
+    Deadline,
     FieldErrors,
     check_words,
     clean_text,
     parse_amount,
+    parse_deadline,
     wrong_fields,
 )
 from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.decisions.decision_types import infer_type
+from bot.services.decisions.form import FIELD_OF, permitted, read_draft, zone_of
+from bot.services.decisions.proposal import OpenDecision
 from bot.services.people.away import find_away
 from bot.services.people.in_body import roles_in
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
@@ -30,12 +35,15 @@ from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE, Proposal
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Mapping, Sequence
 
     from bot.rules.terms.parts import Terms
     from storage.facts import Body, Decision
     from storage.transaction import Transaction
 
+ANSWERS = ("class", "money", "plan_line", "reason", "consulted")
+"""The further questions that a vote may need, which a proposer is asked only if it does."""
+_SHOWN_ANSWERS = ("closes_at", "zone", "money", "type", "plan_line", "consulted")
 ASKED_LATER = "-"
 """A placeholder for a required reason that the form has not asked for yet."""
 
@@ -49,6 +57,11 @@ class Propose:
     amount: str = ""
     is_urgent: bool = False
     budget: str = ""
+    date: str = ""
+    time: str = ""
+    """The deadline, in the proposer's time zone. Without a date, it is set when the vote starts."""
+    answers: Mapping[str, str] | None = None
+    """The values of the fields in `ANSWERS`. If it is None, they and the deadline are checked when the vote starts."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -106,6 +119,20 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
         finding = not_met(terms, "nobody-to-open", "opening") if allowed.met else allowed
     if finding is not None:
         return refuse_in(tx, "proposal", finding, body=body.id)
+    proposal = _read_proposal(tx, body, command)
+    if not isinstance(proposal, FieldErrors):
+        proposal = _add_answers(tx, body, proposal, command, recipients[0])
+    if isinstance(proposal, FieldErrors):
+        return proposal
+    title, text = proposal.title, proposal.text
+    tx.add_proposal(proposal)
+    tx.log(body.id, "slack:decision:proposed", {"proposal": proposal.id, "text": tx.text(f"{title}\n{text}")})
+    _notify_openers(tx, body, proposal)
+    _send_receipt(tx, body, proposal, recipients, are_away=find_away(tx, body.id).issuperset(recipients))
+    return Proposed(proposal=proposal.id, asked=recipients)
+
+
+def _read_proposal(tx: Transaction, body: Body, command: Propose) -> Proposal | FieldErrors:
     title, text = clean_text(command.title), clean_text(command.text, lines=True)
     amount = parse_amount(command.amount) if command.amount.strip() else 0
     errors = {
@@ -117,7 +144,7 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
         return invalid
 
     offered = {NO_BUDGET, *(budget.id for budget in list_offered_budgets(tx, body))}
-    proposal = Proposal(
+    return Proposal(
         team=tx.team,
         id=tx.new_id(),
         body=body.id,
@@ -129,11 +156,51 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
         route=BY_URGENT_VOTE if command.is_urgent else None,
         budget=command.budget if amount and command.budget in offered else None,
     )
-    tx.add_proposal(proposal)
-    tx.log(body.id, "slack:decision:proposed", {"proposal": proposal.id, "text": tx.text(f"{title}\n{text}")})
-    _notify_openers(tx, body, proposal)
-    _send_receipt(tx, body, proposal, recipients, are_away=find_away(tx, body.id).issuperset(recipients))
-    return Proposed(proposal=proposal.id, asked=recipients)
+
+
+def _add_answers(
+    tx: Transaction, body: Body, proposal: Proposal, command: Propose, opener: str
+) -> Proposal | FieldErrors:
+    """Add the deadline and the further answers, once they pass the checks that starting the vote now would make."""
+    if command.answers is None:
+        return proposal
+    terms, now = tx.terms(body.terms), tx.now()
+    answers = {name: clean_text(command.answers.get(name, ""), lines=True) for name in ANSWERS}
+    form = build_opening(terms, replace(proposal, form=answers), replace(command.act, person=opener))
+    form = replace(form, date=command.date, time=command.time, zone=zone_of(tx, terms, command.act.person))
+    draft = read_draft(tx, body, form, now)
+    errors = dict(draft.errors) if isinstance(draft, FieldErrors) else {}
+    if not (command.date or command.time):
+        errors.pop("date", None)
+    if not errors and (finding := permitted(tx, body, form)).code in FIELD_OF:
+        errors[FIELD_OF[finding.code]] = finding
+    if errors:
+        return FieldErrors(errors=errors)
+    if command.date and isinstance(deadline := parse_deadline(command.date, command.time, form.zone), Deadline):
+        answers |= {"closes_at": deadline.instant.isoformat(), "zone": terms.time_zone}
+    if answers["class"]:
+        answers["type"] = terms.classes[answers["class"]].title
+    return replace(proposal, form={name: value for name, value in answers.items() if value})
+
+
+def build_opening(terms: Terms, proposal: Proposal, act: Act) -> OpenDecision:
+    """Return the form that starts a proposal's vote as it was proposed, without its deadline."""
+    money = proposal.get_answer("money")
+    return OpenDecision(
+        act=act,
+        body=proposal.body,
+        title=proposal.title,
+        text=proposal.text,
+        decision_class=proposal.get_answer("class") or infer_type(terms, Channel.REMOTE, proposal.amount, money),
+        amount=proposal.amount,
+        budget=proposal.budget or "",
+        money=money,
+        plan_line=proposal.get_answer("plan_line"),
+        reason=proposal.get_answer("reason"),
+        consulted=proposal.get_answer("consulted"),
+        proposal=proposal.id,
+        can_ask=True,
+    )
 
 
 def _send_receipt(tx: Transaction, body: Body, proposal: Proposal, asked: Sequence[str], *, are_away: bool) -> None:
@@ -179,6 +246,36 @@ def decline(tx: Transaction, command: DeclineProposal) -> ProposalDeclined | Fie
     return ProposalDeclined(proposal=proposal.id)
 
 
+def withdraw_proposal(tx: Transaction, command: ProposalQuery) -> ProposalDeclined | Refusal:
+    """Let the proposer take back a proposal that has not been answered."""
+    stored = _find_vote_proposal(tx, command.proposal)
+    if stored is None or (body := tx.lock_body(stored.body)) is None:
+        return refuse_unknown("no-such-offer")
+    proposal = tx.proposal(stored.id) or stored
+    if (finding := check_can_withdraw(tx, body, proposal)) is not None:
+        return refuse_in(tx, "proposal", finding, body=body.id)
+    _answer(tx, body, proposal, by=command.act.person)
+    return ProposalDeclined(proposal=proposal.id)
+
+
+def check_can_withdraw(tx: Transaction, body: Body, proposal: Proposal) -> Finding | None:
+    if proposal.proposed_by != tx.act.person:
+        return Finding(code="not-the-proposer", met=False, reading="state")
+    return check_unanswered(tx, body.id, proposal.id)
+
+
+def check_unanswered(tx: Transaction, body: str, ident: str) -> Finding | None:
+    """Lock the body, and return a finding if this proposal is answered or its vote already awaits seconders."""
+    if not ident:
+        return None
+    tx.lock_body(body)
+    proposal = tx.proposal(ident)
+    is_waiting = any(petition.form and petition.form.get("proposal") == ident for petition in tx.petitions_open(body))
+    if is_waiting or (proposal is not None and proposal.answered_at is not None):
+        return Finding(code="proposal-answered", met=False, reading="state")
+    return None
+
+
 def take_up(tx: Transaction, ident: str, decision: Decision) -> None:
     """Mark the proposal with ID `ident` as taken up by a new decision, if it is still unanswered."""
     proposal, body = (_find_vote_proposal(tx, ident) if ident else None), tx.body(decision.body)
@@ -207,12 +304,12 @@ def _answer(tx: Transaction, body: Body, answered: Proposal, *, by: str, vote: D
     is_confidential = vote is not None and vote.confidential is not None
     _notify_openers(tx, body, proposal, ref)
     data = describe_proposal(body, proposal, ref) | {"confidential": is_confidential}
-    notify_about_body(tx, "proposal-answered", body, proposal.proposed_by, proposal.id, data=data)
-    for about in (proposal.id, f"{proposal.id}:away") if is_confidential else ():
-        receipt = tx.parcel(f"proposal-sent:{about}:{proposal.proposed_by}")
-        if receipt is not None and not receipt.sent_ts:  # Its email must no longer give the title.
-            data = {**receipt.data, "confidential": True}
-            notify_about_body(tx, "proposal-sent", body, receipt.to, about, data=data, anew=True)
+    if not proposal.is_withdrawn:
+        notify_about_body(tx, "proposal-answered", body, proposal.proposed_by, proposal.id, data=data)
+    changes = {name: data[name] for name in ("by", "withdrawn", "confidential") if name in data}
+    for about in (proposal.id, f"{proposal.id}:away"):  # A receipt loses its button, and may need to hide its title.
+        if (receipt := tx.parcel(f"proposal-sent:{about}:{proposal.proposed_by}")) is not None:
+            notify_about_body(tx, "proposal-sent", body, receipt.to, about, data={**receipt.data, **changes}, anew=True)
 
 
 def _notify_openers(tx: Transaction, body: Body, proposal: Proposal, ref: str = "") -> None:
@@ -254,6 +351,9 @@ def describe_proposal(body: Body, one: Proposal, ref: str = "") -> dict[str, obj
         "reason": one.reason,
         "ref": ref,
         "urgent": one.route == BY_URGENT_VOTE,
+        **({"withdrawn": True} if one.is_withdrawn else {}),
+        **{name: one.get_answer(name) for name in _SHOWN_ANSWERS if one.get_answer(name)},
+        **({"why": why} if (why := one.get_answer("reason")) else {}),
     }
 
 

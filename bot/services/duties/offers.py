@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import asks_for_authority
@@ -91,7 +92,8 @@ def _list_proposal_duties(here: BodyThatDay) -> Iterator[Duty]:
     """Yield a duty to review each open proposal, for the people who may start its vote or call its meeting."""
     for proposal in here.tx.proposals_open(here.body.id):
         is_meeting = proposal.route == BY_MEETING
-        name, list_owners = ("meeting-request", list_answerers) if is_meeting else ("proposal", openers)
+        name = "meeting-request" if is_meeting else "proposal"
+        owners = list_answerers(here.tx, here.body, proposal) if is_meeting else openers(here.tx, here.body)
         clause = "" if is_meeting else here.terms.channels[Channel.REMOTE].clause
         fields: DutyFields = {
             "since": proposal.proposed_at,
@@ -102,7 +104,9 @@ def _list_proposal_duties(here: BodyThatDay) -> Iterator[Duty]:
         due = here.within(proposal.proposed_at)
         if proposal.route == BY_URGENT_VOTE:
             due = min(due, here.day(proposal.proposed_at) + DAY)
-        yield here.owed(name, proposal.id, due, list_owners(here.tx, here.body), name, **fields)
+        if closes_at := proposal.get_answer("closes_at"):
+            due = min(due, here.day(datetime.fromisoformat(closes_at)))
+        yield here.owed(name, proposal.id, due, owners, name, **fields)
 
 
 def _has_begun(here: BodyThatDay, meeting: Meeting) -> bool:
@@ -184,7 +188,7 @@ def _list_deputy_checks(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
                 sending.id,
                 here.within(sending.at),
                 (sending.member,),
-                "meeting-deputy" if asks_for_authority(here.terms) else "meeting-alternate",
+                "meeting-deputy" if asks_for_authority(here.terms) and not sending.stand_in else "meeting-alternate",
                 since=sending.at,
                 subject=sending.id,
                 title=deputy.name if deputy else sending.person,

@@ -64,6 +64,7 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
     """Record a member's only answer on whether they sent an alternate, and settle results that awaited it.
 
     If they did not, the alternate leaves the seat and their vote does not count. Announcements stay on record.
+    A member whom the Chair did not nominate keeps their own seat, but does not count as the Chair's deputy.
     """
     sending = tx.sending(command.sending)
     meeting = load_meeting(tx, sending.meeting) if sending else None
@@ -80,13 +81,13 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
         return refuse_at(tx, "alternate-confirmation", finding, meeting)
 
     at = after_votes(tx, meeting.meeting.id, tx.now())
-    attends = command.sent and command.attends
+    attends = command.sent and command.attends and not sending.stand_in
     answer = replace(sending, id=tx.new_id(), said_by=command.act.person, sent=command.sent, attends=attends, at=at)
     tx.add_sending(answer)
     data = {"meeting": meeting.meeting.id, "of_seat": answer.seat, "person": answer.person, "sent": answer.sent}
     data |= {"attends": True} if answer.attends else {}
     tx.log(meeting.body.id, "slack:alternate:confirmation", data)
-    if not answer.sent:
+    if not answer.sent and not answer.stand_in:
         _remove_alternate(tx, meeting, answer)
     elif answer.attends:
         only_to_attend(tx, meeting, answer.seat, answer.person)

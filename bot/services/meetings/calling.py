@@ -38,7 +38,7 @@ from bot.services.people.in_body import bodies_for
 from bot.services.people.meeting_notices import noticed, send_notices_to_appointee
 from bot.services.people.on_decision import SECRETARIAT, actors
 from bot.services.people.short_notice import map_members
-from bot.services.petitions.meeting_requests import answer_with, asked_for
+from bot.services.petitions.meeting_requests import answer_with, asked_for, list_callers
 from bot.services.petitions.single_requests import grant_requests, lock_requests
 from bot.services.record.ratification_meetings import name_next_meeting
 from storage.facts import Act, Meeting
@@ -140,6 +140,8 @@ class CallingBrief:
     """Set if the chosen date has passed. `notice` then only says why no meeting can be entered for it."""
     only_past: Finding | None = None
     """Why the reader can't call a meeting, if they can still enter one that has been held."""
+    asks: tuple[str, ...] = ()
+    """The names of those who may call this meeting, if the reader is a secretary who can only draft it."""
 
 
 def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
@@ -156,10 +158,11 @@ def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
     holidays = days_off(terms, now)
     chosen = chosen_moment(terms, query.date, query.time or "12:00")
     held_at = _find_past_start(terms, query, now)
-    can_call = any(finding.met for finding in findings.values())
+    callers = {kind: list_draft_recipients(tx, body, kind) for kind, finding in findings.items() if not finding.met}
+    can_call = any(finding.met for finding in findings.values()) or any(callers.values())
     can_record = (held_at is not None or not can_call) and _is_secretary(tx, body)
-    kinds = tuple(kind for kind, finding in findings.items() if finding.met or can_record)
-    kind = query.kind if query.kind in kinds else next(iter(kinds), "")
+    kinds = tuple(kind for kind, finding in findings.items() if finding.met or can_record or callers[kind])
+    kind = query.kind if query.kind in kinds else min(kinds, key=lambda name: not findings[name].met, default="")
     moment = chosen if kind and query.date and isinstance(chosen, Deadline) else None
     notice = check_notice(terms, kind=kind, given=now, held=moment.instant, holidays=holidays) if moment else None
     past = None
@@ -168,6 +171,7 @@ def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
         notice, past = check_past_date(tx, meeting), preview_notice(tx, meeting)
     return CallingBrief(
         past=past,
+        asks=() if past else _list_names(tx, callers.get(kind, ())),
         only_past=None if can_call or not kinds else findings[kind],
         bodies=bodies,
         body=body,
@@ -181,6 +185,16 @@ def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
         clock=changed_clock(chosen) if query.time else None,
         can_consent=list_who_can_consent(tx, body.id, terms, kind, notice),
     )
+
+
+def list_draft_recipients(tx: Transaction, body: Body, kind: str) -> tuple[str, ...]:
+    """Return who may call this kind of meeting, if the acting user is a secretary who can draft it for them."""
+    return list_callers(tx, body, tx.terms(body.terms), kind) if _is_secretary(tx, body) else ()
+
+
+def _list_names(tx: Transaction, people: tuple[str, ...]) -> tuple[str, ...]:
+    profiles = tx.people(people) if people else {}
+    return tuple(profiles[person].name if person in profiles else person for person in people)
 
 
 def _find_past_start(terms: Terms, query: CallingQuery, now: datetime) -> datetime | None:
@@ -254,9 +268,7 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
     if isinstance(requests, Finding):
         return refuse_in(tx, "meeting", requests, body=body.id)
     place = clean_text(links_typed(command.place))
-    errors, members = wrong_date(terms, command.kind, chosen, now), map_members(tx, body.id, terms, now)
-    errors, consent = check_reported_consent(terms, command.kind, errors, members, command.consent)
-    errors |= _check_details(matters, place, command.lasts)
+    errors, consent = check_calling_form(tx, body, command)
     if errors or isinstance(chosen, Finding):
         return FieldErrors(errors=errors)
 
@@ -269,6 +281,16 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
     answer_with(tx, body, terms, meeting)
     grant_requests(tx, body, requests, meeting)
     return MeetingCalled(meeting=meeting.id, body=body.id, kind=meeting.kind, held_at=meeting.held_at.isoformat())
+
+
+def check_calling_form(tx: Transaction, body: Body, command: CallMeeting) -> tuple[dict[str, Finding], str | None]:
+    """Return the form's errors if the meeting were called now, and the seats that consent to short notice."""
+    now, terms = tx.now(), tx.terms(body.terms)
+    chosen = chosen_moment(terms, command.date, command.time, command.which)
+    errors, members = wrong_date(terms, command.kind, chosen, now), map_members(tx, body.id, terms, now)
+    errors, consent = check_reported_consent(terms, command.kind, errors, members, command.consent)
+    matters, place = clean_text(command.matters, lines=True), clean_text(links_typed(command.place))
+    return errors | _check_details(matters, place, command.lasts), consent
 
 
 def _check_details(matters: str, place: str, lasts: str) -> dict[str, Finding]:

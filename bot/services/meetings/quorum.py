@@ -13,6 +13,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ballot, Capacity, Choice, Record
 from bot.rules.terms.by_class import as_for
 from bot.services.agenda.next_attempts import attempt_now
+from bot.services.people.at_meeting import without_unconfirmed_nominee
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.ratification_roll import load_as_held
@@ -64,9 +65,10 @@ def inquorate_there(house: MeetingFacts) -> Finding | None:
 
 
 def without_unsent(tx: Transaction, house: MeetingFacts) -> MeetingFacts:
-    """Return the meeting's facts without the alternates whose members have not confirmed sending them."""
+    """Return the meeting's facts without the alternates, or the Chair's nominee, who have not been confirmed."""
     unconfirmed = unsent(tx, house.meeting.id)
-    return replace(house, there={seat: who for seat, who in house.there.items() if (seat, who) not in unconfirmed})
+    there = {seat: who for seat, who in house.there.items() if (seat, who) not in unconfirmed}
+    return replace(without_unconfirmed_nominee(tx, house), there=there)
 
 
 def _find_quorum_failure(quorum: Quorum) -> Finding | None:
@@ -151,6 +153,7 @@ def _assume_all_in_favour(record: Record) -> Record:
         for proxy in record.proxies
         if proxy.instruction is not None or can_cast_free_proxy(proxy.holder, record.present, acting)
     )
+    record = replace(record, stand_in_unconfirmed=False)
     return replace(
         record, ballots=ballots, proxies=proxies, unruled=frozenset(), objections=None, closes_at=None, unnamed=None
     )

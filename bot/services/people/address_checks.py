@@ -24,7 +24,7 @@ def list_deputy_pairs(tx: Transaction, body: str) -> set[tuple[str, str]]:
         pairs |= {(offer.person, tx.holders(body).get(offer.seat) or offer.nominated_by) for offer in live}
     for sitting in tx.sittings_at_hand(body):
         if sitting.began_at is not None and sitting.minutes is not MinutesState.APPROVED:
-            sendings = latest(tx.sendings(sitting.meeting)).values()
+            sendings = latest(entry for entry in tx.sendings(sitting.meeting) if not entry.stand_in).values()
             pairs |= {(sending.person, sending.member) for sending in sendings if sending.sent is not False}
     return pairs
 

@@ -21,11 +21,12 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.missed import lapsed_by
 from bot.services.people.on_decision import ROLE_NOBODY, ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.people.seats import judged_as_of, seated_at, terms_on
+from bot.services.people.unconfirmed_alternates import map_nominees
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import DecisionState, ItemState, Mandate, MandateKind, PlaceKind, Sitting, SittingState
 
 if TYPE_CHECKING:
-    from collections.abc import Container, Mapping
+    from collections.abc import Collection, Container, Mapping
     from datetime import date
 
     from bot.rules.terms.parts import Terms
@@ -67,6 +68,12 @@ def load_meeting(tx: Transaction, meeting: str, *, lock: bool = True) -> Meeting
         lapses=lapsed_by(tx, body.id, terms, min(at.held_at, tx.now())),
         named_until=named_until(terms, at.held_at, days_off(terms, at.held_at)),
     )
+
+
+def without_unconfirmed_nominee(tx: Transaction, meeting: MeetingFacts) -> MeetingFacts:
+    """Return the meeting's facts without a nomination that the Chair has yet to confirm."""
+    confirmed = put_there(tx, meeting.terms, meeting.meeting.id, meeting.holders, answers=(True,))
+    return replace(meeting, put_there=meeting.put_there & confirmed, nominee_answers=(True,))
 
 
 def change(tx: Transaction, house: MeetingFacts, **changes: object) -> MeetingFacts:
@@ -295,17 +302,21 @@ def put_there(
     until: datetime | None = None,
     *,
     item: str = "",
+    answers: Collection[bool | None] = (True, None),
 ) -> frozenset[str]:
     """Return the seats that count as the chair's nominated deputy while they preside, as of `until` (None: now).
 
     They are those that the chair named for the meeting, and the one that took over `item` from the chair or a deputy.
-    There are none unless the terms let a member stand in.
+    There are none unless the terms let a member stand in. A nomination that someone else recorded counts if the
+    chair's answer is among `answers`, where None means that there is none yet.
     """
     chair = holders.get(terms.chair or "")
     if terms.stand_in is None or chair is None:
         return frozenset()
-    by_chair = (entry for entry in tx.chairings(meeting) if entry.said_by == chair and entry.seat != terms.chair)
-    seats = {entry.seat for entry in by_chair if until is None or entry.at <= until}
+    others = [entry for entry in tx.chairings(meeting) if entry.seat != terms.chair]
+    seats = {entry.seat for entry in others if entry.said_by == chair and (until is None or entry.at <= until)}
+    if answers and others:
+        seats |= {seat for seat, answer in map_nominees(tx.sendings(meeting), until).items() if answer in answers}
     hand_over = tx.item_chairs(meeting, until).get(item) if item else None
     if hand_over is not None and tx.presided(meeting, hand_over.at) in {terms.chair, *seats}:
         seats.add(hand_over.seat)

@@ -63,6 +63,8 @@ class MeetingFacts:
     """The decision classes for which a smaller quorum is enough, because the meeting has had the full one."""
     item_chairs: Mapping[str, str] = field(default_factory=dict)
     """The seat to which the chair was handed, by agenda item."""
+    nominee_answers: tuple[bool | None, ...] = (True, None)
+    """The Chair's answers under which a nomination that someone else recorded counts. None is no answer yet."""
 
     def at_item(self, item: str) -> MeetingFacts:
         """Return the meeting as it would be if this agenda item were being taken."""

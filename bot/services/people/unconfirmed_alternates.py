@@ -41,3 +41,13 @@ def only_attends(tx: Transaction, meeting: str, seat: str, person: str) -> bool:
     """Return whether a seat's member says that they sent this deputy to attend but not to vote."""
     sending = latest(tx.sendings(meeting)).get((seat, person))
     return sending is not None and sending.attends
+
+
+def map_nominees(
+    sendings: Iterable[Sending], until: datetime | None = None, *, answered_by: datetime | None = None
+) -> dict[str, bool | None]:
+    """Map the seat of each member who was recorded by `until` as the Chair's nominee to the Chair's answer, if any."""
+    nominations = [entry for entry in sendings if entry.stand_in]
+    recorded = {entry.stand_in for entry in nominations if until is None or entry.at <= until}
+    answers = latest(nominations, answered_by).values()
+    return {entry.stand_in: entry.sent for entry in answers if entry.stand_in and entry.stand_in in recorded}

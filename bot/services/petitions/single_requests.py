@@ -1,5 +1,6 @@
-"""One member's request for a meeting. Unlike a petition it binds no one: those who may call the meeting can decline.
+"""One member's request for a meeting, or a secretary's draft of one.
 
+Unlike a petition it binds no one: those who may call the meeting can decline.
 It is stored as a proposal whose route is a meeting.
 """
 
@@ -14,19 +15,20 @@ from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, c
 from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.decisions.proposals import ProposalDeclined, store_answer
+from bot.services.decisions.proposals import ProposalDeclined, check_can_withdraw, store_answer
 from bot.services.people.in_body import roles_in, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.petitions.meeting_requests import AskForMeeting, MeetingAsked, find_extra_meeting_kind, list_callers
 from storage.facts.proposals import BY_MEETING, Proposal
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
 
     from storage.facts import Act, Body, Meeting
     from storage.transaction import Transaction
 
 _MESSAGE = "petition-due"
+_DRAFT_FIELDS = ("starts_at", "zone", "lasts", "place", "matters", "consent")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -56,6 +58,12 @@ def ask_chair_for_meeting(tx: Transaction, command: AskForMeeting) -> MeetingAsk
     title = clean_text(command.title)
     if (problem := check_words(title, name="title", limit=TITLE_LIMIT)) is not None:
         return FieldErrors(errors={"title": problem})
+    store_request(tx, body, title)
+    return MeetingAsked(petition="")
+
+
+def store_request(tx: Transaction, body: Body, title: str, form: Mapping[str, object] | None = None) -> None:
+    """Store a request and send it to those who may call the meeting. The sender of a draft `form` gets a copy."""
     request = Proposal(
         team=tx.team,
         id=tx.new_id(),
@@ -63,28 +71,38 @@ def ask_chair_for_meeting(tx: Transaction, command: AskForMeeting) -> MeetingAsk
         title=title,
         text="",
         amount="",
-        proposed_by=command.act.person,
+        proposed_by=tx.act.person,
         proposed_at=tx.now(),
         route=BY_MEETING,
+        form=form,
     )
     tx.add_proposal(request)
     tx.log(body.id, "slack:meeting:requested", {"proposal": request.id, "title": tx.text(title)})
-    _send(tx, body, request, list_answerers(tx, body))
-    return MeetingAsked(petition="")
+    _send(tx, body, request, list_answerers(tx, body, request))
+    _send_receipt(tx, body, request)
+
+
+def _send_receipt(tx: Transaction, body: Body, request: Proposal, **called: str) -> None:
+    if request.form is not None:
+        data = describe_request(tx, body, request) | called | {"asked": " ".join(list_answerers(tx, body, request))}
+        notify_about_body(tx, "meeting-draft-sent", body, request.proposed_by, request.id, data=data, anew=True)
 
 
 def list_open_requests(tx: Transaction, body: str) -> list[Proposal]:
     return [proposal for proposal in tx.proposals_open(body) if proposal.route == BY_MEETING]
 
 
-def list_answerers(tx: Transaction, body: Body) -> tuple[str, ...]:
+def list_answerers(tx: Transaction, body: Body, request: Proposal | None = None) -> tuple[str, ...]:
     """Return those who may call the meeting. While their roles are vacant, the next officer can only decline."""
-    return _list_callers(tx, body) or those_presiding(tx, body)
+    return _list_callers(tx, body, request) or those_presiding(tx, body)
 
 
-def _list_callers(tx: Transaction, body: Body) -> tuple[str, ...]:
-    terms = tx.terms(body.terms)
-    return list_callers(tx, body, terms, find_extra_meeting_kind(terms))
+def _list_callers(tx: Transaction, body: Body, request: Proposal | None = None) -> tuple[str, ...]:
+    return list_callers(tx, body, tx.terms(body.terms), _find_kind(tx, body, request))
+
+
+def _find_kind(tx: Transaction, body: Body, request: Proposal | None) -> str:
+    return (request.get_answer("kind") if request else "") or find_extra_meeting_kind(tx.terms(body.terms))
 
 
 def find_request(tx: Transaction, query: RequestQuery) -> Proposal | Finding:
@@ -95,7 +113,7 @@ def find_request(tx: Transaction, query: RequestQuery) -> Proposal | Finding:
         return refuse_unknown("no-such-offer").finding
     if request.answered_at is not None:
         return Finding(code="already-answered", met=False, reading="state")
-    if query.act.person not in list_answerers(tx, body):
+    if query.act.person not in list_answerers(tx, body, request):
         return not_met(tx.terms(body.terms), "not-asked-for-meeting", "meeting")
     return request
 
@@ -114,6 +132,18 @@ def decline_request(tx: Transaction, command: DeclineRequest) -> ProposalDecline
     return ProposalDeclined(proposal=request.id)
 
 
+def withdraw_request(tx: Transaction, command: RequestQuery) -> ProposalDeclined | Refusal:
+    """Let the sender take back a request that has not been answered."""
+    stored = tx.proposal(command.proposal)
+    if stored is None or stored.route != BY_MEETING or (body := tx.lock_body(stored.body)) is None:
+        return refuse_unknown("no-such-offer")
+    request = tx.proposal(command.proposal) or stored
+    if (finding := check_can_withdraw(tx, body, request)) is not None:
+        return refuse_in(tx, "meeting", finding, body=body.id)
+    _answer(tx, body, request)
+    return ProposalDeclined(proposal=request.id)
+
+
 def lock_requests(tx: Transaction, body: Body, named: str, matters: Iterable[str]) -> list[Proposal] | Finding:
     """Return the requests that a new meeting answers: the one it was called from, and any whose subject it lists.
 
@@ -126,7 +156,11 @@ def lock_requests(tx: Transaction, body: Body, named: str, matters: Iterable[str
         return finding
     subjects = {matter.casefold() for matter in matters}
     requests = list_open_requests(tx, body.id)
-    return [request for request in requests if request.id == named or request.title.casefold() in subjects]
+    return [
+        request
+        for request in requests
+        if request.id == named or (request.form is None and request.title.casefold() in subjects)
+    ]
 
 
 def grant_requests(tx: Transaction, body: Body, requests: Iterable[Proposal], meeting: Meeting) -> None:
@@ -136,7 +170,8 @@ def grant_requests(tx: Transaction, body: Body, requests: Iterable[Proposal], me
 
 def _answer(tx: Transaction, body: Body, request: Proposal, **called: str) -> None:
     request = store_answer(tx, request, by=tx.act.person, **called)
-    _send(tx, body, request, {*list_answerers(tx, body), *_list_told(tx, body, request)}, **called)
+    _send(tx, body, request, {*list_answerers(tx, body, request), *_list_told(tx, body, request)}, **called)
+    _send_receipt(tx, body, request, **called)
     if request.proposed_by != tx.act.person:
         data = describe_request(tx, body, request) | called
         notify_about_body(tx, "meeting-request-answered", body, request.proposed_by, request.id, data=data)
@@ -147,8 +182,8 @@ def reassign_requests(tx: Transaction, body_id: str, *, leaver: str = "", has_su
     requests = list_open_requests(tx, body_id)
     if not requests or (body := tx.body(body_id)) is None:
         return
-    answerers = list_answerers(tx, body)
     for request in requests:
+        answerers = list_answerers(tx, body, request)
         _send(tx, body, request, _list_told(tx, body, request, leaver) - set(answerers), moved=True)
         if not has_successor:
             _send(tx, body, request, answerers)
@@ -171,10 +206,12 @@ def describe_request(tx: Transaction, body: Body, request: Proposal) -> dict[str
         "request": request.id,
         "call": body.id,
         "body": body.name,
-        "kind": find_extra_meeting_kind(tx.terms(body.terms)),
+        "kind": _find_kind(tx, body, request),
         "title": request.title,
         "by": request.proposed_by,
         "answered_by": request.answered_by or "",
         "reason": request.reason,
-        "vacant": not _list_callers(tx, body),
+        "vacant": not _list_callers(tx, body, request),
+        **({"withdrawn": True} if request.is_withdrawn else {}),
+        **{name: request.get_answer(name) for name in _DRAFT_FIELDS if request.form},
     }

@@ -168,7 +168,7 @@ def _compare_outcomes(tx: Transaction, decision: Decision, sending: Sending) -> 
     sent, not_sent, attends = (
         outcome_now(tx, replace(facts, sendings=(*facts.sendings, answer))) for answer in answers
     )
-    third = attends if asks_for_authority(tx.terms_on(decision)) else None
+    third = attends if asks_for_authority(tx.terms_on(decision)) and not sending.stand_in else None
     if sent is None or not_sent is None or {sent.result} == {outcome.result for outcome in (not_sent, third or sent)}:
         return None
     return Hanging(decision=decision, if_sent=sent, if_not=not_sent, if_attends=third)

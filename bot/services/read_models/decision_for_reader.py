@@ -158,7 +158,10 @@ def _find_proposer(tx: Transaction, decision: Decision) -> str:
         tabled = tx.tabled(decision.id)
         return (tabled.supported_by or "").partition(",")[0] if tabled else ""
     proposal = tx.proposal_behind(decision.id) if decision.channel is Channel.REMOTE else None
-    return proposal.proposed_by if proposal and proposal.proposed_by != decision.opened_by else ""
+    if proposal is None or proposal.proposed_by == decision.opened_by:
+        return ""
+    is_draft = proposal.form is not None and not tx.elector_seats(decision.id, proposal.proposed_by)
+    return "" if is_draft else proposal.proposed_by  # A secretary drafts a vote, but does not propose it.
 
 
 def _describe_recorded(tx: Transaction, facts: DecisionFacts, recorded: tuple[RecordedVote, ...]) -> dict[str, Any]:

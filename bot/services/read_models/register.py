@@ -12,10 +12,10 @@ from bot.rules.facts.record import Channel
 from bot.services.common.looking import find_visible_decision
 from bot.services.decisions.form import explain_to_deputy, zone_of
 from bot.services.decisions.proposal import OpeningBrief
-from bot.services.decisions.proposals import may_open_some
+from bot.services.decisions.proposals import may_open_some, openers
 from bot.services.decisions.vote_reminders import reminder_times
 from bot.services.people.in_body import bodies_of, body_asked
-from bot.services.people.on_decision import actors
+from bot.services.people.on_decision import SECRETARIAT, actors
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.decision_log import Search, choose_bodies, find_lines
@@ -149,7 +149,8 @@ def _describe_opening(tx: Transaction, body: Body, person: str, way: Channel, af
     now, allowed = tx.now(), may_open_in(tx, body, person, way)
     member = any(body_id == body.id for body_id, _ in tx.seats_of(person))
     vote = allowed if way is Channel.REMOTE else may_open_in(tx, body, person, Channel.REMOTE)
-    can_propose = vote.code == "may-not-open" and member
+    can_propose = vote.code == "may-not-open" and (member or person in tx.officers(body.id, SECRETARIAT))
+    can_propose = can_propose and bool(openers(tx, body))
     soonest = {name: _find_earliest_close(terms, name, now) for name in terms.classes}
     return OpeningBrief(
         body=body,

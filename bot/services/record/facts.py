@@ -83,6 +83,8 @@ class DecisionFacts:
     """Who was present, if the decision was put to a meeting."""
     put_there: frozenset[str] = frozenset()
     """The seats of the members whom the chair named to preside at that meeting."""
+    handed_over_by: str = ""
+    """The seat of the meeting's chair, if it handed over this item and a nomination was recorded at the meeting."""
     sendings: tuple[Sending, ...] = ()
     """Members' confirmations or denials that they sent an alternate to that meeting."""
     holders: Mapping[str, str | None] = field(default_factory=dict)

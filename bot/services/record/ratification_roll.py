@@ -14,7 +14,7 @@ from bot.rules.decision.rights import split_alternates
 from bot.rules.facts.record import Alternate, Choice, MeetingVote
 from bot.services.matters.interests import list_interests
 from bot.services.people.addresses import is_unconfirmed_on
-from bot.services.people.at_meeting import load_meeting
+from bot.services.people.at_meeting import load_meeting, without_unconfirmed_nominee
 from bot.services.people.came import begun_for
 from bot.services.people.missed import lapsed_by
 from bot.services.people.seats import judged_as_of, seated_at, terms_on
@@ -109,7 +109,7 @@ def load_as_held(tx: Transaction, meeting: Meeting, moment: datetime | None = No
     present = tx.present_seats(meeting.id, until=moment or sitting.closed_at) if begun else {}
     holders = seated_at(tx, meeting, terms, until)
     return replace(
-        facts,
+        without_unconfirmed_nominee(tx, facts),
         body=body,
         terms=terms,
         holders=holders,

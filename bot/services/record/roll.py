@@ -105,7 +105,9 @@ def take_roll(
     item_id, closed_at = item.id if item else "", meeting.sitting.closed_at
     if interests is None:
         interests = list_interests(tx, item.matter) if item else ()
-    stand_ins = put_there(tx, meeting.terms, meeting.meeting.id, meeting.holders, closed_at, item=item_id)
+    stand_ins = put_there(
+        tx, meeting.terms, meeting.meeting.id, meeting.holders, closed_at, item=item_id, answers=meeting.nominee_answers
+    )
     if unconfirmed is None:
         unconfirmed = find_unconfirmed_at(tx, meeting, item)
     at_item = replace(meeting.at_item(item_id), put_there=stand_ins)

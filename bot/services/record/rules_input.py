@@ -28,7 +28,7 @@ from bot.services.people.missed import lapsed_on
 from bot.services.people.on_decision import doubled_seats, find_urgent_seat, get_seat_holders
 from bot.services.people.recusals import recusals
 from bot.services.people.room import room_of
-from bot.services.people.unconfirmed_alternates import latest
+from bot.services.people.unconfirmed_alternates import latest, map_nominees
 from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_vote_called
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.deputy_order import load_namings
@@ -83,7 +83,7 @@ def _load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         room=room,
         put_there=frozenset()
         if room is None
-        else put_there(tx, terms, room.meeting, seated, decision.closed_at, item=room.item),
+        else put_there(tx, terms, room.meeting, seated, decision.closed_at, item=room.item, answers=()),
         sendings=() if room is None else tx.sendings(room.meeting),
         nominations=nominations,
         unconfirmed=unconfirmed,
@@ -103,8 +103,17 @@ def _load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         wants_reasons="against" in (terms.ballots.reasons or ()),
     )
     facts = _load_rule_answers(tx, facts, terms) if terms.unchecked else facts
-    facts = _load_deputy_order(tx, facts, terms)
+    facts = _load_deputy_order(tx, _load_hand_over(tx, facts), terms)
     return replace(facts, denials=tx.denials(decision.id)) if facts.presence_unsure else facts
+
+
+def _load_hand_over(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
+    """Someone who takes over one item from the Chair's nominee stands in only if the nominee does."""
+    room = facts.room
+    if room is None or not map_nominees(facts.sendings):
+        return facts
+    hand_over = tx.item_chairs(room.meeting, facts.decision.closed_at).get(room.item)
+    return facts if hand_over is None else replace(facts, handed_over_by=tx.presided(room.meeting, hand_over.at))
 
 
 def _load_deputy_order(tx: Transaction, facts: DecisionFacts, terms: Terms) -> DecisionFacts:
@@ -164,7 +173,18 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
 
 def _build_record(facts: DecisionFacts, *, at_close: bool) -> Record:
     record = _add_rule_answers(_convert_facts(facts, at_close=at_close), facts, at_close=at_close)
-    return exclude_lapsed(record, facts.lapses)
+    return exclude_lapsed(_add_nomination(record, facts, at_close=at_close), facts.lapses)
+
+
+def _add_nomination(record: Record, facts: DecisionFacts, *, at_close: bool) -> Record:
+    """Let the person presiding stand in on a nomination that someone else recorded, unless the Chair denies it."""
+    if record.stands_in or not facts.sendings or facts.room is None:
+        return record
+    closed_at = facts.decision.closed_at
+    nominees = map_nominees(facts.sendings, closed_at, answered_by=closed_at if at_close else None)
+    seats = (record.presiding, facts.handed_over_by if record.presiding == facts.room.presiding else "")
+    answers = {answer for seat, answer in nominees.items() if seat in seats} - {False}
+    return replace(record, stands_in=True, stand_in_unconfirmed=True not in answers) if answers else record
 
 
 def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
@@ -268,7 +288,10 @@ def build_positions(said: tuple[Statement, ...]) -> dict[str, Choice]:
 
 def serialize_record(record: Record) -> str:
     """Serialise a record canonically for the audit log, so that anyone who has it can recount the decision."""
-    return canonical(asdict(record)).decode()
+    values = asdict(record)
+    if not record.stand_in_unconfirmed:
+        del values["stand_in_unconfirmed"]  # Records from before this fact existed keep their hashes.
+    return canonical(values).decode()
 
 
 def rewind_to_close(facts: DecisionFacts) -> DecisionFacts:

@@ -58,7 +58,7 @@ TABLE: tuple[Told, ...] = (
         kinds=(
             *("receipt", "refusal", "private-answer", "nudge", "welcome", "consensus-receipt", "statement-receipt"),
             *("proxy-receipt", "recorded-receipt", "return-noted", "abstention-asked", "practice-receipt"),
-            *("cover-requested", "proposal-sent"),
+            *("cover-requested", "proposal-sent", "meeting-draft-sent"),
         ),
     ),
     Told(

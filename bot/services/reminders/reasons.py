@@ -46,6 +46,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "petition": (ACTED, "meeting"),
     "meeting-request-answered": (ACTED, "meeting"),
     "petition-due": (OWED, "meeting"),
+    "meeting-draft-sent": (ACTED, "meeting"),
     "proposal-made": (OWED, "opening"),
     "proposal-sent": (ACTED, "opening"),
     "proposal-answered": (ACTED, "opening"),

@@ -229,6 +229,7 @@ def render_not_quorate(console: Console, _entered: Entered, words: Words) -> Mid
     clause = next((finding.clause for finding in lacking if finding.code == "inquorate"), "")
     unconfirmed = [words.say("console-address-unconfirmed", who=person(deputy)) for deputy in item.unconfirmed]
     blocks = [section(strong(lead), *unconfirmed, words.say("meeting-inquorate", cited=words.cited(clause)))]
+    blocks += _offer_nomination(console, words) if reasons else []
     if item.item.kind == "matter":
         field = Field(name="unfinished", label=words.say("settle-outcome"))
         blocks.append(form.picked(field, list_choices("settle", ("deferred", "done"), words), entered="deferred"))
@@ -236,6 +237,15 @@ def render_not_quorate(console: Console, _entered: Entered, words: Words) -> Mid
         blocks.append(section(words.say("console-moves-on")))
     details = [words.finding(finding, brief.terms) for finding in reasons]
     return Middle(blocks=blocks, submit="console-next-item", details=details)
+
+
+def _offer_nomination(console: Console, words: Words) -> list[Block]:
+    brief, seat = console.meeting, console.possible_nominee
+    if not seat:
+        return []
+    line = words.say("nomination-offer", who=who(brief, brief.holders[seat] or ""), **body_words(brief.terms))
+    record = button("meeting.nomination", words.say("button-record-nomination"), f"{brief.meeting.id} {seat}")
+    return [section(line, accessory=record)]
 
 
 def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:

@@ -117,7 +117,11 @@ def _render_extra_meeting(routes: DecisionRoutes, words: Words) -> list[Block]:
     heading = kind_of_meeting(terms, kind, words)
     lines, action = [_describe_notice(terms, kind, words)], None
     if routes.calling is not None:
-        action = row_button("meeting.call-extra", "button-set-date", body, heading, words)
+        label = "button-draft-meeting" if routes.calling.asks else "button-set-date"
+        action = row_button("meeting.call-extra", label, body, heading, words)
+        lines += (
+            [words.say("new-meeting.callers", who=name_callers(routes.callers, words))] if routes.calling.asks else []
+        )
     else:
         if routes.callers:
             lines.append(words.say("new-meeting.callers", who=name_callers(routes.callers, words)))

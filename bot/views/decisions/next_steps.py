@@ -193,7 +193,11 @@ class NextSteps:
         return "unused" if why in {"declined", "lapsed"} else why
 
     def _list_member_steps(self) -> list[str]:
-        keys = {"presence-needed": "step-presence", "confirmation-needed": "step-deputy"}
+        keys = {
+            "presence-needed": "step-presence",
+            "confirmation-needed": "step-deputy",
+            "stand-in-needed": "step-stand-in",
+        }
         steps = []
         for finding in self.outcome.findings:
             if finding.code in keys and isinstance(seats := finding.facts.get("seats"), tuple):

@@ -35,12 +35,13 @@ def noted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
         return render_about_meeting(
             brief, words, lead, [*_describe_effect(answer, words), *_list_settled(brief, data, words)]
         )
-    needs_authority = asks_for_authority(brief.terms)
+    needs_authority = asks_for_authority(brief.terms) and not request.stand_in
     notes = [words.say("alternate-noted-why", by=who(brief, request.said_by), **facts)]
     notes += [words.say("alternate-noted-authority", **facts)] if needs_authority else []
     notes += [line for result in brief.around.hanging for line in _describe_waiting_result(result, words)]
     row = actions("sending", *sending(request.id, words, authority=needs_authority))
-    return render_about_meeting(brief, words, words.say("alternate-noted-question", **facts), notes, row)
+    question = words.say("nomination-question" if request.stand_in else "alternate-noted-question", **facts)
+    return render_about_meeting(brief, words, question, notes, row)
 
 
 def _describe_waiting_result(result: Hanging, words: Words) -> list[str]:
@@ -70,6 +71,8 @@ def _name_answer(answer: Sending) -> str:
 
 def _describe_effect(answer: Sending, words: Words) -> list[str]:
     name = _name_answer(answer)
+    if answer.stand_in and not answer.sent:
+        return [words.say("nomination-denied.effect")]
     return [] if name == "yes" else [words.say(f"alternate-answer-{name}.effect")]
 
 

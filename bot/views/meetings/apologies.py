@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.in_person import find_needed_in_person
 from bot.services.people.proxy_notices import APOLOGIES, EXPECTED, PRESENT, WARNINGS
 from bot.text import Words, body_words, holder_of, own, own_lines, person, strong
+from bot.views.components import form
 from bot.views.components.blocks import (
     Block,
     Message,
@@ -73,7 +74,22 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         button("meeting.share-view", words.say("away-submit-views"), brief.meeting.id),
         button("meeting.come", words.say("button-will-come"), brief.meeting.id),
     )
-    return render_about_meeting(brief, words, words.say("absent-sent"), notes, row)
+    return render_about_meeting(brief, words, _describe_apologies(brief, seat, words), notes, row)
+
+
+def _describe_apologies(brief: MeetingBrief, seat: str, words: Words) -> str:
+    entry = next((entry for entry in brief.presences if (entry.seat, entry.state) == (seat, "apologies")), None)
+    if entry is None or entry.recorded_by == entry.person:
+        return words.say("absent-sent")
+    return words.say("apologies-recorded", who=person(entry.recorded_by, words.say("somebody")))
+
+
+def render_apologies_form(meeting: str, reader: str, members: Sequence[tuple[str, str]], words: Words) -> Block:
+    """Ask a secretary whose apologies to record."""
+    people = [(reader, words.say("apologies-whose.own"))]
+    people += [(member, own(name, 75) or words.say("somebody")) for member, name in members]
+    field = form.some_of(form.question("people", "apologies-whose", words), people)
+    return form.sheet("meeting.apologies", "apologies", [field], words, about=meeting)
 
 
 def render_proxy_holder_away(brief: MeetingBrief, data: Data, words: Words) -> Message:

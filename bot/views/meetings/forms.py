@@ -15,6 +15,7 @@ from bot.text import Words, holder_of, kind_of_meeting, own
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, button, context, paragraph, rich
 from bot.views.components.boxes import render_boxes
+from bot.views.components.callers import name_callers
 from bot.views.components.clock_fields import bank_holiday, clock_change, how_long
 from bot.views.components.fields import render_undeclared
 from bot.views.components.form import Field, question
@@ -79,7 +80,7 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
             most=WORDS,
         ),
     ]
-    name = "enter-meeting" if brief.past else "call"
+    name = "enter-meeting" if brief.past else "draft-meeting" if brief.asks else "call"
     return form.sheet("meeting.call", name, blocks, words, about=f"{brief.body.id} {request}".strip())
 
 
@@ -117,11 +118,14 @@ def _render_notice_check(brief: CallingBrief, words: Words) -> list[Block]:
     lines = []
     if brief.notice is not None:
         lines.append(words.field_error(brief.notice, brief.terms))
-        lines += [] if brief.notice.met is False else [words.say("call-given")]
+        lines += [] if brief.notice.met is False or brief.asks else [words.say("call-given")]
     elif brief.earliest is not None:
         lines.append(words.say("call-earliest", day=words.due(brief.earliest)))
     elif brief.kind and brief.notice is None:
         lines.append(words.say("call-no-notice"))
+    if brief.asks:
+        lines.append(words.say("petition-ask-title.to-callers", who=name_callers(brief.asks, words)))
+        lines += [] if brief.notice else [words.say("call-only-past")]
     return [context(" ".join(lines))] if lines else []
 
 

@@ -51,12 +51,16 @@ def presence(brief: MeetingBrief, words: Words, *, seats: bool = True) -> list[s
 def doubts(brief: MeetingBrief, words: Words) -> list[str]:
     """Return lines on the deputies whom their members have not yet confirmed, or deny having sent."""
     lines = []
-    unsure = [_name_with_seat(brief, deputy.seat, deputy.person, words) for deputy in brief.around.unconfirmed]
+    deputies = (deputy for deputy in brief.around.unconfirmed if not deputy.stand_in)
+    unsure = [_name_with_seat(brief, deputy.seat, deputy.person, words) for deputy in deputies]
     if unsure:
         lines.append(words.say("meeting-unconfirmed", names=words.listing(unsure)))
-    for deputy in brief.around.disavowed:
+    for deputy in (*(entry for entry in brief.around.unconfirmed if entry.stand_in), *brief.around.disavowed):
         facts = {"person": who(brief, deputy.person), "member": who(brief, deputy.member)}
-        lines.append(words.say("meeting-not-sent", **facts, **body_words(brief.terms)))
+        nomination = "nomination-awaited" if deputy.sent is None else "nomination-denied"
+        lines.append(
+            words.say(nomination if deputy.stand_in else "meeting-not-sent", **facts, **body_words(brief.terms))
+        )
     return lines
 
 

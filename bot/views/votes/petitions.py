@@ -12,7 +12,7 @@ from bot.views.components.blocks import Block, Message, actions, button, context
 from bot.views.components.callers import name_callers
 from bot.views.components.form import Field
 from bot.views.components.message_data import text_of
-from bot.views.votes.meeting_requests import render_answer, render_request
+from bot.views.votes.meeting_requests import render_answer, render_receipt, render_request
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -119,4 +119,9 @@ def _read_number(data: Data, name: str) -> int:
     return value if isinstance(value, int) else 0
 
 
-MESSAGES = {"petition": shown, "petition-due": due, "meeting-request-answered": render_answer}
+MESSAGES = {
+    "petition": shown,
+    "petition-due": due,
+    "meeting-request-answered": render_answer,
+    "meeting-draft-sent": render_receipt,
+}

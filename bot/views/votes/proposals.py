@@ -1,19 +1,37 @@
-"""A member's proposal for a vote: its form, the request to those who can start it, and their answer."""
+"""A proposal for a vote: its form, the request to those who can start it, and their answer."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping, Sequence
+from datetime import datetime
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
+from bot.rules.facts.record import Channel
 from bot.services.common.fields import parse_amount
-from bot.text import Words, own, own_lines, person, strong
+from bot.services.decisions.amounts import NONE
+from bot.services.decisions.decision_types import find_default_types, list_types
+from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, button, context, header, message, quote, rich, section
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    button,
+    context,
+    header,
+    message,
+    primary,
+    quote,
+    rich,
+    section,
+)
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
-from bot.views.decisions import funding
+from bot.views.decisions import consulted, funding
 from bot.views.decisions.new_decision import URGENT_SUFFIX
 from bot.views.decisions.opening_form import preset_budget
+from bot.views.decisions.rule import label_class
 
 if TYPE_CHECKING:
     from bot.services.decisions.proposal import OpeningBrief
@@ -23,9 +41,14 @@ TITLE, TEXT, AMOUNT, REASON = 150, 2900, 30, 500
 
 
 def proposing(
-    about: OpeningBrief, words: Words, entered: Mapping[str, str] | None = None, *, is_urgent: bool = False
+    about: OpeningBrief,
+    words: Words,
+    entered: Mapping[str, str] | None = None,
+    *,
+    is_urgent: bool = False,
+    needed: Collection[str] = (),
 ) -> Block:
-    """Render the form in which a member proposes a vote that they cannot start themselves."""
+    """Render the form that proposes a vote for someone else to start. `needed` names further questions to ask."""
     values = entered or {}
     blocks = [
         context(own(about.body.name, 100)),
@@ -38,9 +61,66 @@ def proposing(
             question("amount", "open-amount", words, optional=True), entered=values.get("amount", ""), most=AMOUNT
         ),
         *funding.asked(about.budgets, words, values, optional=True, preset=preset_budget(about, {})),
+        *_render_questions(about, values, {*needed, *values}, words),
+        *_render_deadline(about, values, words, is_urgent=is_urgent),
     ]
     name, suffix = ("propose-urgent", URGENT_SUFFIX) if is_urgent else ("propose", "")
     return form.sheet("decision.propose", name, blocks, words, about=about.body.id + suffix)
+
+
+def _render_questions(about: OpeningBrief, values: Mapping[str, str], needed: set[str], words: Words) -> list[Block]:
+    terms, blocks = about.terms, []
+    if "class" in needed or find_default_types(terms, Channel.REMOTE) is None:
+        kinds = [
+            (kind.id, label_class(terms, kind, Channel.REMOTE, words)) for kind in list_types(terms, Channel.REMOTE)
+        ]
+        field = Field(name="class", label=words.say("open-class"))
+        blocks += [form.chosen(field, kinds, entered=values.get("class", ""))] if kinds else []
+    if "plan_line" in needed:
+        field = question("plan_line", "open-plan_line", words)
+        blocks.append(form.typed(field, entered=values.get("plan_line", ""), most=TITLE))
+    if terms.channels[Channel.REMOTE].needs_reason:
+        field = question("reason", "open-reason", words)
+        blocks.append(form.typed(field, entered=values.get("reason", ""), lines=True, most=REASON))
+    consultation = consulted.asked(terms, words, values.get("consulted", ""), Channel.REMOTE)
+    return [*blocks, *(block for block in consultation if "consulted" in needed or not block["optional"])]
+
+
+def _render_deadline(about: OpeningBrief, values: Mapping[str, str], words: Words, *, is_urgent: bool) -> list[Block]:
+    """An urgent vote needs no deadline, because the earliest one depends on when it is started."""
+    usual = None if is_urgent or about.usual is None else about.usual.astimezone(ZoneInfo(about.zone))
+    hint = words.say("open-earliest", moment=words.deadline(about.earliest, about.zone))
+    hint = words.say("proposal-closes.urgent-hint") if is_urgent else hint
+    day = Field(name="date", label=words.say("open-date"), hint=hint, optional=is_urgent)
+    time = Field(name="time", label=words.say("open-time"), optional=is_urgent)
+    return [
+        form.day(day, entered=values.get("date", f"{usual:%Y-%m-%d}" if usual else "")),
+        form.clock_time(time, entered=values.get("time", f"{usual:%H:%M}" if usual else "")),
+    ]
+
+
+def add_lead(view: Block, *lines: str, questions: Sequence[Block] = ()) -> Block:
+    """Return a form with lines at the top that say why it has opened, followed by any further questions."""
+    return {**view, "blocks": [section(strong(lines[0]), *lines[1:]), *questions, *view["blocks"]]}
+
+
+def _describe_terms(data: Data, words: Words) -> list[str]:
+    """Return what else the vote would start with, because it is started without a form."""
+    lines = (
+        [words.say("proposal-no-spending")] if text_of(data, "money") == NONE and not text_of(data, "amount") else []
+    )
+    answers = ((name, own(text_of(data, name), REASON)) for name in ("type", "plan_line", "why", "consulted"))
+    lines += [words.say(f"proposal-{name}", answer=answer) for name, answer in answers if answer]
+    if closes_at := text_of(data, "closes_at"):
+        moment = words.deadline(datetime.fromisoformat(closes_at), text_of(data, "zone") or HOME_ZONE)
+        return [*lines, words.say("proposal-closes", moment=moment)]
+    return [*lines, words.say("proposal-closes.urgent")] if data.get("urgent") else lines
+
+
+def _choose_outcome(data: Data) -> str:
+    if data.get("withdrawn"):
+        return "proposal-withdrawn"
+    return "proposal-taken-up" if text_of(data, "ref") else "proposal-declined"
 
 
 def made(_brief: object, data: Data, words: Words) -> Message:
@@ -52,17 +132,19 @@ def made(_brief: object, data: Data, words: Words) -> Message:
     source = words.say("proposal-made.footer", **facts)  # Small print cannot show a mention.
     proposal = [section(strong(facts["title"]), cost, source), rich(quote(text))]
     if text_of(data, "by") or data.get("moved"):
-        answer = "proposal-taken-up" if text_of(data, "ref") else "proposal-declined"
-        outcome = words.say("handover-moved" if data.get("moved") else answer, **facts)
+        outcome = words.say("handover-moved" if data.get("moved") else _choose_outcome(data), **facts)
         return message([outcome, facts["title"], source], [section(outcome), *proposal])
     question = words.say("proposal-made.urgent" if data.get("urgent") else "proposal-made")
     proposal_id = text_of(data, "proposal") or "-"
     row = actions(
         "proposal",
-        button("proposal.take", words.say("submit-opening"), proposal_id),
+        primary(button("proposal.take", words.say("submit-opening"), proposal_id)),
+        button("proposal.edit", words.say("button-edit-draft"), proposal_id),
         button("proposal.decline", words.say("submit-proposal-decline"), proposal_id),
     )
-    return message([question, facts["title"], cost, source, text], [header(question), *proposal, row])
+    details = _describe_terms(data, words)
+    blocks = [header(question), section(strong(facts["title"]), cost, *details, source), rich(quote(text)), row]
+    return message([question, facts["title"], cost, *details, source, text], blocks)
 
 
 def render_receipt(_brief: object, data: Data, words: Words) -> Message:
@@ -71,14 +153,18 @@ def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     openers = [person(opener, words.say("somebody")) for opener in text_of(data, "asked").split()]
     key = ("proposal-waits" if len(openers) == 1 else "proposal-waits-for-all") if data.get("away") else "proposal-sent"
     outcome = words.say(key, who=words.listing(openers))
+    if data.get("withdrawn"):
+        outcome = words.say("proposal-withdrawn", **facts)
+    withdraw = button("proposal.withdraw", words.say("submit-withdraw"), text_of(data, "proposal") or "-")
     blocks = [section(strong(facts["title"]), outcome), rich(quote(text))]
+    blocks += [] if text_of(data, "by") else [actions("proposal", withdraw)]
     return message([outcome, facts["title"]], blocks, footer=facts["body"])
 
 
 def answered(_brief: object, data: Data, words: Words) -> Message:
     """Tell the proposer whether the vote has started."""
     facts = _read_facts(data, words)
-    outcome = words.say("proposal-taken-up" if text_of(data, "ref") else "proposal-declined", **facts)
+    outcome = words.say(_choose_outcome(data), **facts)
     return message([outcome, facts["title"]], [section(strong(facts["title"]), outcome)])
 
 

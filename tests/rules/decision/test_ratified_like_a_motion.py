@@ -21,6 +21,7 @@ EXCUSED = {
     "vouched": "Everyone present is recorded as voting or not, so no proxy competes with their presence.",
     **dict.fromkeys(("positions", "lacks_authority", "unreasoned"), "These are statements on an open decision."),
     **dict.fromkeys(("casting", "casting_ended"), "A ratification takes no casting vote."),
+    "stand_in_unconfirmed": "A nomination counts for a ratification only once the Chair has confirmed it.",
     "unnamed": "A ratification is always recorded by name.",
     **dict.fromkeys(("rules_met", "rules_not_met"), "They were answered for the decision itself."),
 }

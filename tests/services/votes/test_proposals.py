@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from datetime import timedelta
 
 from bot.services.common.fields import FieldErrors
@@ -12,10 +13,12 @@ from bot.services.decisions.proposals import (
     decline,
     proposal_to_open,
     propose,
+    withdraw_proposal,
 )
 from bot.services.duties.owed import to_do
+from bot.services.proposal_starting import start_proposal
 from tests.services.planning import PCPG, planning_group
-from tests.services.world import ATTENDING, PEOPLE, refused
+from tests.services.world import ATTENDING, PEOPLE, SECRETARY, refused
 
 GP, LEAD = PEOPLE["gp"], PEOPLE["lead"]
 
@@ -55,7 +58,24 @@ async def test_or_declines_with_a_reason_and_once(world):
     refused(await world.do(decline, DeclineProposal, LEAD, **facts), "proposal-answered", "3.2.6")
 
 
-async def test_only_members_propose_and_only_where_the_terms_let_decisions_be_taken_outside_a_meeting(world):
+async def test_two_taps_at_once_start_one_vote(either):
+    made = await proposes(either, by=SECRETARY)
+    taps = (either.do(start_proposal, ProposalQuery, LEAD, proposal=made.proposal) for _ in range(2))
+    results = await asyncio.gather(*taps)
+    assert sorted(type(result).__name__ for result in results) == ["Opened", "Refusal"]
+    assert len(await either.parcels("proposal-answered")) == 1
+
+
+async def test_only_the_lead_starts_a_draft_and_only_its_author_withdraws_it(world):
+    facts = {"proposal": (await proposes(world, by=SECRETARY)).proposal}
+    refused(await world.do(start_proposal, ProposalQuery, SECRETARY, **facts), "may-not-open", "3.2.6")
+    refused(await world.do(withdraw_proposal, ProposalQuery, GP, **facts), "not-the-proposer")
+    await world.do(withdraw_proposal, ProposalQuery, SECRETARY, **facts)
+    refused(await world.do(start_proposal, ProposalQuery, LEAD, **facts), "proposal-answered")
+    assert await owed(world) == []
+
+
+async def test_attendees_cannot_propose_and_no_one_can_if_the_terms_allow_no_vote_between_meetings(world):
     refused(await proposes(world, by=ATTENDING["finance"]), "not-a-member-here", "2.2")
     await planning_group(world)
     refused(await proposes(world, by=PCPG["cluster-lead"]), "channel-not-allowed", "5")

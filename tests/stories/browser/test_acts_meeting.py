@@ -7,7 +7,9 @@ from datetime import datetime, timedelta
 import pytest
 
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
-from tests.stories.meetings.test_late_show_of_hands import start_late
+from tests.stories.console import Console
+from tests.stories.meetings.test_late_show_of_hands import called, day, start_late
+from tests.stories.workspace import CHANNEL
 
 pytestmark = pytest.mark.browser
 LEAD, DEPUTY, GP, SECRETARY = "Carys Llewellyn", "Bethan Rowlands", "Dr Rhodri Pugh", "Mair Hopkin"
@@ -96,7 +98,14 @@ def before_it(day: str) -> tuple[Step, ...]:
         Step(who=LEAD, at=MESSAGES, on=("Flu clinics", "My practice would"), taps="item.rule.speak", sees=("ruled",)),
         Step(who="Huw Bevan", at=MESSAGES, sees=("speak", "Flu clinics")),
         Step(who=GP, on=NOTICE, taps="meeting.come", sees=("marked as attending",)),
-        Step(who=SECRETARY, at=MESSAGES, on=NOTICE, taps="meeting.apologies", sees=("Apologies sent",)),
+        Step(
+            who=SECRETARY,
+            at=MESSAGES,
+            on=NOTICE,
+            taps="meeting.apologies",
+            fills={"people": ["My own"]},
+            sees=("Apologies sent",),
+        ),
         Step(who=OPTICIAN, on=NOTICE, taps="away.open", fills={"cover": "No one"}, sees=("pologies",)),
     )
 
@@ -286,6 +295,23 @@ async def test_every_act_around_a_meeting_is_done_on_the_page(demo, visit):
     ahead = (await demo.move(seconds=1))["moments"]
     await demo.move(moment=next(one["id"] for one in ahead if one["label"] == "To the next meeting (cluster)"))
     await play(window, AT_THE_NEXT)
+
+
+async def test_the_secretary_records_that_the_lead_nominated_a_member(demo, visit):
+    demo.now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
+    await called(demo)
+    await demo.move(to=f"{day(demo, 12)}T14:00:00+00:00")
+    screen = Console(demo.slack, "U0SECRETARY", CHANNEL)
+    await screen.start(*THERE)
+    await screen.open_business()
+    await screen.submit(chair="gp")
+    await demo.slack.close("U0SECRETARY")
+    steps = (
+        Step(who=SECRETARY, types="/quorate run", shows=("Not quorate",), keeps=True),
+        Step(who=SECRETARY, at=OPEN, taps="meeting.nomination", shows=("Nomination recorded",)),
+        Step(who=LEAD, at=MESSAGES, on=("to chair this meeting",), taps="alternate.sent", sees=("You confirmed",)),
+    )
+    await play(await visit(), steps)
 
 
 async def test_the_secretary_enters_a_late_count_again(demo, visit):

@@ -10,6 +10,7 @@ from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 
 pytestmark = pytest.mark.browser
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
+SECRETARY = "Mair Hopkin"
 THERE = (VICE, PLANNER, "Robert Ashdown", "Carys Llewellyn", "Dewi Samuel", "Mostyn", "Eady")
 PUT = {"title": "One team", "text": "That we work as one team.", "consensus": "Agreed by consensus"}
 BEFORE = (
@@ -53,8 +54,12 @@ PROPOSED = (
         fills={"reason": "No."},
     ),
     Step(who=GP, at=MESSAGES, sees=("declined to start a vote", "A boat")),
-    Step(who=LEAD, at=MESSAGES, on=("Will you start this vote?", "A second fridge"), taps="proposal.take", keeps=True),
+    Step(who=LEAD, at=MESSAGES, on=("Will you start this vote?", "A second fridge"), taps="proposal.edit", keeps=True),
     Step(who=LEAD, at=OPEN, fills={"class": "Financial"}, sees=("Vote started.",)),
+    Step(who=SECRETARY, types="/quorate open", fills={"title": "Posters", "text": "That we put up posters."}),
+    Step(who=LEAD, at=MESSAGES, on=("Will you start", "Posters"), taps="proposal.take", sees=("started the vote",)),
+    Step(who=SECRETARY, types="/quorate open", fills={"title": "Leaflets", "text": "That we hand out leaflets."}),
+    Step(who=SECRETARY, at=MESSAGES, on=("Leaflets",), taps="proposal.withdraw", sees=("withdrew this proposal",)),
 )
 
 
@@ -98,6 +103,10 @@ async def test_the_chooser_leads_to_an_urgent_vote_and_an_extraordinary_meeting(
         Step(who=GP, types="/quorate new", taps="meeting.request", fills={"title": "Parking"}),
         Step(who=LEAD, at=MESSAGES, on=("Parking",), taps="meeting.decline-request", fills={"reason": "It can wait."}),
         Step(who=GP, at=MESSAGES, sees=("declined to call a meeting", "It can wait.")),
+        Step(who=SECRETARY, types="/quorate new", taps="meeting.call-extra", fills={**meeting, "matters": "Signs"}),
+        Step(who=SECRETARY, at=MESSAGES, on=("Signs",), taps="meeting.withdraw-draft", sees=("withdrew this request",)),
+        Step(who=SECRETARY, types="/quorate new", taps="meeting.call-extra", fills={**meeting, "matters": "Rotas"}),
+        Step(who=LEAD, at=MESSAGES, on=("Drafted by", "Rotas"), taps="meeting.call-draft", sees=("called the",)),
     )
     await play(await visit(), steps)
 

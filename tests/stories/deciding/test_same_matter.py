@@ -38,8 +38,7 @@ async def test_a_proposal_that_is_taken_up_is_asked_about_and_the_question_survi
     await rule_out(room, "DENTAL", "LEAD")
     await room.types("GP", "/quorate open")
     await room.sends("GP", title=REVISED["title"], text=REVISED["text"])
-    await room.taps("LEAD", "proposal.take", on="Will you start this vote?")
-    asked = await room.sends("LEAD", **{"class": "ordinary"}, date=room.day(5).isoformat(), time="12:00")
+    asked = await room.taps("LEAD", "proposal.take", on="Will you start this vote?")
     assert "Dental van (cluster-2026-" in asked
     assert QUESTION in await room.taps("LEAD", "open.date", room.day(6).isoformat())
     await answer(room, "LEAD", "Yes")

@@ -1,0 +1,69 @@
+"""Let a secretary record members' apologies for a coming meeting. Each member is told, and can withdraw them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.services.common.fields import FieldErrors
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse_unknown
+from bot.services.meetings.apologies import ask_absent, sent_apologies
+from bot.services.meetings.attendance import Noted, note, noted, own_place
+from bot.services.people.at_meeting import change, load_meeting, refuse_at, tell_at, unfit_at
+from storage.facts import Act, PresenceState
+
+if TYPE_CHECKING:
+    from bot.services.people.meeting_facts import MeetingFacts, MeetingQuery
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordApologies:
+    """`people` are members, and may include the secretary."""
+
+    act: Act
+    meeting: str
+    people: tuple[str, ...]
+
+
+def list_possible_absentees(tx: Transaction, query: MeetingQuery) -> tuple[tuple[str, str], ...]:
+    """Return the ID and name of each other member whose apologies the user can record."""
+    meeting, reader = load_meeting(tx, query.meeting, lock=False), query.act.person
+    if meeting is None or unfit_at(tx, "apologies", meeting, reader) is not None:
+        return ()
+    members = {person for person in meeting.holders.values() if person and not sent_apologies(tx, meeting, person)}
+    profiles = tx.people(members)
+    named = ((person, profiles[person].name if person in profiles else "") for person in members - {reader})
+    return tuple(sorted(named, key=lambda entry: (entry[1].casefold(), entry[0])))
+
+
+def record_apologies(tx: Transaction, command: RecordApologies) -> Noted | Refusal | FieldErrors:
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    if (finding := unfit_at(tx, "apologies", meeting, command.act.person)) is not None:
+        return refuse_at(tx, "apologies", finding, meeting)
+    if (problem := _check_people(meeting, command)) is not None:
+        return FieldErrors(errors={"people": problem})
+    if not meeting.stored:
+        meeting = change(tx, meeting, called_at=tx.now())
+    for person in dict.fromkeys(command.people):
+        if not sent_apologies(tx, meeting, person):
+            _record(tx, meeting, person)
+    return noted(tx, meeting)
+
+
+def _check_people(meeting: MeetingFacts, command: RecordApologies) -> Finding | None:
+    is_valid = command.people and {*meeting.holders.values(), command.act.person}.issuperset(command.people)
+    return None if is_valid else not_met(meeting.terms, "apologies-for-members", "membership")
+
+
+def _record(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
+    seat, state = own_place(tx, meeting, person, PresenceState.APOLOGIES)
+    has_message = tx.posted_at(f"absent-asked:{meeting.meeting.id}:{person}") is not None
+    note(tx, meeting, seat, person, state, tx.now())
+    ask_absent(tx, meeting, seat, person)
+    if has_message and person != tx.act.person:  # An edit to the earlier message would not notify the member.
+        tell_at(tx, "absent-asked", meeting, person, tx.new_id(), seat=seat)

@@ -1,0 +1,62 @@
+"""Start the vote on a proposal as it was proposed, without a form."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.rules.facts.findings import Refusal
+from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.decisions.opening import open_decision
+from bot.services.decisions.proposals import build_opening
+from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
+from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE
+
+if TYPE_CHECKING:
+    from bot.services.common.fields import FieldErrors
+    from bot.services.decisions.chairs_action import ActionHeld
+    from bot.services.decisions.opening import Opened
+    from bot.services.decisions.proposal import OpeningBrief
+    from bot.services.decisions.proposals import ProposalQuery
+    from bot.services.votes.seconding import ToBeSeconded
+    from storage.facts.proposals import Proposal
+    from storage.transaction import Transaction
+
+_ROUNDING_MINUTES = 15
+
+
+def start_proposal(
+    tx: Transaction, command: ProposalQuery
+) -> Opened | ToBeSeconded | ActionHeld | Refusal | FieldErrors:
+    """Open the proposal's decision. Field errors say why it can no longer be started as it is."""
+    proposal = tx.proposal(command.proposal)
+    if proposal is None or proposal.route == BY_MEETING:
+        return refuse_unknown("no-such-offer")
+    (opening,) = bodies_to_open_in(tx, BodiesQuery(act=command.act, body=proposal.body))
+    if not opening.may_open.met:
+        return refuse_in(tx, "decision", opening.may_open, body=proposal.body)
+    form = build_opening(opening.terms, proposal, command.act)
+    deadline = get_proposed_deadline(proposal, opening) or _choose_deadline(proposal, opening, form.decision_class)
+    return open_decision(tx, replace(form, date=deadline.get("date", ""), time=deadline.get("time", "")))
+
+
+def get_proposed_deadline(proposal: Proposal, opening: OpeningBrief) -> dict[str, str]:
+    """Return the date and time that the proposer chose, in the opener's time zone. Empty if they chose none."""
+    closes_at = proposal.get_answer("closes_at")
+    return _split(datetime.fromisoformat(closes_at), opening.zone) if closes_at else {}
+
+
+def _choose_deadline(proposal: Proposal, opening: OpeningBrief, decision_class: str) -> dict[str, str]:
+    """Return the usual deadline or, for an urgent vote, the first quarter of an hour that the terms allow."""
+    if proposal.route != BY_URGENT_VOTE:
+        return _split(opening.usual, opening.zone) if opening.usual else {}
+    earliest = opening.earliest_of.get(decision_class, opening.earliest) + timedelta(minutes=1)
+    deadline = _split(earliest + timedelta(minutes=-earliest.minute % _ROUNDING_MINUTES), opening.zone)
+    return deadline | {"time": "00:15"} if deadline["time"] == "00:00" else deadline  # Midnight is refused.
+
+
+def _split(moment: datetime, zone: str) -> dict[str, str]:
+    local = moment.astimezone(ZoneInfo(zone))
+    return {"date": local.date().isoformat(), "time": f"{local:%H:%M}"}
