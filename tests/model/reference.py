@@ -46,6 +46,8 @@ class Proxy:
     holder: str
     choice: str | None
     """None if the holder is free to choose."""
+    on_items: dict[str, str] = field(default_factory=dict)
+    """At a meeting, the member's vote on each motion about these matters."""
 
 
 @dataclass
@@ -70,6 +72,7 @@ class Decision:
     replaces: Decision | None = None
     meeting: Meeting | None = None
     rescinds: Decision | None = None
+    is_ratification: bool = False
     ballots: list[Ballot] = field(default_factory=list)
     proxies: list[Proxy] = field(default_factory=list)
     proxy_votes: dict[str, str] = field(default_factory=dict)
@@ -154,6 +157,10 @@ class Model:
         if is_away:
             self.away.append(self.get_holder(seat))
         return True
+
+    def instruct_proxy(self, seat: str, matter: str, choice: str) -> None:
+        """Give the next meeting's proxy a vote on one item. It keeps its freedom, or its instruction, on the rest."""
+        next(proxy for proxy in self.next_proxies if proxy.seat == seat).on_items[matter] = choice
 
     def give_proxy(self, decision: Decision | None, proxy: Proxy) -> bool:
         """Lodge a proxy for a vote between meetings or, without one, for the next meeting."""
@@ -315,7 +322,10 @@ class Model:
         return roll
 
     def list_proxies(self, decision: Decision) -> list[Proxy]:
-        return decision.meeting.proxies if decision.meeting else decision.proxies
+        if not decision.meeting:
+            return decision.proxies
+        matter = None if decision.is_ratification else decision.matter
+        return [replace(proxy, choice=proxy.on_items.get(matter, proxy.choice)) for proxy in decision.meeting.proxies]
 
     def _get_proxy_vote(self, decision: Decision, proxy: Proxy, rulings: dict) -> str | None:
         is_holder_barred = self._is_barred(rulings, self.get_holder(proxy.holder), proxy.holder)
@@ -657,7 +667,7 @@ class Model:
         meeting = self.meetings[-1]
         if not self.is_due_for_ratification(decision) or decision.closed > meeting.opened:
             return None
-        motion = Decision(-1, decision.matter, MEETING, decision.kind, meeting=meeting)
+        motion = Decision(-1, decision.matter, MEETING, decision.kind, meeting=meeting, is_ratification=True)
         if votes is None:
             motion.objectors = set()
         else:
