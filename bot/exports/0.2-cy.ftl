@@ -185,6 +185,7 @@ result-carried = Derbyniwyd
 result-deferred = Gohiriwyd tan y cyfarfod nesaf
 result-disputed = Heb gytundeb am yr eildro, felly mae’n mynd i’r weithdrefn anghydfod
 result-in-dispute = Dan anghydfod (cyhoeddwyd: “{ $result }”)
+result-in-dispute-unconfirmed = Dan anghydfod, ac i’w gadarnhau
 result-inquorate = Dim penderfyniad: dim cworwm
 result-lost = Gwrthodwyd
 result-no-consensus = Heb gytundeb pawb, felly mae angen pleidlais

@@ -188,6 +188,7 @@ result-carried = Carried
 result-deferred = Deferred to the next meeting
 result-disputed = Not agreed a second time, so referred to the dispute procedure
 result-in-dispute = Disputed (announced as “{ $result }”)
+result-in-dispute-unconfirmed = Disputed, and to be confirmed
 result-inquorate = No decision: not quorate
 result-lost = Not carried
 result-no-consensus = No consensus, so it goes to a vote
