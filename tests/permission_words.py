@@ -114,6 +114,7 @@ ACTS = {
     "invitation": "invite a guest",
     "invitation-end": "withdraw an invitation",
     "nothing-declared": "say that they have nothing to declare",
+    "proxy-recording": "lodge a proxy vote that a member sent to them",
     "view-shared": "send their views",
     "short-notice": "give or withdraw consent to short notice",
     "venue": "change the venue",

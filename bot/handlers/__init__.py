@@ -79,6 +79,7 @@ from bot.handlers.personal import (
     interests,
     notices,
     officer_cover,
+    proxy_votes,
     shortcuts,
     tasks,
 )
@@ -136,6 +137,7 @@ HANDLERS = (
     acting,
     away,
     officer_cover,
+    proxy_votes,
     languages,
     calling,
     attending,

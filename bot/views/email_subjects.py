@@ -24,6 +24,7 @@ _KINDS_BY_TOPIC = {
         *("deputy-away", "cover-requested", "cover-ended-by-officer", "mandate-answered", "mandate-ended"),
         *("return-noted", "return-answered", "address-check-news"),
         *("proxy-answered", "proxy-void", "proxy-at-risk", "proxy-period-at-risk", "proxy-holder-away"),
+        *("proxy-votes", "proxy-votes-disowned"),
     ),
     "answer": (
         *("alternate-offer", "proxy-offer", "mandate-offer", "standing-question", "return-asked"),

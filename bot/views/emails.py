@@ -58,7 +58,7 @@ IN_FULL = frozenset({
     "conflict-ruled", "ruling-given", "ruled-after-close", "interest-after-decision",
     "alternate-offer", "alternate-answered", "alternate-ended",
     "proxy-offer", "proxy-answered", "proxy-void", "proxy-ballot", "proxy-reminder", "cover-requested",
-    "proxy-holder-away", "deputy-away", "proxy-at-risk", "proxy-period-at-risk",
+    "proxy-votes", "proxy-votes-disowned", "proxy-holder-away", "deputy-away", "proxy-at-risk", "proxy-period-at-risk",
     "write-up-request", "quorum-warning", "venue-changed", "no-longer-invited", "papers-changed", "invitation-recorded",
     "paper-not-in-pack",
     "deputy-voted", "absence-recorded", "absence-ended", "cover-ended-by-officer", "standing-question",

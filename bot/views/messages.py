@@ -39,7 +39,16 @@ from bot.views.meetings.papers import render_not_in_pack, render_papers_changed
 from bot.views.minutes import actions as points
 from bot.views.minutes import copy_forms, corrections, drafted, letters, write_up_requests, write_ups
 from bot.views.papers import files
-from bot.views.people import absent_holders, access, cover_requests, mandates, missed, officer_cover, yearly
+from bot.views.people import (
+    absent_holders,
+    access,
+    cover_requests,
+    mandates,
+    missed,
+    officer_cover,
+    proxy_votes,
+    yearly,
+)
 from bot.views.votes import (
     abstaining,
     answers,
@@ -119,6 +128,8 @@ AT_MEETINGS: Mapping[str, Render] = {
     "short-notice": _require_meeting(short_notice.render_consent),
     "stand-in-named": _require_meeting(apologies.stand_in_named),
     "deputy-away": _require_meeting(apologies.render_deputy_away),
+    "proxy-votes": _require_meeting(proxy_votes.render_receipt),
+    "proxy-votes-disowned": _require_meeting(proxy_votes.render_disowned),
     "proxy-holder-away": _require_meeting(apologies.render_proxy_holder_away),
     "view-given": _require_meeting(apologies.view_given),
     "minutes-released": _require_meeting(copy_forms.released),

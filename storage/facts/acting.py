@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 
 from bot.rules.facts.record import Choice
@@ -65,11 +65,11 @@ class Mandate:
     only_when_away: bool = False
     """This only names the deputy, and covers nothing. Each absence has a mandate of its own."""
     presumed: bool = False
-    """The deputy was already named, so this cover took effect without an answer. They can still decline it."""
+    """It took effect without an answer, as the deputy was named or the proxy has votes. It can still be declined."""
     change_offered: bool = False
     """The member has been asked whether this standing deputy should act only when they are away."""
     recorded_by: str | None = None
-    """The officer who recorded the absence for the member."""
+    """The officer who recorded the absence, or lodged the proxy, for the member."""
 
     @property
     def is_for_absence(self) -> bool:
@@ -124,3 +124,35 @@ class LodgedProxy:
     answered_at: datetime | None = None
     mandate: str | None = None
     """The ID of the mandate that this proxy was derived from, if any."""
+    set_aside_by: str | None = None
+    """Who said that the motion asks a different question from its agenda item. The proxy is then ended."""
+    unconfirmed_from: str | None = None
+    """If an officer lodged it and the member's word may be needed, what stood before: a `Choice`, or `NO_VOTE`."""
+
+
+FREE, NO_VOTE = "free", "none"
+"""Besides a `Choice`, what a proxy can be on an agenda item: its holder decides, or it casts no vote."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProxyInstruction:
+    """How a proxy votes on one agenda item. Rows are append-only, and a change is a new row."""
+
+    team: str
+    id: str
+    meeting: str
+    mandate: str
+    item: str
+    """Empty for all the business that has no instruction of its own."""
+    person: str
+    """The member who gives the proxy."""
+    answer: str
+    """A `Choice` or `FREE`. It is empty to take back the same author's earlier answer."""
+    at: datetime
+    recorded_by: str | None = None
+    """The officer who lodged it for the member."""
+    received: str | None = None
+    received_on: date | None = None
+    """How and when it reached that officer."""
+    needs_confirmation: bool = False
+    """A result that depends on it waits for the member."""

@@ -101,10 +101,14 @@ class Denial:
     """The officer who said that the person was never there. None if it is the person's own word."""
     settled_by: str | None = None
     """If set, this row ends the seat's earlier ones: the ID of the correction or the meeting that settled them."""
+    of_proxy: bool | None = None
+    """The member was absent, and this is about their proxy vote. `nothing` then also confirms that vote."""
 
     @property
     def kind(self) -> str:
-        """What the member said, or "corrected" if an officer said it."""
+        """What the member said, "proxy" if they object to their proxy vote, or "corrected" if an officer said it."""
+        if self.of_proxy and self.said is not Denies.NOTHING:
+            return "proxy"
         return "corrected" if self.recorded_by else self.said.value
 
 

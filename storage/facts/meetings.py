@@ -143,6 +143,8 @@ class Sitting:
     """When a meeting approved minutes that were kept outside Quorate. Quorate's own draft is then never approved."""
     approving_meeting_at: datetime | None = None
     """When the meeting that approved the minutes was held, if that was entered afterwards."""
+    has_entries: bool | None = None
+    """Something was entered as to be confirmed while the meeting was run live."""
 
     @property
     def lacks_notice(self) -> bool:

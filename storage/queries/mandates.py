@@ -9,12 +9,14 @@ from sqlalchemy import bindparam, select, text, update
 
 from storage import tables as t
 from storage.database.connection import Prepared
-from storage.facts.acting import Mandate, MandateKind, ProxyVote
+from storage.facts.acting import Mandate, MandateKind, ProxyInstruction, ProxyVote
 from storage.queries.ballots import parse_action_ts
 from storage.queries.offers import OfferQueries
 from storage.queries.row_mapper import RowMapper
 
 MANDATES, PROXY_VOTES = RowMapper(Mandate, t.Mandates), RowMapper(ProxyVote, t.ProxyVotes)
+INSTRUCTIONS = RowMapper(ProxyInstruction, t.ProxyInstructions)
+_i = INSTRUCTIONS.table.c
 _m, _v, _bodies = MANDATES.table.c, PROXY_VOTES.table.c, t.table_of(t.Bodies)
 
 _is_active = text("state IN ('offered', 'accepted')")
@@ -35,6 +37,7 @@ _LOCK_BODY = Prepared(
 _SELECT_LIVE_VOTES = Prepared(
     PROXY_VOTES.select().where(_v.decision == bindparam("decision"), text("live")).order_by(_v.number)
 )
+_SELECT_INSTRUCTIONS = Prepared(INSTRUCTIONS.select().where(_i.meeting == bindparam("meeting")).order_by(_i.number))
 _END_VOTES = Prepared(
     update(PROXY_VOTES.table)
     .where(_v.team == bindparam("by_team"), _v.proxy == bindparam("by_proxy"), text("live"))
@@ -72,6 +75,13 @@ class MandateQueries(OfferQueries):
     def update_mandate(self, mandate: str, **changes: Any) -> None:
         """Update fields of a mandate. The database rejects changes to what was given and to whom."""
         MANDATES.update(self._link, self.team, mandate, changes)
+
+    def add_proxy_instruction(self, instruction: ProxyInstruction) -> None:
+        self._add(INSTRUCTIONS, instruction)
+
+    def proxy_instructions(self, meeting: str) -> tuple[ProxyInstruction, ...]:
+        """Return every instruction that was given to a proxy for a meeting, oldest first."""
+        return self._all(INSTRUCTIONS, _SELECT_INSTRUCTIONS, meeting=meeting)
 
     def add_proxy_vote(self, vote: ProxyVote) -> ProxyVote:
         """Store a free proxy's vote, superseding its previous vote, and return it as stored.

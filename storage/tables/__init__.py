@@ -5,7 +5,7 @@ They describe the schema only: queries use SQLAlchemy Core, not the ORM. A chang
 """
 
 from storage.tables.absences import Absences
-from storage.tables.acting import Mandates, ProxyVotes
+from storage.tables.acting import Mandates, ProxyInstructions, ProxyVotes
 from storage.tables.addresses import AccountLinks, AddressChanges, Addresses, Browsers, Codes
 from storage.tables.around import (
     Chairings,
@@ -151,6 +151,7 @@ __all__ = [
     "Presences",
     "Proposals",
     "Proxies",
+    "ProxyInstructions",
     "ProxyVotes",
     "Ratifications",
     "RecordCorrections",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 
 from sqlalchemy import Index, UniqueConstraint
 
@@ -81,3 +81,20 @@ class ProxyVotes(Row, table=True):
         where("live", "uq_proxyvotes_live", "team", "proxy", unique=True),
         Index(None, "team", "decision"),
     )
+
+
+class ProxyInstructions(Row, table=True):
+    number: int | None = number()
+    team: str
+    id: str
+    meeting: str
+    mandate: str
+    item: str
+    person: str
+    answer: str
+    at: datetime = column(Instant())
+    recorded_by: str | None
+    received: str | None
+    received_on: date | None
+    needs_confirmation: bool
+    __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))

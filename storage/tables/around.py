@@ -58,6 +58,7 @@ class Denials(Row, table=True):
     at: datetime = column(Instant())
     recorded_by: str | None = None
     settled_by: str | None = None
+    of_proxy: bool | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("decisions", "decision"),

@@ -229,6 +229,8 @@ class Proxies(Row, table=True):
     state: OfferState = column(Words(OfferState))
     answered_at: datetime | None = column(Instant(), nullable=True)
     mandate: str | None
+    set_aside_by: str | None = None
+    unconfirmed_from: str | None = None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("decisions", "decision"),

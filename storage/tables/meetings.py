@@ -57,6 +57,7 @@ class Sittings(Row, table=True):
     approved_outside_at: datetime | None = column(Instant(), nullable=True)
     taken_order: str | None = None
     reopened_at: datetime | None = column(Instant(), nullable=True)
+    has_entries: bool | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),

@@ -320,6 +320,9 @@ class Author:
                 self.raise_interest(matter)
         for _ in range(self.pick((0, 1, 2, 2, 3)) if self.committee is CLUSTER else 0):
             self.give_proxy("meeting")
+            for kind, matter in sorted(self.model.list_next_agenda(), key=str):
+                if kind == "item" and self.chance(0.5):
+                    self.life.instruct_proxy(matter, self.pick((FOR, AGAINST)))
         by_proxy = [proxy.seat for proxy in self.model.next_proxies]
         most = {CLUSTER: (0, 0, 1, 2, 3, 4, 5), PCPG: (0, 1, 2, 4, 5, 6), PMG: (0, 0, 0, 0, 0, 1)}[self.committee]
         absent = {*self.dice.sample(self.committee.seats, self.pick(most))}

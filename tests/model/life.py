@@ -35,6 +35,7 @@ from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.decisions.opening import WithdrawDecision, open_decision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.signature import Sign, sign
+from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.meetings.attendance import NoteActing, NoteOthers, NoteSelf, note_acting, note_others, note_self
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.coming_back import ComeBack, come_back
@@ -316,6 +317,18 @@ class Life:
             self.run(answer_proxy, AnswerProxy, carrier, proxy=response.proxy, accept=True)
         elif is_in_order:
             self.run(answer_mandate, AnswerMandate, carrier, mandate=response.mandate, accept=True)
+
+    @step
+    def instruct_proxy(self, matter: str, choice: str) -> None:
+        """Have the latest member to give a proxy for the next meeting vote on one of its items."""
+        require(not self.meeting and self.model.next_proxies and not self.model.list_decisions(matter))
+        proxy, item = self.model.next_proxies[-1], self.find_item(matter)
+        member, holder = self.model.get_holder(proxy.seat), self.model.get_holder(proxy.holder)
+        require(item and item.meeting == self.meeting_id and member not in self.model.get_rulings(matter))
+        self.model.instruct_proxy(proxy.seat, matter, choice)
+        fields = {"body": self.body, "target": f"meeting:{self.meeting_id}", "cover": "proxy", "person": holder}
+        instruction = proxy.choice and Choice(proxy.choice)
+        self.run(report_absence, ReportAbsence, member, instruction=instruction, answers={item.id: choice}, **fields)
 
     # Interests
 

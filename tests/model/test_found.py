@@ -99,6 +99,22 @@ def test_only_a_free_proxy_needs_its_holder_at_the_meeting(absent, deputies, ins
     assert life.model.get_result(life.decisions["d1"]) == result
 
 
+@pytest.mark.parametrize(("general", "on_item", "result"), [(None, "for", "carried"), ("for", "against", "lost")])
+def test_a_proxy_vote_on_an_item_overrides_the_rest_of_the_proxy(general, on_item, result):
+    steps = [
+        ["add_item", VAN],
+        ["give_proxy", "meeting", "medicines", "dental", general],
+        ["instruct_proxy", VAN, on_item],
+        ["open_meeting", ["medicines", "dental"], [], []],
+        ["put_motion", "d1", VAN, 6000, False],
+        ["vote", "for", OTHERS],
+        ["close_vote"],
+    ]
+    life = replay("cluster", steps)
+    assert life.steps == steps
+    assert life.model.get_result(life.decisions["d1"]) == result
+
+
 @pytest.mark.parametrize("how", ["back", "officer", "date"])
 @pytest.mark.parametrize(("voter", "result"), [("dental-deputy", "carried"), ("dental", "lost")])
 def test_after_cover_ends_only_the_member_can_change_the_deputys_vote(how, voter, result):

@@ -108,6 +108,9 @@ _STORIES = {
     "test_a_member_calls_a_vote_on_what_the_plan_agreed": """
         plan.call-vote
     """,
+    "test_a_proxy_vote_is_lodged_for_a_member_who_then_changes_it": """
+        proxyvotes.record proxyvotes.member proxyvotes.record+ proxyvotes.disown proxyvotes.change
+    """,
     "test_a_deputy_for_some_days_and_a_proxy_whose_holder_chooses": """
         /proxy proxyvote.for
     """,

@@ -14,6 +14,7 @@ from bot.services.decisions.budget_moves import Movable
 from bot.services.decisions.budgets import BudgetsBrief
 from bot.services.meetings.closing_checks import Unheard
 from bot.services.petitions.meeting_requests import AskingBrief
+from bot.services.read_models.proxy_votes import ProxyVotesForm
 from bot.services.read_models.uploads import ItemPaper
 from bot.services.record.budgets import BudgetBrief
 from bot.services.record.spending import Commitment
@@ -23,6 +24,7 @@ from bot.views.decisions import opening_form
 from bot.views.meetings import before_vote, confidences, edit_agenda, papers, uploads
 from bot.views.meetings.apologies import render_apologies_form
 from bot.views.minutes import corrections, notes
+from bot.views.people.proxy_votes import render_recording_form
 from bot.views.votes import (
     abstaining,
     committed,
@@ -108,6 +110,11 @@ def _render_meeting_forms(own):
     mine = replace(sitting.around.papers, mine=frozenset({"I2"}))
     yield "add a paper", papers.adding(replace(sitting, around=replace(sitting.around, papers=mine)), SAY)
     yield from _render_upload_forms(replace(sitting, around=replace(sitting.around, papers=mine)))
+    members = tuple(filter(None, ahead.holders.values()))
+    lodging = ProxyVotesForm(
+        meeting=ahead, last_day=ahead.now.date(), voters=members, absent=members, items=ahead.items[1:3]
+    )
+    yield "lodge a proxy vote", render_recording_form(lodging, SAY)
     silent = Finding(code="not-all-voted", clause="5.1", met=False, facts={"seats": ("gp",)})
     yield "close a vote", before_vote.unheard(Unheard(findings=(silent,), terms=b.terms()), "D1", SAY)
     bilingual = replace(closed, body=replace(closed.body, language="both"))

@@ -37,6 +37,8 @@ _UNDONE = {
     "cast_for_proxy > cast_for_proxy": "votes/test_proxy_votes.py::test_a_changed_mind_replaces_the_choice_and_both_stay_on_record",
     "record_vote > object_to_vote": "conflicts/test_disputes.py::test_an_objection_in_time_voids_the_vote_and_leaves_no_dispute",
     "object_to_vote > withdraw_objection": "decisions/test_objections.py::test_an_objection_withdrawn_lets_the_decision_go_on",
+    "record_proxy_votes > disown_proxy_votes": "meetings/test_proxy_votes.py::test_disowning_before_the_meeting_ends_the_proxy",
+    "disown_proxy_votes > deny": "meetings/test_proxy_votes.py::test_disowning_afterwards_disputes_a_result_that_depends_on_it",
     "deny > deny": "conflicts/test_denying.py::test_the_signatory_is_asked_once_a_denial_by_mistake_is_taken_back",
     "answer_consensus > answer_consensus": "votes/test_consensus.py::test_a_concern_that_is_taken_back_stands_in_nobodys_way",
     "lack_authority > lack_authority": "votes/test_statements.py::test_who_is_given_the_authority_after_all_takes_it_back",

@@ -399,6 +399,7 @@ def _plan_put(
         money=values.get(MONEY, ""),
         replaces=replaces,
         rescinds=rescinds,
+        is_different_question=bool(values.get("different")),
         same_matter=same_matter or {},
         can_ask=True,
     )

@@ -144,6 +144,7 @@ def _read_motion(tap: Interaction, context: tuple[MeetingBrief, ItemBrief] | Non
         looked_at=tap.entered("looked_at"),
         replaces=replaces,
         rescinds=rescinds,
+        is_different_question=bool(tap.entered("different")),
         supported_by=(tap.entered("proposed_by"), *filter(None, tap.entered("seconded_by").split(","))),
         same_matter=read_matter_answers(tap),
         can_ask=True,

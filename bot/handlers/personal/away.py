@@ -11,6 +11,7 @@ from bot.handlers.core.naming import make_decision_command
 from bot.handlers.core.typed_people import describe_typed_address, run_for_person
 from bot.handlers.personal.acting import refresh_list
 from bot.handlers.personal.officer_cover import open_for_typed_member
+from bot.handlers.personal.proxy_votes import open_for_typed_giver
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
@@ -53,6 +54,7 @@ from bot.views.people.away import (
     render_form,
     render_naming_form,
 )
+from bot.views.people.proxy_votes import read_votes
 
 _FIELD_BY_REFUSAL = FIELD_BY_REFUSAL | dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "chair")
 _FIELD_BY_REFUSAL |= dict.fromkeys(("already-named", "already-your-deputy", "rules-on-the-seat"), "person")
@@ -72,6 +74,8 @@ def _make_opener(kind: str = "", cover: str = "", *, names_target: bool = False)
         target, body = (value, "") if ":" in value else (kind, value)
         typed = await read_typed(desk, tap, cover)
         if typed.is_member and cover in ("", NO_ONE) and await open_for_typed_member(desk, tap, typed):
+            return None
+        if typed.is_member and cover == PROXY and await open_for_typed_giver(desk, tap, typed):
             return None
         target = f"{VOTE}:{typed.vote}" if typed.vote else PERIOD if typed.is_period else target
         wanted = cover or (PROXY if typed.is_member or typed.instruction else "")
@@ -150,6 +154,7 @@ async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
         authority=AUTHORITY.get(tap.entered("authority")),
         place=int(tap.entered("place") or 0),
         views=tap.entered("words"),
+        answers=read_votes(tap.all_entered),
         until_back=any(block.get("element", {}).get("action_id") == UNTIL_BACK for block in tap.view.get("blocks", ())),
         **{name: tap.entered(name) for name in ("seat", "first", "last", "chair", "item")},
     )
@@ -285,6 +290,7 @@ ACTIONS = {
     "acting.scope": redraw_old_form,
     "alternate.send": open_for_vote_deputy,
     "proxy.give": _make_opener(VOTE, PROXY, names_target=True),
+    "proxyvotes.change": _make_opener(MEETING, PROXY, names_target=True),
     "view.share": open_for_vote_views,
     "meeting.share-view": _make_opener(MEETING, VIEWS_ONLY, names_target=True),
 }

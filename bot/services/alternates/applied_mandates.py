@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import are_deputies_voteless
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Channel
-from bot.services.alternates.offers import end_nomination, nominations_for, proxies_of
+from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for, proxies_of
 from bot.services.common.cover import MEETING_LENGTH, lasts, list_cover_at, list_cover_moments, list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
@@ -19,6 +19,7 @@ from bot.services.people.in_body import may_sit
 from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.meeting_dates import date_decision
 from bot.services.people.on_decision import get_seat_holders
+from bot.services.people.proxy_instructions import apply_instructions, load_instructions
 from bot.services.people.recusals import Recusals, list_asked_about, recusals_on
 from bot.services.people.seats import judged_as_of
 from bot.services.record.displaced_votes import apply_deputy_limit
@@ -28,8 +29,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
     from datetime import datetime
 
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Decision
+    from storage.facts import Decision, Tabled
     from storage.transaction import Transaction
 
 LIMIT = 200
@@ -44,12 +44,12 @@ class BeginMandates:
     body: str
 
 
-def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None) -> None:
+def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None, *, set_aside: bool = False) -> None:
     """Create a decision's nominations and proxies from the mandates in force when it opened.
 
     Call this when it opens, and again with `meeting` if it is put to one. They last until the decision closes, the
     mandate is ended or, between meetings, its period is over. A motion that is entered after its meeting gets those
-    that were in force at the meeting.
+    that were in force at the meeting. With `set_aside`, the proxies that have an instruction cast no vote on it.
     """
     if tx.terms_on(decision).channels[decision.channel].alone:
         return
@@ -61,8 +61,23 @@ def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None) 
     mandates = list_cover_at(tx, decision.body, at, meeting=meeting)
     if held is not None:
         mandates += [m for m in list_ended_since(tx, held, tx.sitting(held.id)) if m.kind is MandateKind.PROXY]
-    _apply_mandates(tx, decision, holders, mandates, decision.opened_at)
+    if held is not None and meeting is None:  # How a proxy votes depends on the item, which is not known yet.
+        mandates = [mandate for mandate in mandates if mandate.kind is not MandateKind.PROXY]
+    _apply_mandates(tx, decision, holders, _instruct(tx, decision, mandates), decision.opened_at, set_aside=set_aside)
     _call_named_deputies(tx, decision)
+
+
+def renew_proxy(tx: Transaction, motion: Decision, mandate: Mandate) -> None:
+    """Apply a proxy to an open motion again, after its instruction on that item has changed."""
+    end_proxies(tx, motion, mandate.seat, "replaced")
+    holders = {elector.seat: elector.person for elector in tx.electorate(motion.id)}
+    earlier = frozenset(proxy.id for proxy in tx.proxies(motion.id) if proxy.mandate == mandate.id)
+    _apply_mandates(tx, motion, holders, _instruct(tx, motion, [mandate]), tx.now(), renewable=earlier)
+
+
+def _instruct(tx: Transaction, decision: Decision, mandates: Iterable[Mandate]) -> list[Mandate]:
+    tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
+    return list(mandates) if tabled is None else apply_instructions(tx, mandates, tabled.meeting, tabled.item)
 
 
 def _has_member_come(tx: Transaction, decision: Decision, mandate: Mandate) -> bool:
@@ -134,7 +149,7 @@ def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> 
     meeting = tabled.meeting if tabled else None
     freed = [
         mandate
-        for mandate in tx.mandates(decision.body)
+        for mandate in _instruct(tx, decision, tx.mandates(decision.body))
         if _is_barred(mandate, earlier) or mandate.seat in ruled.for_alternates - earlier.for_alternates
         if tabled is None or mandate.kind is MandateKind.PROXY
         if (
@@ -216,6 +231,7 @@ def _apply_mandates(
     at: datetime,
     *,
     renewable: frozenset[str] = frozenset(),
+    set_aside: bool = False,
 ) -> list[Mandate]:
     """Apply mandates to a decision from the moment `at`, and return those that took effect.
 
@@ -234,7 +250,7 @@ def _apply_mandates(
     ]
     carried = _apply_alternates(tx, decision, holders, [m for m in pending if m.kind is MandateKind.ALTERNATE], at)
     proxies = [m for m in pending if m.kind is MandateKind.PROXY]
-    carried += _apply_proxies(tx, decision, tx.terms_on(decision), proxies, at)
+    carried += _apply_proxies(tx, decision, proxies, at, set_aside=set_aside)
     if carried:
         data = {"mandates": [mandate.id for mandate in carried]}
         tx.log(decision.body, "slack:mandates:carried", data, decision=decision.id)
@@ -304,13 +320,15 @@ def is_asked_to_vote(decision: Decision, nomination: Nomination) -> bool:
 
 
 def _apply_proxies(
-    tx: Transaction, decision: Decision, terms: Terms, mandates: list[Mandate], at: datetime
+    tx: Transaction, decision: Decision, mandates: list[Mandate], at: datetime, *, set_aside: bool
 ) -> list[Mandate]:
     """Lodge proxies on a decision in the order in which they were given, and return the mandates used.
 
     Each seat gives at most one, and no one holds more than the terms allow.
     """
     carried: list[Mandate] = []
+    terms = tx.terms_on(decision)
+    tabled = tx.tabled(decision.id) if mandates and decision.channel is Channel.MEETING else None
     for mandate in sorted(mandates, key=lambda entry: (entry.given_at, entry.id)):
         holder, live = mandate.holder or "", [p for p in tx.proxies(decision.id) if p.state in LIVE_OFFER_STATES]
         held_count = sum(proxy.holder == holder for proxy in live)
@@ -332,8 +350,24 @@ def _apply_proxies(
             answered_at=mandate.answered_at,
             mandate=mandate.id,
         )
+        if tabled is not None:
+            proxy = _add_doubts(tx, decision, proxy, tabled, set_aside=set_aside)
         tx.add_proxy(proxy)
         if proxy.instruction is None:
             notify(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
         carried.append(mandate)
     return carried
+
+
+def _add_doubts(
+    tx: Transaction, motion: Decision, proxy: LodgedProxy, tabled: Tabled, *, set_aside: bool
+) -> LodgedProxy:
+    """Mark a proxy on a motion with what its member may have to confirm."""
+    if (mandate := tx.mandate(proxy.mandate or "")) is not None:
+        instructions = load_instructions(tx, mandate, tabled.meeting)
+        proxy = replace(proxy, unconfirmed_from=instructions.find_unconfirmed_from(tabled.item))
+    if not set_aside or proxy.instruction is None:
+        return proxy
+    data = {"proxy": proxy.id, "grantor": proxy.grantor}
+    tx.log(motion.body, "slack:proxy:set-aside", data, decision=motion.id)
+    return replace(proxy, state=OfferState.ENDED, set_aside_by=tx.act.person)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
@@ -122,6 +122,18 @@ def _record_answer(tx: Transaction, body: Body, mandate: Mandate, command: Answe
     )
 
 
+def presume_accepted(tx: Transaction, body: Body, mandate: Mandate) -> Mandate:
+    """Put a proxy that has votes into effect at once, so that they are not lost if its holder doesn't answer."""
+    _end_overlapping(tx, body, mandate)
+    changes: dict[str, Any] = {"state": OfferState.ACCEPTED, "answered_at": tx.now(), "presumed": True}
+    tx.update_mandate(mandate.id, **changes)
+    mandate = replace(mandate, **changes)
+    tx.log(body.id, "slack:proxy:presumed", {"mandate": mandate.id, "of_seat": mandate.seat})
+    tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=True)
+    refresh_mandate_messages(tx, body, mandate)
+    return mandate
+
+
 def end_mandate(tx: Transaction, command: EndMandate) -> MandateEnded | Refusal:
     """End a mandate. The member who gave it, their successor or its holder can do this. A deputy's cast votes stand."""
     locked = found_mandate(tx, command.mandate)
@@ -211,9 +223,10 @@ def end_for_later(
         )
     refresh_mandate_messages(tx, body, ended)
     tell_mandate(tx, "mandate-offer", body, ended, mandate.person, anew=True)
-    if mandate.state is OfferState.ACCEPTED and mandate.recorded_by is None:
+    is_presumed_proxy = mandate.presumed and mandate.kind is MandateKind.PROXY  # No one was told that it was accepted.
+    if mandate.state is OfferState.ACCEPTED and mandate.recorded_by is None and not is_presumed_proxy:
         tell_mandate(tx, "mandate-answered", body, ended, mandate.given_by, anew=True)
-    if mandate.recorded_by:
+    if mandate.recorded_by and mandate.kind is MandateKind.ALTERNATE:
         mark_cover_ended(tx, body, mandate)
     if mandate.change_offered:
         tell_mandate(tx, "standing-question", body, ended, mandate.given_by, anew=True)

@@ -18,6 +18,7 @@ from bot.services.common.cover import (
 )
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.proxy_notices import update_proxy_notices
+from bot.services.people.proxy_vote_receipts import end_receipt
 from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
@@ -188,6 +189,8 @@ def refresh_mandate_messages(tx: Transaction, body: Body, mandate: Mandate) -> N
         is_current = meeting.held_at > tx.now() - timedelta(days=1)
         if (is_current or has_lapsed(tx, mandate)) and (facts := load_meeting(tx, meeting.id, lock=False)):
             update_proxy_notices(tx, facts, mandate)
+        if mandate.state in (OfferState.DECLINED, OfferState.ENDED) and mandate.kind is MandateKind.PROXY:
+            end_receipt(tx, meeting.id, mandate)
 
 
 def tell_mandate(

@@ -21,7 +21,7 @@ from bot.services.alternates.mandate_messages import (
 )
 from bot.services.alternates.mandate_spans import Span, meet, read_span, span_of
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
-from bot.services.common.cover import list_current_cover, list_register
+from bot.services.common.cover import has_expired, list_current_cover, list_meeting_cover, list_register
 from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
@@ -141,13 +141,13 @@ def _add_deputy(tx: Transaction, body: Body, seat: str, command: NameAlternate, 
     )
     if mandate.is_for_absence and list_register(tx, body.id, seat, mandate.person):
         return start_cover(tx, body, mandate)
-    return _offer_mandate(tx, body, mandate, "slack:alternate:named")
+    return offer_mandate(tx, body, mandate, "slack:alternate:named")
 
 
 def start_cover(tx: Transaction, body: Body, mandate: Mandate) -> MandateGiven:
     """Store cover by a named deputy, which needs no second acceptance."""
     mandate = replace(mandate, state=OfferState.ACCEPTED, answered_at=tx.now(), presumed=True)
-    given = _offer_mandate(tx, body, mandate, "slack:alternate:named")
+    given = offer_mandate(tx, body, mandate, "slack:alternate:named")
     if mandate.recorded_by is None:
         tell_mandate(tx, "mandate-answered", body, mandate, mandate.given_by)
     put_into_effect(tx, mandate)
@@ -196,10 +196,10 @@ def give_standing_proxy(tx: Transaction, command: GiveStandingProxy) -> MandateG
         begins_at=span.begins_at,
         ends_at=span.ends_at,
     )
-    return _offer_mandate(tx, body, mandate, "slack:proxy:given")
+    return offer_mandate(tx, body, mandate, "slack:proxy:given")
 
 
-def _offer_mandate(tx: Transaction, body: Body, mandate: Mandate, event: str) -> MandateGiven:
+def offer_mandate(tx: Transaction, body: Body, mandate: Mandate, event: str) -> MandateGiven:
     tx.add_mandate(mandate)
     tx.log(body.id, event, on_record(tx, mandate))
     choice = describe_instruction(tx, body, mandate)
@@ -285,6 +285,9 @@ def cannot_carry(tx: Transaction, body: Body, seat: str, holder: str, span: Span
     terms = tx.terms(body.terms)
     current = list_current_cover(tx, body.id, MandateKind.PROXY, with_requests=True)
     overlapping = [m for m in current if m.id != but and meet(tx, span_of(m), span)]
+    if span.meeting is not None and (meeting := tx.meeting(span.meeting)) is not None:  # It may be written up later.
+        past = list_meeting_cover(tx, meeting, MandateKind.PROXY)
+        overlapping += [m for m in past if m.id != but and m not in overlapping and has_expired(tx, m)]
     if any(m.seat == holder for m in overlapping):
         return not_met(terms, "proxy-chain", "proxies", seat=holder)
     carried = [m for m in overlapping if m.state is OfferState.ACCEPTED and m.seat != seat]

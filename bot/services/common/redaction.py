@@ -35,10 +35,11 @@ _PUBLIC_FIELDS = {
         team id body meeting item seat declared_by kind declared_at ruling ruled_by ruled_at asked raised_by
         interest in_error
     """,
-    "Denial": "team id meeting decision seat person said at",
+    "Denial": "team id meeting decision seat person said at of_proxy",
     "DutyDone": "team id body key name due_on person at needed undone_by undone_at",
     "LodgedProxy": """
         team id decision grantor holder holder_person instruction lodged_by lodged_at state answered_at mandate
+        set_aside_by
     """,
     "Marked": "team id body item calls person marked_by at closed_by closed_at",
     "MeetingEntry": "team id meeting kind about recorded_by at vote is_correct answered_by answered_at",

@@ -30,6 +30,7 @@ from bot.services.record.budgets import offer_motion_budgets
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import cast_free_proxies
 from bot.services.record.ratification_votes import judged_there
+from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
 from bot.services.record.ties import is_tie_in_doubt
 from bot.services.votes.ballots import check_ballot
@@ -148,6 +149,7 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
         entry = replace(
             entry,
             out_of_reach=out_of_reach(tx, meeting, entry.item),
+            instructed=take_roll(tx, meeting, entry.item).instructed_seats if meeting.terms.proxies else (),
             budgets=budgets,
             preset_budget=preset,
             replaceable=tuple(decision_told(tx, earlier, reader) for earlier in replaceable),

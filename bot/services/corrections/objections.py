@@ -28,14 +28,14 @@ if TYPE_CHECKING:
     from storage.facts.record_corrections import Change
     from storage.transaction import Transaction
 
-ABSENT, PRESENT, DISAGREED = "absent", "present", "disagreed"
+ABSENT, PRESENT, DISAGREED, PROXY = "absent", "present", "disagreed", "proxy"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Objection:
     """What one person says was true. `decision` is empty if it is about their attendance.
 
-    `claim` is one of the three names above, a `Choice`, "none" if they did not vote, or empty if they did not say.
+    `claim` is one of the four names above, a `Choice`, "none" if they did not vote, or empty if they did not say.
     """
 
     person: str
@@ -113,6 +113,8 @@ def _list_own(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts) -> I
 
 def _describe_denial(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts, denial: Denial) -> Objection:
     objection = Objection(person=denial.person, seat=denial.seat, decision="", claim=ABSENT)
+    if denial.of_proxy:
+        return replace(objection, decision=denial.decision, claim=PROXY)
     own = (row for row in list_attendance(tx, meeting) if (row.seat, row.person) == (denial.seat, denial.person))
     listed = next(own, None)
     attendance = AttendanceChange(seat=denial.seat, person=denial.person, state=PresenceState.EXPECTED)

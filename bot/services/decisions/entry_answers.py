@@ -18,6 +18,7 @@ from bot.services.decisions.casting_vote import (
     end_due_tie,
     follow_step,
 )
+from bot.services.decisions.meeting_denials import confirm_proxy_vote
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.people.at_meeting import load_meeting, roles_at
 from bot.services.people.presiding import presider
@@ -26,8 +27,10 @@ from bot.services.record.entries import (
     add_entry_step,
     is_answerable,
     list_authors,
+    list_awaited_givers,
     list_confirmers,
     list_withdrawers,
+    needs_witness,
     request_action_confirmation,
     request_confirmations,
 )
@@ -71,12 +74,20 @@ def answer_entries(tx: Transaction, command: AnswerEntries) -> EntriesAnswered |
     answerable = [facts for facts, finding in zip(entries, findings, strict=True) if finding is None]
     if not answerable and findings[0] is not None:
         return refuse(tx, "confirmation", findings[0], entries[0].decision)
-    for facts in answerable:
+    settled = [facts for facts in answerable if not (command.is_correct and _confirm_in_part(tx, meeting, facts))]
+    for facts in settled:
         _record_answer(tx, facts, is_correct=command.is_correct)
-    for facts in answerable:
+    for facts in settled:
         _follow_answer(tx, facts, is_correct=command.is_correct)
     request_confirmations(tx, meeting.meeting.id)
     return EntriesAnswered(refs=tuple(facts.decision.ref for facts in answerable))
+
+
+def _confirm_in_part(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts) -> bool:
+    """Store an absent member's word on their proxy vote. Return whether the result then still waits for someone."""
+    if not confirm_proxy_vote(tx, facts.decision, meeting.meeting.id, list_awaited_givers(tx, facts)):
+        return False
+    return needs_witness(facts) or bool(list_awaited_givers(tx, facts))
 
 
 def _answer_action(tx: Transaction, command: AnswerEntries) -> EntriesAnswered | Refusal:

@@ -15,11 +15,13 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
-from storage.facts.around_meetings import Denies
+from storage.facts.around_meetings import Denial, Denies
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from bot.services.record.facts import DecisionFacts
-    from storage.facts.around_meetings import Denial
+    from storage.facts import Decision
     from storage.transaction import Transaction
 
 DENIED = "slack:count:denied"
@@ -67,11 +69,33 @@ def copy_denial(tx: Transaction, denial: Denial, decision: str, seat: str) -> De
     return copy
 
 
+def confirm_proxy_vote(tx: Transaction, decision: Decision, meeting: str, awaited: Mapping[str, str]) -> bool:
+    """Store the actor's confirmation if they are among the `awaited` members, by seat. Return whether they are."""
+    seats = [seat for seat, member in awaited.items() if member == tx.act.person]
+    for seat in seats:
+        answer = Denial(
+            team=tx.team,
+            id=tx.new_id(),
+            meeting=meeting,
+            decision=decision.id,
+            seat=seat,
+            person=tx.act.person,
+            said=Denies.NOTHING,
+            words="",
+            at=tx.now(),
+            of_proxy=True,
+        )
+        tx.add_denial(answer)
+        tx.log(decision.body, "slack:proxy:confirmed", {"meeting": meeting, "grantor": seat}, decision=decision.id)
+    return bool(seats)
+
+
 def log_denial(tx: Transaction, body: str, denial: Denial, *, disputed: bool | None = None) -> None:
     """Log a denial. `disputed` is left out for one that was made before the decision was taken."""
     data = {"meeting": denial.meeting, "of_seat": denial.seat, "said": denial.said.value}
     effect: dict[str, object] = {} if disputed is None else {"disputed": disputed}
     effect |= {"of": denial.person} if disputed is None or denial.recorded_by else {}
+    effect |= {"of_proxy": True} if denial.of_proxy else {}
     words = tx.text(denial.words) if denial.words else None
     tx.log(body, DENIED, {**data, **effect, "words": words}, decision=denial.decision)
 

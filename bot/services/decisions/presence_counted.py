@@ -11,15 +11,17 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import find_casting_only
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import MeetingVote
+from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.common.messages import notify, refresh_notification
 from bot.services.common.write_ups import find_held_batch, queue_receipts
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.disputes import matters
+from bot.services.record.entries import list_awaited_givers
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import asked_at
 from bot.services.record.rules_input import load_facts
-from storage.facts import DecisionState, StepKind
+from storage.facts import DecisionState, OfferState, StepKind
 from storage.facts.around_meetings import Denial, Denies
 
 if TYPE_CHECKING:
@@ -27,7 +29,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import Decision, Meeting, Ratification
+    from storage.facts import Decision, LodgedProxy, Meeting, Ratification
     from storage.transaction import Transaction
 
 SAID = (Denies.ABSENT, Denies.AGREEING)
@@ -39,6 +41,7 @@ class Counts(StrEnum):
     `agreed` is among those who all agreed, `ratified` is among those asked to ratify, and `silent` is present without
     voting. `proxied` is like `silent` for a member whose proxy counts only if they were absent. `gone` is not counted,
     because someone else recorded that they had left. `unnamed` is among those whose hands were counted without names.
+    `by-proxy` and `set-aside` were absent, and their proxy vote was counted, or was not cast on a different question.
     """
 
     AGREED = "agreed"
@@ -47,6 +50,12 @@ class Counts(StrEnum):
     PROXIED = "proxied"
     GONE = "gone"
     UNNAMED = "unnamed"
+    BY_PROXY = "by-proxy"
+    SET_ASIDE = "set-aside"
+
+    @property
+    def is_of_proxy(self) -> bool:
+        return self in (Counts.BY_PROXY, Counts.SET_ASIDE)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,7 +98,8 @@ def _list_all(tx: Transaction, facts: DecisionFacts) -> tuple[Counted, ...]:
 def _list_ratifiers(tx: Transaction, facts: DecisionFacts, meeting: Meeting, answer: Ratification) -> Iterator[Counted]:
     """Yield the members who were counted on a ratification, and those recorded as having left before it."""
     vote = answer.vote
-    people = asked_at(tx, facts, meeting).people if vote is not None else {}
+    asked = asked_at(tx, facts, meeting) if vote is not None else None
+    people = asked.people if asked is not None else {}
     for seat in vote.counted if vote is not None else ():
         if seat in people:
             yield Counted(
@@ -101,8 +111,21 @@ def _list_ratifiers(tx: Transaction, facts: DecisionFacts, meeting: Meeting, ans
                 held_at=meeting.held_at.isoformat(),
                 answer=_name_answer(tx, facts.decision, answer, seat),
             )
-    if vote is not None:
-        yield from _list_departed(tx, meeting, answer.at)
+    if vote is None or asked is None:
+        return
+    yield from _list_departed(tx, meeting, answer.at)
+    instructed = {proxy.grantor for proxy in asked.vote.proxies if proxy.instruction}
+    for seat in count_proxy_votes(asked.terms, vote) if instructed and (answer.ratified or vote.voted) else ():
+        if seat in instructed and seat in asked.holders:
+            yield Counted(
+                meeting=meeting.id,
+                seat=seat,
+                person=asked.holders[seat],
+                by=answer.recorded_by,
+                how=Counts.BY_PROXY,
+                held_at=meeting.held_at.isoformat(),
+                answer="ratification",
+            )
 
 
 def _list_departed(tx: Transaction, meeting: Meeting, at: datetime | None) -> Iterator[Counted]:
@@ -167,6 +190,19 @@ def _list_counted(tx: Transaction, facts: DecisionFacts) -> Iterator[Counted]:
             how = Counts.PROXIED if seat in facts.presence_unsure else Counts.SILENT
             yield build(seat=seat, person=person, by=by, how=how)
     yield from (leaver for leaver in _list_departed(tx, meeting, decision.closed_at) if leaver.person not in voted)
+    for proxy in _list_absent_proxies(facts):
+        how = Counts.SET_ASIDE if proxy.set_aside_by else Counts.BY_PROXY
+        yield build(seat=proxy.grantor, person=proxy.lodged_by, by=proxy.set_aside_by or decision.opened_by, how=how)
+
+
+def _list_absent_proxies(facts: DecisionFacts) -> Iterator[LodgedProxy]:
+    """Yield the proxies on a motion whose absent member may not know what they were used for, or that they weren't."""
+    there = facts.room.there if facts.room else {}
+    for seat, proxy in {proxy.grantor: proxy for proxy in facts.proxies}.items():
+        is_cast = any(vote.proxy == proxy.id for vote in facts.proxy_votes)
+        is_used = proxy.state is OfferState.ACCEPTED and (proxy.instruction or (proxy.unconfirmed_from and is_cast))
+        if (is_used or proxy.set_aside_by) and seat not in {*there, *facts.answered, *facts.recused}:
+            yield proxy
 
 
 def _find_without_hand(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
@@ -183,7 +219,7 @@ def tell_counted(tx: Transaction, ident: str) -> None:
 
     If spending was agreed without a vote, notify them all. For other agreements, notify those who did not check in
     themselves. After a vote, notify only those whose denial could change the result, or whom a show of hands recorded
-    as not voting. After a count without names, notify everyone in it.
+    as not voting. After a count without names, notify everyone in it. Notify each member who voted by proxy too.
     """
     decision = tx.decision(ident)
     if decision is None:
@@ -198,6 +234,8 @@ def tell_counted(tx: Transaction, ident: str) -> None:
         members = [member for member in counted if member.how is how]
         if how is Counts.AGREED:
             members = _filter_agreed(tx, facts, members)
+        elif how.is_of_proxy:  # A member who must confirm it gets that request instead.
+            members = [member for member in members if member.seat not in list_awaited_givers(tx, facts)]
         elif how is not Counts.UNNAMED and not (
             members and (_is_awaited(decision, how) or _can_change_result(tx, facts, members))
         ):
@@ -249,6 +287,7 @@ def tell_ratified(tx: Transaction, decision: Decision, meeting: Meeting, answer:
     checked_in = load_attendance_list(tx, meeting.id).self_recorded
     for member in _list_ratifiers(tx, facts, meeting, answer):
         is_receipt = member.how is Counts.RATIFIED and answer.vote is not None and answer.vote.voted
+        is_receipt = is_receipt or member.how is Counts.BY_PROXY
         unheard = is_receipt or (member.person not in checked_in and member.answer in ("agreed", "present"))
         gone = member.how is Counts.GONE and (kind.financial or kind.needs_signature or member.person not in checked_in)
         if member.person != member.by and (unheard or gone):
@@ -261,7 +300,7 @@ def refresh_ratifiers(tx: Transaction, decision: Decision, meeting: str, attende
     counted = {
         member.person: said_of(member)
         for member in _list_all(tx, facts)
-        if (member.meeting, member.how) == (meeting, Counts.RATIFIED)
+        if member.meeting == meeting and member.how in (Counts.RATIFIED, Counts.BY_PROXY)
     }
     for person in sorted({*counted, *attenders}):
         if tx.posted_at(f"counted:{about}:{person}") is not None:

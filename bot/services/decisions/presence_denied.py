@@ -27,6 +27,7 @@ from bot.services.decisions.signature import ask_signatories
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.disputes import dispute_of, is_stopped, list_successors
+from bot.services.record.entries import request_confirmations
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import apply_denials, load_facts
 from storage.facts import Act, MinutesState
@@ -91,9 +92,10 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
         decision=decision.id,
         seat=counted.seat,
         person=person,
-        said=command.said,
+        said=Denies.AGREEING if counted.how.is_of_proxy and command.said is Denies.ABSENT else command.said,
         words=words,
         at=tx.now(),
+        of_proxy=counted.how.is_of_proxy or None,
     )
     if awaited or _is_new(tx, denial):
         was_stopped, before = is_stopped(tx, facts), outcome_now(tx, facts)
@@ -101,7 +103,10 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
         facts = load_facts(tx, decision)
         _process_denial(tx, facts, [denial], before, was_stopped=was_stopped, is_news=True)
         refresh_notification(tx, "counted", decision, person, told_of(decision, counted), data=said_of(counted))
-    apply_to_meeting(tx, denial)
+    if denial.of_proxy:
+        request_confirmations(tx, denial.meeting)
+    else:
+        apply_to_meeting(tx, denial)
     return Denied(decision=decision.id, ref=decision.ref, seat=counted.seat, disputed=_is_disputed(tx, facts))
 
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
@@ -30,8 +30,10 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.proposals import warn_proposers
 from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view
 from bot.services.meetings.attendance import NoteSelf, note_self
+from bot.services.meetings.proxy_votes import ProxyVotesLodged, check_items, find_proxy, lodge_own_votes
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.away import list_absences
+from bot.services.people.proxy_instructions import load_instructions
 from bot.services.record.awaited_rulings import forward_all_requests
 from bot.services.votes.proxies import GiveProxy, ProxyGiven, give_proxy
 from bot.services.votes.statements import ShareViews, Stated, share_views
@@ -73,6 +75,8 @@ class ReportAbsence:
     views: str = ""
     item: str = ""
     until_back: bool = False
+    answers: Mapping[str, str] = field(default_factory=dict)
+    """For a proxy at a meeting, a `Choice` for each agenda item on the form, or "" to leave it to the holder."""
 
 
 @service_result
@@ -102,6 +106,8 @@ class AbsenceRecorded:
     """An absence for a period was stored."""
     begins_at: datetime | None = None
     ends_at: datetime | None = None
+    proxy_votes: int | None = None
+    """How many agenda items have a proxy vote. None unless a proxy was chosen for a meeting."""
 
 
 class LaterStepRefusedError(Exception):
@@ -256,18 +262,7 @@ def _run_meeting_steps(
     if command.cover == DEPUTY and is_new:
         yield name_alternate(tx, request)
     if command.cover == PROXY:
-        proxy = GiveStandingProxy(
-            act=act,
-            body=command.body,
-            holder_person=command.person,
-            scope=request.scope,
-            instruction=command.instruction if request.meeting else None,
-            seat=command.seat,
-            meeting=request.meeting,
-            first=command.first,
-            last=command.last,
-        )
-        yield give_standing_proxy(tx, proxy)
+        yield from _run_proxy_steps(tx, command, request, meetings[0] if request.meeting and meetings else None)
     if request.meeting and command.chair:
         yield name_stand_in(tx, NameStandIn(act=act, meeting=request.meeting, person=command.chair))
     if request.meeting and command.views.strip():
@@ -275,6 +270,37 @@ def _run_meeting_steps(
     for meeting in meetings:
         if not sent_apologies(tx, meeting, act.person):
             yield note_self(tx, NoteSelf(act=act, meeting=meeting.meeting.id, state=PresenceState.APOLOGIES))
+
+
+def _run_proxy_steps(
+    tx: Transaction, command: ReportAbsence, request: NameAlternate, meeting: MeetingFacts | None
+) -> Iterator[object]:
+    """Give a proxy, unless the same one is already in force, and lodge the votes on a meeting's items."""
+    tx.lock_mandates(command.body)
+    mandate = find_proxy(tx, meeting, command.act.person) if meeting else None
+    earlier = load_instructions(tx, mandate, request.meeting) if mandate else None
+    current = earlier.answers if earlier else {}
+    if meeting and (errors := check_items(tx, meeting, command.act.person, command.answers, current)):
+        yield errors
+    instruction = command.instruction if request.meeting else None
+    wanted = (command.person, instruction, OfferState.ACCEPTED)
+    given: object = None
+    if mandate is None or (mandate.person, mandate.instruction, mandate.state) != wanted:
+        proxy = GiveStandingProxy(
+            act=command.act,
+            body=command.body,
+            holder_person=command.person,
+            scope=request.scope,
+            instruction=instruction,
+            seat=command.seat,
+            meeting=request.meeting,
+            first=command.first,
+            last=command.last,
+        )
+        given = give_standing_proxy(tx, proxy)
+        mandate = tx.mandate(given.mandate) if isinstance(given, MandateGiven) else None
+    lodged = lodge_own_votes(tx, meeting, mandate, command.answers, earlier) if meeting and mandate else None
+    yield from (result for result in (given, lodged) if result is not None)
 
 
 def _build_deputy_request(tx: Transaction, body: Body, command: ReportAbsence) -> NameAlternate:
@@ -353,6 +379,8 @@ def _add_result(outcome: AbsenceRecorded, result: object) -> AbsenceRecorded:
             return replace(outcome, asked=result.holder_person, request=f"proxy:{result.proxy}")
         case MandateGiven():
             return replace(outcome, asked=result.person, request=f"mandate:{result.mandate}")
+        case ProxyVotesLodged():
+            return replace(outcome, proxy_votes=result.count, has_message=outcome.has_message or result.count > 0)
         case StandInNamed():
             return replace(outcome, chair=result.person)
         case Stated() | ViewGiven():

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.franchise import find_proxies_against
 from bot.rules.decision.money import find_money_class
 from bot.rules.facts.findings import Fact, Finding
+from bot.rules.terms.by_class import as_for
 from bot.services.common.messages import notify
 from bot.services.common.permissions import not_met
 from bot.services.people.at_meeting import load_meeting, unfit_at
@@ -46,9 +47,11 @@ class Unheard:
     """The name of each deputy who is present, by the seat in which they vote."""
 
 
-def check_consensus(roll: MeetingRoll) -> Finding | None:
-    """Return a finding if a proxy votes against, so that a motion cannot be agreed by consensus."""
+def check_consensus(roll: MeetingRoll, decision_class: str = "") -> Finding | None:
+    """Return a finding if a proxy prevents a consensus. With secret ballots any vote does, so that none is revealed."""
     terms = roll.meeting.terms
+    if (as_for(terms, decision_class) if decision_class else terms).ballots.shown == "never":
+        return Finding(code="proxy-needs-vote", met=False, reading="state") if roll.instructed_seats else None
     seats = find_proxies_against(terms, roll.to_record())
     return not_met(terms, "proxy-against", "proxies", seats=seats) if seats else None
 

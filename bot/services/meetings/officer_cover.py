@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.terms.parts import Terms
 from bot.services.alternates.absent_holders import warn_of_absence
 from bot.services.alternates.mandate_answers import MandateEnded, end, list_ending_with
 from bot.services.alternates.mandate_spans import PERIOD, UNTIL_BACK, Span, meet, read_span, span_of
@@ -21,10 +22,12 @@ from bot.services.meetings.absences import AbsenceRecorded, build_absence, descr
 from bot.services.meetings.apologies import ask_absent, sent_apologies
 from bot.services.meetings.attendance import note, noted
 from bot.services.meetings.coming_back import ask_for_returned_votes, lock_meetings_ahead, lock_running_meeting
-from bot.services.people.at_meeting import change
+from bot.services.meetings.proxy_votes import has_begun
+from bot.services.people.at_meeting import change, load_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import acting_for, seats_of
 from bot.services.people.places import in_charge
+from bot.services.people.proxy_instructions import load_instructions, read_choice
 from storage.facts import (
     Act,
     Body,
@@ -187,8 +190,8 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate) -> Finding | Non
     meeting, terms = lock_running_meeting(tx, body.id), tx.terms(body.terms)
     tx.lock_mandates(body.id)
     mandate = tx.mandate(mandate.id) or mandate
-    if mandate.state not in LIVE_OFFER_STATES or has_expired(tx, mandate):
-        return not_met(terms, "cover-over", "alternates")
+    if (finding := _check_can_end(tx, terms, mandate)) is not None:
+        return finding
     ending = list_ending_with(tx, mandate)
     if meeting is not None and not any(_applies_at(meeting, cover) for cover in ending):
         meeting = None
@@ -209,6 +212,24 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate) -> Finding | Non
         note(tx, meeting, mandate.seat, mandate.person, PresenceState.LEFT, tx.now())
         noted(tx, meeting)
     return None
+
+
+def _check_can_end(tx: Transaction, terms: Terms, mandate: Mandate) -> Finding | None:
+    if mandate.state not in LIVE_OFFER_STATES or has_expired(tx, mandate):
+        return not_met(terms, "cover-over", "alternates")
+    return Finding(code="proxy-vote-stays", met=False, reading="state") if _has_standing_votes(tx, mandate) else None
+
+
+def _has_standing_votes(tx: Transaction, mandate: Mandate) -> bool:
+    """Return whether a proxy has votes for a meeting that has begun. Ending it would set them aside unconfirmed."""
+    idents = {mandate.meeting, tx.sitting_now(mandate.body)} if mandate.kind is MandateKind.PROXY else set()
+    meetings = (load_meeting(tx, ident, lock=False) for ident in idents if ident)
+    return any(
+        read_choice(answer)
+        for meeting in meetings
+        if meeting is not None and has_begun(tx, meeting)
+        for answer in load_instructions(tx, mandate, meeting.meeting.id).confirmed.answers.values()
+    )
 
 
 def _list_single_votes(tx: Transaction, mandate: Mandate) -> dict[str | None, Nomination]:

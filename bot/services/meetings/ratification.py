@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_ratify
-from bot.rules.facts.findings import Refusal, Waiting
+from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.rules.facts.record import Choice, MeetingVote
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.agenda.declarations import declarations_first
@@ -24,7 +24,7 @@ from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, actors, offices
 from bot.services.people.presiding import in_the_chair
 from bot.services.record.disputes import disputed, list_successors
-from bot.services.record.entries import is_answer_unchecked
+from bot.services.record.entries import is_answer_unchecked, list_answer_givers
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials, is_undermined, ratified_since
 from bot.services.record.ratification_meetings import days, find_acting_chair, may_be_asked, meeting_since, no_meeting
@@ -35,6 +35,7 @@ from bot.services.record.ratification_votes import (
     find_ratification_item,
     hangs,
     judged_there,
+    needs_secret_vote,
     said_present,
     too_few,
     unruled_there,
@@ -49,7 +50,6 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from datetime import datetime
 
-    from bot.rules.facts.findings import Finding
     from bot.services.record.facts import DecisionFacts
     from bot.services.record.ratification_votes import MeetingAsked
     from storage.facts import Decision, Meeting
@@ -251,7 +251,9 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
         everyone = EVERYBODY in checked.reported
         record_reported_attendance(tx, checked.asked, answer.vote, everyone=everyone, reported=checked.reported)
     held = load_meeting(tx, meeting.id)
-    is_unconfirmed = held is not None and is_answer_unchecked(tx, held)
+    is_unconfirmed = held is not None and (
+        is_answer_unchecked(tx, held) or bool(list_answer_givers(tx, decision, answer))
+    )
     if held is not None and is_unconfirmed:
         hold_answer(tx, decision, held, answer)
     else:
@@ -391,6 +393,9 @@ def build_meeting_vote(
     if unclear := _list_unclear(vote):
         finding = not_met(asked.terms, "vote-unclear", "ratification", seats=unclear)
         return FieldErrors(errors={"against": finding})
+    is_counted = said.voted or said.against or said.abstained
+    if said.ratified and not is_counted and needs_secret_vote(asked):
+        return FieldErrors(errors={"against": Finding(code="proxy-needs-vote", met=False, reading="state")})
     uncounted, vote = vote, replace(vote, voted=said.voted, needs_majority=said.voted)
     checks = (("present", uncounted, False), ("against" if said.ratified else "outcome", vote, said.ratified))
     for field, judged, ratified in checks:

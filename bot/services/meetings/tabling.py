@@ -116,6 +116,8 @@ class PutDecision:
     """The meeting took a show of hands."""
     rescinds: bool = False
     """Whether it rescinds the decision in `replaces`. Its type is then that decision's."""
+    is_different_question: bool = False
+    """It asks something other than its agenda item, so the proxies that have an instruction cast no vote."""
 
 
 @service_result
@@ -187,7 +189,7 @@ def _check_and_put(
     error = out_of_order(tx, meeting, item, draft.decision_class, command.supported_by)
     error = error or check_replaces(tx, item, command.replaces, rescinds=command.rescinds)
     error = error or check_motion_keeps_spending(tx, meeting.terms, item, draft, command.replaces)
-    if (error := error or _check_all_heard(tx, roll, command.declared, agreed=agreed)) is not None:
+    if (error := error or _check_all_heard(tx, roll, command, draft, agreed=agreed)) is not None:
         return error
     after = _choose_earlier(tx, item, draft, command)
     finding = check_may_put(tx, meeting, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
@@ -292,11 +294,14 @@ def _build_open_decision(
     )
 
 
-def _check_all_heard(tx: Transaction, roll: MeetingRoll, declared: str, *, agreed: bool) -> FieldErrors | None:
+def _check_all_heard(
+    tx: Transaction, roll: MeetingRoll, command: PutDecision, draft: Draft, *, agreed: bool
+) -> FieldErrors | None:
     """Return a form error if a proxy opposes a consensus, or members present were not asked for declarations."""
-    if agreed and (against := check_consensus(roll)) is not None:
+    against = check_consensus(roll, draft.decision_class) if agreed and not command.is_different_question else None
+    if against is not None:
         return FieldErrors(errors={"consensus": against})
-    missing = unasked(tx, roll.meeting, declared)
+    missing = unasked(tx, roll.meeting, command.declared)
     return None if missing is None else FieldErrors(errors={"declared": missing})
 
 
@@ -370,7 +375,7 @@ def _put(
     if decision.again_of:  # Any sooner, the item would have no motion, and could be taken off as finished business.
         update_agendas(tx, decision.body)
     tx.update_item(item.id, progress="", motion_text=None, motion_cost=None)
-    carry_over(tx, decision, house.meeting.id)
+    carry_over(tx, decision, house.meeting.id, set_aside=form.is_different_question)
     data = {"meeting": house.meeting.id, "item": item.id, "agreed": agreed, "presiding": tabled.presiding}
     data |= {"supported_by": tabled.supported_by.split(",")} if tabled.supported_by else {}
     tx.log(house.body.id, "slack:decision:put-to-the-meeting", data, decision=decision.id)

@@ -8,10 +8,18 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Refusal
 from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.decisions.entry_answers import AnswerEntries, EntriesAnswered, answer_entries
+from bot.services.decisions.meeting_denials import confirm_proxy_vote
 from bot.services.decisions.ratification import release_answer
 from bot.services.minutes.minutes import record_approval, update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, roles_at, tell_at
-from bot.services.record.entries import list_entry_confirmers, list_requests, map_other_entries, request_confirmations
+from bot.services.record.entries import (
+    is_answer_unchecked,
+    list_entry_confirmers,
+    list_entry_givers,
+    list_requests,
+    map_other_entries,
+    request_confirmations,
+)
 from bot.services.record.meeting_entries import is_waiting
 from storage.facts import ItemKind, ItemState, SittingState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
@@ -43,6 +51,7 @@ def answer_write_up(
     if refused := {entry.about for entry in entries if entry.kind is EntryKind.APPOINTMENT and not command.is_correct}:
         entries += [entry for entry in _list_relying(tx, meeting, refused) if entry not in entries]
         motions += [motion for motion in _list_own_motions(tx, meeting) if refused.intersection(motion.newcomers)]
+    entries = [entry for entry in entries if not (command.is_correct and _confirm_in_part(tx, meeting, entry))]
     for entry in entries:
         _record_answer(tx, meeting, entry, is_correct=command.is_correct)
     shown = tuple(motion.decision.id for motion in motions)
@@ -52,6 +61,14 @@ def answer_write_up(
     request_confirmations(tx, meeting.meeting.id)
     update_draft(tx, meeting.meeting.id, store_copies)
     return answered if isinstance(answered, EntriesAnswered) else EntriesAnswered(refs=())
+
+
+def _confirm_in_part(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) -> bool:
+    """Store an absent member's word on their proxy vote. Return whether the answer then still waits for someone."""
+    decision = tx.decision(entry.about) if entry.is_ratification else None
+    if decision is None or not confirm_proxy_vote(tx, decision, entry.meeting, list_entry_givers(tx, entry)):
+        return False
+    return is_answer_unchecked(tx, meeting) or bool(list_entry_givers(tx, entry))
 
 
 def _list_own_motions(tx: Transaction, meeting: MeetingFacts) -> list[WaitingEntry]:

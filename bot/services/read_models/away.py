@@ -18,6 +18,7 @@ from bot.services.common.looking import LIVE_OFFER_STATES, find_visible_decision
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.meetings.absences import DEPUTY, PROXY, VOTE
 from bot.services.meetings.apologies import Absent, arranged, is_cover_shown, sent_apologies
+from bot.services.meetings.proxy_votes import can_instruct, find_proxy
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.came import sent_enough
@@ -27,7 +28,9 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import right_to_vote
 from bot.services.people.presets import rank_committees
+from bot.services.people.proxy_instructions import Instructions, load_instructions
 from bot.services.read_models.meeting import meeting_brief, meeting_known_to
+from bot.services.read_models.proxy_votes import list_votable
 from bot.services.read_models.register import BriefQuery, brief
 from storage.facts import Act, DecisionState, MandateKind, OfferState, SittingState
 
@@ -118,6 +121,10 @@ class AwayBrief:
     """What is in place for the person at the chosen meeting."""
     named: tuple[Mandate, ...] = ()
     """The person's named deputies, including those who have yet to accept, in order of rank."""
+    proxy: Instructions | None = None
+    """The person's proxy for the chosen meeting."""
+    votable: tuple[ItemBrief, ...] | None = ()
+    """The items on which they can lodge a proxy vote. None if it is too late to do that themselves."""
 
     @property
     def named_deputy(self) -> Mandate | None:
@@ -338,6 +345,8 @@ def _add_meeting_options(
         stand_ins=tuple(member for member in acting.members if names_chair and member[0] not in absent),
         items=list_items_ahead(meeting),
         arrangements=arranged(tx, facts, seat),
+        proxy=load_instructions(tx, proxy, meeting_id) if (proxy := find_proxy(tx, facts, person)) else None,
+        votable=list_votable(tx, facts, meeting, person) if can_instruct(tx, facts) else None,
         names={**meeting.names, **away.names},
         can_share_views=True,
     )

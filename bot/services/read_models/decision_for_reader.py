@@ -455,4 +455,4 @@ def _recorded(tx: Transaction, facts: DecisionFacts, reader: str | None) -> tupl
 def _hide_instruction(proxy: LodgedProxy, terms: Terms, reader: str | None) -> LodgedProxy:
     """Remove a proxy's instruction, except for the member and, unless the ballot is secret, the person they asked."""
     is_asked = proxy.holder_person == reader and proxy.state is OfferState.OFFERED and terms.ballots.shown != "never"
-    return proxy if is_asked or proxy.lodged_by == reader else replace(proxy, instruction=None)
+    return proxy if is_asked or proxy.lodged_by == reader else replace(proxy, instruction=None, unconfirmed_from=None)

@@ -11,6 +11,7 @@ from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import DECIDED
 from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.meetings.quorum import find_lost_quorum, out_of_reach_now, quorum_on, quorum_on_item
+from bot.services.people.proxy_instructions import list_set_aside
 from bot.services.people.room import is_agreed
 from bot.services.read_models.decision import Via
 from bot.services.read_models.seats import seat_briefs
@@ -95,6 +96,8 @@ class PutBrief:
     spending: SpendingStatus | None = None
     proxies: Mapping[str, str] = field(default_factory=dict)
     """Who held each proxy that was counted, by the seat of the member who gave it."""
+    proxies_set_aside: tuple[str, ...] = ()
+    """The seats whose proxy vote was not cast, because it asks a different question from its item."""
     by_show_of_hands: bool = False
     names_voters: bool = False
     """False for a secret ballot."""
@@ -164,6 +167,8 @@ class ItemBrief:
     """The report or request that the sub-committee sent."""
     out_of_reach: tuple[TooFew, ...] = ()
     """The types of decision that too few are present to carry. Only filled in for the form that puts a motion."""
+    instructed: tuple[str, ...] = ()
+    """The seats that have a proxy vote on it. Only filled in for the form that puts a motion."""
     in_dispute: InDispute | None = None
     """The dispute that a vote on it would end; there is none before the dispute procedure has ended."""
     unnamed: Finding | None = None
@@ -322,6 +327,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         later_outcome=current if outcome and outcome.waiting_for else None,
         conditions=read_conditions(tx, decision, current),
         proxies=_find_counted_proxies(tx, decision, outcome),
+        proxies_set_aside=list_set_aside(tx.proxies(decision.id)) if tx.terms_on(decision).proxies else (),
         by_show_of_hands=by_show_of_hands,
         hands=_list_hands(tx, decision, tabled, outcome) if by_show_of_hands else (),
         names_voters=tx.terms_on(decision).ballots.shown != "never",

@@ -49,7 +49,7 @@ if TYPE_CHECKING:
     from bot.services.corrections.shown import Correcting
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.budgets import BudgetBrief
-    from bot.services.record.entries import WaitingEntry
+    from bot.services.record.entries import OwnProxy, WaitingEntry
     from storage.facts import ActionPoint, Body, Correction, Decision, Meeting, Presence, Sitting
     from storage.transaction import Transaction
 
@@ -78,6 +78,7 @@ class OtherEntry:
     decision: Decision | None = None
     """The decision to ratify. It is redacted if it is confidential, because the request can be emailed."""
     minutes_of: Meeting | None = None
+    own_proxy: OwnProxy | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -362,6 +363,7 @@ def meeting_of_item(tx: Transaction, query: ItemQuery) -> tuple[MeetingBrief, It
     return brief, replace(
         entry,
         out_of_reach=out_of_reach(tx, facts, entry.item),
+        instructed=take_roll(tx, facts, entry.item).instructed_seats if facts.terms.proxies else (),
         budgets=budgets,
         preset_budget=preset,
         replaceable=replaceable,

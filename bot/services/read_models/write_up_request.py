@@ -7,7 +7,13 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.redaction import redact
 from bot.services.read_models.meeting import MeetingBrief, OtherEntry, meeting_brief
-from bot.services.record.entries import find_shared_motions, list_requests, map_other_entries
+from bot.services.record.entries import (
+    OwnProxy,
+    find_shared_motions,
+    list_entry_givers,
+    list_requests,
+    map_other_entries,
+)
 from bot.services.record.spending_reports import with_cost
 
 if TYPE_CHECKING:
@@ -27,12 +33,18 @@ def read_write_up_request(tx: Transaction, query: MeetingQuery) -> MeetingBrief 
     entries = map_other_entries(tx, query.meeting).get(query.reader, [])[:MAX_OTHER_ENTRIES]
     motions = find_shared_motions(list_requests(tx, query.meeting).get(query.reader, ()))
     return replace(
-        brief, entries_to_confirm=tuple(_describe(tx, entry) for entry in entries), motions_to_confirm=tuple(motions)
+        brief,
+        entries_to_confirm=tuple(_describe(tx, entry, query.reader) for entry in entries),
+        motions_to_confirm=tuple(motions),
     )
 
 
-def _describe(tx: Transaction, entry: MeetingEntry) -> OtherEntry:
+def _describe(tx: Transaction, entry: MeetingEntry, reader: str) -> OtherEntry:
     if entry.is_ratification and (decision := tx.decision(entry.about)) is not None:
         other = OtherEntry(entry=entry, decision=with_cost(tx, decision))
-        return other if decision.confidential is None else OtherEntry(entry=redact(entry), decision=redact(decision))
+        if decision.confidential is not None:
+            other = OtherEntry(entry=redact(entry), decision=redact(decision))
+        givers = list_entry_givers(tx, entry)
+        own = (proxy for proxy in (entry.vote.proxies if entry.vote else ()) if givers.get(proxy.grantor) == reader)
+        return replace(other, own_proxy=next((OwnProxy(choice=proxy.instruction) for proxy in own), None))
     return OtherEntry(entry=entry, minutes_of=tx.meeting(entry.about) if entry.is_approval else None)

@@ -111,7 +111,11 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
         by_others = {vote.ballot for vote in recorded if vote.recorded_by != vote.person}
         entered = facts.as_confirmed  # An objection matters if it would change the result that is to be confirmed.
         expected = outcome if entered is facts else outcome_now(tx, entered)
-        readings = (without(reading, denied, by_others) for reading in _list_corrections(entered, objected.keys()))
+        readings = (
+            without(reading, denied, by_others)
+            for proxied in _list_proxy_readings(entered, denied)
+            for reading in _list_corrections(proxied, objected.keys())
+        )
         stands = not gone and not any(changes_result(expected, outcome_now(tx, reading)) for reading in readings)
     if not stands and not again:  # A disputed decision is not in force, so any new vote takes its place.
         again = list_later_votes(tx, facts.decision)
@@ -127,6 +131,14 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
         denials=denied,
         fallen=facts.ratification.meeting if facts.ratification and facts.fallen else "",
     )
+
+
+def _list_proxy_readings(facts: DecisionFacts, denied: Iterable[Denial]) -> Iterator[DecisionFacts]:
+    """Yield the facts as they are, then with the disputed proxy votes on a motion not cast, or cast in each way."""
+    yield facts
+    meeting = facts.room.meeting if facts.room else ""
+    if seats := [denial.seat for denial in denied if denial.of_proxy and denial.meeting == meeting]:
+        yield from (facts.with_proxy_votes(dict.fromkeys(seats, choice)) for choice in (None, *Choice))
 
 
 def _list_corrections(facts: DecisionFacts, objected: Collection[str]) -> Iterator[DecisionFacts]:

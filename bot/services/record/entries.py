@@ -13,7 +13,7 @@ from bot.rules.facts.record import Channel, Choice, Entry
 from bot.services.common.write_ups import MAX_HOLD
 from bot.services.matters.interests import has_interest
 from bot.services.people.away import find_away
-from bot.services.people.meeting_hours import dispersed
+from bot.services.people.meeting_hours import dispersed, is_write_up
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presides_there
 from bot.services.people.room import is_agreed
@@ -21,8 +21,9 @@ from bot.services.people.seats import list_backdated, seated_under, terms_on
 from bot.services.record.disputes import is_disputed
 from bot.services.record.facts import ENTRY_STEPS, get_entry
 from bot.services.record.first_asked import send_request
-from bot.services.record.meeting_entries import is_waiting, list_entries
+from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
 from bot.services.record.outcomes import is_unconfirmed, opened_again, outcome_now
+from bot.services.record.proxy_doubts import list_awaited_on_answer, list_awaited_on_motion
 from bot.services.record.ratification_votes import on_record
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.ties import find_casting_voter, is_awaiting_ruling, is_tie_in_doubt
@@ -38,7 +39,7 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import Decision, Meeting, Sitting
+    from storage.facts import Decision, Meeting, Ratification, Sitting
     from storage.transaction import Transaction
 
 REQUEST = "confirmation-request"
@@ -55,6 +56,14 @@ ENTRY_EVENTS = {
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class OwnProxy:
+    """The reader's proxy vote, which is all that they are asked to confirm. `choice` is None if its holder chose."""
+
+    choice: Choice | None
+    is_set_aside: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class WaitingEntry:
     """A result that is to be confirmed. `outcome` is what it will then be."""
 
@@ -67,6 +76,7 @@ class WaitingEntry:
     """Those present whose appointments were entered after the meeting."""
     notice_at: datetime | None = None
     """When notice is said to have been given, if the meeting was not called in Quorate."""
+    own_proxy: OwnProxy | None = None
 
 
 def add_entry_step(
@@ -78,23 +88,60 @@ def add_entry_step(
 
 def hold_if_unchecked(tx: Transaction, meeting: MeetingFacts, motion: Decision, closes_at: datetime) -> None:
     """Mark a motion that is being closed as to be confirmed, if the actor's word is not enough for its result."""
-    person, terms = tx.act.person, tx.terms_on(motion)
-    if meeting.sitting.lacks_notice or not needs_second_person(tx, meeting, motion, person):
+    if meeting.sitting.lacks_notice:
         return
+    closing, seat = replace(motion, closed_at=closes_at), ""
+    if _is_unchecked(tx, meeting, motion, closes_at):
+        why = _find_doubt(tx, meeting, motion, tx.act.person)
+    else:
+        has_doubt = any(proxy.set_aside_by or proxy.unconfirmed_from for proxy in tx.proxies(motion.id))
+        awaited = list_awaited_on_motion(tx, load_facts(tx, closing)) if has_doubt else {}
+        seat = next((seat for seat, member in awaited.items() if member != tx.act.person), "")
+        why = "proxy" if seat else ""
+    if why:
+        add_entry_step(tx, motion, StepKind.TO_CONFIRM, seat=seat)
+        tx.log(motion.body, ENTRY_EVENTS[StepKind.TO_CONFIRM], {"seat": seat, "why": why}, decision=motion.id)
+        hold_appointments(tx, meeting)
+
+
+def _is_unchecked(tx: Transaction, meeting: MeetingFacts, motion: Decision, closes_at: datetime) -> bool:
+    """Return whether someone else who was at the meeting must confirm the result."""
+    person, terms = tx.act.person, tx.terms_on(motion)
+    if not needs_second_person(tx, meeting, motion, person):
+        return False
     is_interested = has_interest(tx, motion.matter, person)
     is_unwitnessed = meeting.sitting.outside_notice is not None or is_reopened_late(meeting)
     facts = load_facts(tx, replace(motion, closed_at=closes_at))
     recorded = (*tx.recorded_votes(motion.id), tx.unnamed_count(motion.id))
     has_recorded = any(votes is not None and votes.recorded_by == person for votes in recorded)
     if person == meeting.presider and not (is_unwitnessed or has_recorded or (facts.room and facts.room.agreed)):
-        return  # Other people gave or recorded every vote.
+        return False  # Other people gave or recorded every vote.
     outcome = decide(terms, build_record(facts, at_close=True), at=closes_at)
     may_carry = outcome.result is Result.CARRIED or not outcome.waiting_for.isdisjoint(OPEN_QUESTIONS)
-    if may_carry or ((is_interested or is_unwitnessed) and outcome.result is not Result.INQUORATE):
-        add_entry_step(tx, motion, StepKind.TO_CONFIRM)
-        data = {"seat": "", "why": _find_doubt(tx, meeting, motion, person)}
-        tx.log(motion.body, ENTRY_EVENTS[StepKind.TO_CONFIRM], data, decision=motion.id)
-        hold_appointments(tx, meeting)
+    return may_carry or ((is_interested or is_unwitnessed) and outcome.result is not Result.INQUORATE)
+
+
+def list_awaited_givers(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
+    """Return, by seat, the absent members who must confirm their proxy vote before anyone confirms a motion."""
+    authors = list_authors(facts)
+    return {seat: member for seat, member in list_awaited_on_motion(tx, facts).items() if member not in authors}
+
+
+def list_entry_givers(tx: Transaction, entry: MeetingEntry) -> dict[str, str]:
+    """Return, by seat, the absent members who must confirm their proxy vote before anyone confirms a ratification."""
+    decision = tx.decision(entry.about) if entry.is_ratification else None
+    return list_answer_givers(tx, decision, read_held_answer(entry)) if decision else {}
+
+
+def list_answer_givers(tx: Transaction, decision: Decision, answer: Ratification) -> dict[str, str]:
+    awaited = list_awaited_on_answer(tx, decision, answer)
+    return {seat: member for seat, member in awaited.items() if member != answer.recorded_by}
+
+
+def needs_witness(facts: DecisionFacts) -> bool:
+    """Return whether someone who was there must confirm a motion. A step has a seat if it waits only for proxies."""
+    steps = (step for step in facts.steps if step.kind in ENTRY_STEPS)
+    return any(step.kind is not StepKind.TO_CONFIRM or not step.seat for step in steps)
 
 
 def hold_action_if_unchecked(tx: Transaction, action: Decision) -> None:
@@ -215,6 +262,8 @@ def _build_entry(tx: Transaction, meeting: MeetingFacts, kind: EntryKind, about:
 
 def _store_entry(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) -> None:
     tx.add_meeting_entry(entry)
+    if not is_write_up(meeting.meeting, meeting.sitting, tx.now()):
+        tx.update_sitting(entry.meeting, has_entries=True)
     data = {"entry": entry.id, "meeting": entry.meeting, "kind": entry.kind.value, "about": entry.about}
     details = {"note": tx.text(entry.note) if entry.note else None, "vote": on_record(entry.vote)}
     decision = entry.about if entry.is_ratification else None
@@ -253,6 +302,8 @@ def list_confirmers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
         return ()
     if facts.room is None:
         return _list_action_confirmers(tx, facts)
+    if givers := list_awaited_givers(tx, facts):
+        return tuple(givers.values())
     if facts.recorded_casting is not None:
         return _list_casting_confirmer(tx, facts, facts.recorded_casting)
     terms, eligible = tx.terms_on(facts.decision), _map_eligible(tx, facts)
@@ -296,7 +347,7 @@ def list_entry_confirmers(tx: Transaction, entry: MeetingEntry) -> tuple[str, ..
         return ()
     if decision and (opened_again(tx, decision) or (entry.kind is EntryKind.RATIFIED and is_disputed(tx, decision))):
         return ()
-    return choose_meeting_confirmers(
+    return tuple(list_entry_givers(tx, entry).values()) or choose_meeting_confirmers(
         tx,
         meeting,
         sitting,
@@ -411,6 +462,7 @@ def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingE
             newcomers=tuple(person for person in facts.room.there.values() if person in newcomers),
         )
         for person in list_confirmers(tx, facts):
+            entry = replace(entry, own_proxy=_find_own_proxy(facts, person))
             messages = requests.setdefault(person, [])
             shared = (listed for listed in messages if listed[0].decision.confidential is motion.confidential is None)
             if listed := next((listed for listed in shared if len(listed) < MAX_IN_REQUEST), None):
@@ -418,6 +470,12 @@ def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingE
             else:
                 messages.append([entry])
     return requests
+
+
+def _find_own_proxy(facts: DecisionFacts, person: str) -> OwnProxy | None:
+    there = facts.room.there.values() if facts.room else ()
+    proxy = next((proxy for proxy in reversed(facts.proxies) if proxy.lodged_by == person not in there), None)
+    return None if proxy is None else OwnProxy(choice=proxy.instruction, is_set_aside=bool(proxy.set_aside_by))
 
 
 def map_other_entries(tx: Transaction, meeting: str) -> dict[str, list[MeetingEntry]]:

@@ -307,6 +307,16 @@ class DecisionFacts:
         )
         return tuple(sorted(voting, key=lambda proxy: (proxy.lodged_at, proxy.id)))
 
+    def with_proxy_votes(self, votes: Mapping[str, Choice | None]) -> DecisionFacts:
+        """Return the facts as if these seats' proxies had voted in this way. None is no vote."""
+        latest = {proxy.grantor: proxy for proxy in self.proxies if proxy.grantor in votes}
+        changed = (
+            replace(proxy, instruction=votes[seat], state=OfferState.ACCEPTED)
+            for seat, proxy in latest.items()
+            if votes[seat] is not None
+        )
+        return replace(self, proxies=(*(proxy for proxy in self.proxies if proxy.grantor not in votes), *changed))
+
     # Names from earlier releases.
     @property
     def seconds(self) -> frozenset[str]:

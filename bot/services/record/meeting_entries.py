@@ -14,9 +14,10 @@ if TYPE_CHECKING:
 
 
 def list_entries(tx: Transaction, meeting: Meeting) -> tuple[MeetingEntry, ...]:
-    """Return a meeting's entries, oldest first. Only a write-up has any, which saves a query for the rest."""
+    """Return a meeting's entries, oldest first. Few live meetings have any, which saves a query for the rest."""
     sitting = tx.sitting(meeting.id)
-    return tx.meeting_entries(meeting.id) if sitting is not None and is_write_up(meeting, sitting, tx.now()) else ()
+    may_have_any = sitting is not None and (sitting.has_entries or is_write_up(meeting, sitting, tx.now()))
+    return tx.meeting_entries(meeting.id) if may_have_any else ()
 
 
 def find_entry(tx: Transaction, meeting: Meeting | None, about: str) -> MeetingEntry | None:

@@ -45,7 +45,7 @@ def without(facts: DecisionFacts, said: Iterable[Denial], recorded: Collection[s
     `recorded` has the references of the votes that others recorded. Only those are lost by being absent.
     """
     room = facts.room
-    said = [denial for denial in said if room is not None and denial.meeting == room.meeting]
+    said = [denial for denial in said if room is not None and denial.meeting == room.meeting and not denial.of_proxy]
     if room is None or not said:
         return facts
     absent = {denial.person for denial in said if denial.said is Denies.ABSENT}
@@ -119,12 +119,13 @@ def is_undermined(tx: Transaction, decision: Decision, answer: Ratification) -> 
     return judged_there(tx, decision, _count_in_favour(left, claims), ratified=True).met is True
 
 
-def _count_in_favour(vote: MeetingVote, claims: Iterable[Denial]) -> MeetingVote:
+def _count_in_favour(vote: MeetingVote, claims: Collection[Denial]) -> MeetingVote:
     """Return the vote of a meeting that refused to ratify, counting those who deny agreeing as in favour.
 
     Everyone else counts as against, unless their votes were recorded.
     """
     favour = _find_seats(claims, Denies.AGREEING)
+    vote = _change_proxies(vote, claims, Choice.FOR)
     if vote.voted:
         return replace(vote, against=tuple(seat for seat in vote.against if seat not in favour))
     return replace(vote, against=tuple(seat for seat in vote.counted if seat not in favour), abstained=())
@@ -139,6 +140,7 @@ def ratified_since(tx: Transaction, decision: Decision) -> Ratification | None:
 def vote_without(vote: MeetingVote, said: Iterable[Denial]) -> MeetingVote:
     """Return a ratification vote as it would be if these denials were true: each was absent, or was against."""
     said = tuple(said)
+    vote = _change_proxies(vote, said, Choice.AGAINST)
     absent, against = _find_seats(said, Denies.ABSENT), _find_seats(said, Denies.AGREEING)
     back = sorted(against.difference(vote.present))
     return replace(
@@ -152,5 +154,11 @@ def vote_without(vote: MeetingVote, said: Iterable[Denial]) -> MeetingVote:
     )
 
 
+def _change_proxies(vote: MeetingVote, claims: Iterable[Denial], choice: Choice) -> MeetingVote:
+    seats = {denial.seat for denial in claims if denial.of_proxy}
+    proxies = (replace(proxy, instruction=choice) if proxy.grantor in seats else proxy for proxy in vote.proxies)
+    return replace(vote, proxies=tuple(proxies))
+
+
 def _find_seats(claims: Iterable[Denial], kind: Denies) -> frozenset[str]:
-    return frozenset(denial.seat for denial in claims if denial.said is kind)
+    return frozenset(denial.seat for denial in claims if denial.said is kind and not denial.of_proxy)

@@ -11,10 +11,12 @@ from bot.rules.facts.findings import Finding, Outcome, Result
 from bot.rules.facts.record import MeetingVote, Proxy
 from bot.rules.forecast.ratified import (
     RULING_NEEDED,
+    count_proxy_votes,
     find_ratification_question,
     judge_ratification_vote,
     ratified_there,
 )
+from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.common.permissions import not_met
 from bot.services.matters.interests import find_interest
 from bot.services.people.attendance import load_attendance_list
@@ -75,6 +77,11 @@ def list_free_proxies(asked: MeetingAsked, present: Collection[str] | None) -> l
         and proxy.grantor in absent
         and can_cast_free_proxy(proxy.holder, holders, asked.vote.acting)
     ]
+
+
+def needs_secret_vote(asked: MeetingAsked) -> bool:
+    """Return whether a vote must be taken because allowing or refusing a consensus would reveal a proxy's vote."""
+    return has_secret_ballots(asked.terms) and bool(count_proxy_votes(asked.terms, asked.vote))
 
 
 def said_present(tx: Transaction, asked: MeetingAsked, said: tuple[str, ...]) -> tuple[str, ...]:

@@ -19,6 +19,7 @@ from bot.services.people.addresses import find_unconfirmed
 from bot.services.people.at_meeting import put_there
 from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.on_decision import doubled_seats
+from bot.services.people.proxy_instructions import apply_instructions
 from bot.services.people.recusals import as_conflict
 from bot.services.people.room import Room
 from bot.services.people.seats import judged_as_of
@@ -74,6 +75,13 @@ class MeetingRoll:
         return frozenset(seat for seat, person in self.meeting.there.items() if person in self.facts.unconfirmed)
 
     @property
+    def instructed_seats(self) -> tuple[str, ...]:
+        """The seats whose proxy has an instruction that would count."""
+        record = self.to_record()
+        counted = build_roll(self.meeting.terms, record).proxied
+        return tuple(proxy.grantor for proxy in record.proxies if proxy.grantor in counted)
+
+    @property
     def possible_chairs(self) -> tuple[str, ...]:
         """The seats that can take over the chair: those with an office if any, then members, then alternates."""
         meeting, terms, ruled_out = self.meeting, self.meeting.terms, self.ruled_out
@@ -111,7 +119,8 @@ def take_roll(
     if unconfirmed is None:
         unconfirmed = find_unconfirmed_at(tx, meeting, item)
     at_item = replace(meeting.at_item(item_id), put_there=stand_ins)
-    return assemble_roll(at_item, interests, list_mandates(tx, meeting), unconfirmed=unconfirmed)
+    mandates = apply_instructions(tx, list_mandates(tx, meeting), meeting.meeting.id, item_id)
+    return assemble_roll(at_item, interests, mandates, unconfirmed=unconfirmed)
 
 
 def find_unconfirmed_at(tx: Transaction, meeting: MeetingFacts, item: AgendaItem | None) -> frozenset[str]:
@@ -171,7 +180,8 @@ def _is_in_force(meeting: MeetingFacts, mandate: Mandate, at: datetime) -> bool:
     if meeting.holders.get(mandate.seat) != mandate.given_by or not applies:
         return False
     is_open = meeting.sitting.began_at is not None and meeting.sitting.closed_at is None
-    return is_open or (mandate.answered_at is not None and mandate.answered_at <= at)
+    is_written_up = mandate.meeting is not None and mandate.recorded_by is not None
+    return is_open or is_written_up or (mandate.answered_at is not None and mandate.answered_at <= at)
 
 
 def _draft_motion(meeting: MeetingFacts) -> Decision:

@@ -71,6 +71,7 @@ TABLE: tuple[Told, ...] = (
             *("ballot-void", "proxy-void", "alternate-ended", "mandate-ended", "conflict-ruled", "ruled-after-close"),
             *("item-ruled", "counted", "appointed", "body-joined", "appointment-over", "handover-answered"),
             *("invitation-ended", "earlier-ruling", "rules-left", "proxy-at-risk", "proxy-period-at-risk"),
+            *("proxy-votes", "proxy-votes-disowned"),
             "invitation-recorded",
         ),
     ),

@@ -61,7 +61,9 @@ KINDS: Mapping[str, tuple[str, str]] = {
     **dict.fromkeys(("mandate-ended", "return-noted", "return-answered"), (ACTED, "alternates")),
     **dict.fromkeys(("alternate-confirmed", "cover-requested"), (ACTED, "alternates")),
     **dict.fromkeys(("proxy-offer", "proxy-ballot", "proxy-reminder"), (OWED, "proxies")),
-    **dict.fromkeys(("proxy-answered", "proxy-void", "proxy-receipt"), (ACTED, "proxies")),
+    **dict.fromkeys(
+        ("proxy-answered", "proxy-void", "proxy-receipt", "proxy-votes", "proxy-votes-disowned"), (ACTED, "proxies")
+    ),
     **dict.fromkeys(("practice-card", "practice-receipt", "practice-result"), (ACTED, "")),
     "quorum-warning": (TIME, "opening"),
     "reminder": (OWED, "opening"),

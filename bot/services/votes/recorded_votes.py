@@ -15,6 +15,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.write_ups import Batch, queue_receipts
 from bot.services.people.on_decision import get_seat_holders, offices
 from bot.services.people.recusals import recusals_on
+from bot.services.people.room import not_in_the_room
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.displaced_votes import ask_freed_deputies
 from bot.services.record.periods import still_discussed
@@ -110,6 +111,9 @@ def _check_recordable(
         return not_met(terms, "nobody-in-seat", "membership", seat=command.seat)
     if holder == command.act.person:
         return not_met(terms, "own-vote-recorded", "membership", seat=command.seat)
+    if not_in_the_room(tx, decision, terms, command.seat, holder, by_hands=True) is not None:
+        code = "absent-without-vote" if terms.proxies is None else "absent-needs-proxy"
+        return Finding(code=code, met=False, facts={"member": holder}, reading="state")
     if (early := still_discussed(tx, terms, decision)) is not None:
         return early
     if at_consensus(tx, terms, decision):

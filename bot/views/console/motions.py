@@ -40,6 +40,7 @@ from bot.views.meetings.forms import (
 )
 from bot.views.meetings.motions import ask_supporters, needs_supporters
 from bot.views.meetings.show_of_hands import render_show_of_hands
+from bot.views.people.proxy_votes import ask_different_question
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -115,7 +116,7 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     blocks += [*ask_replaces(item, words), *(ask_supporters(brief, words) if has_supporters else ())]
     blocks += funding.asked(item.budgets, words, values, optional=True, preset=item.preset_budget) if cost else []
     blocks += [block for block in consulted.asked(terms, words) if not block["optional"]]
-    blocks += _render_warnings(console, words)
+    blocks += [*ask_different_question(item, brief, words), *_render_warnings(console, words)]
     change = button("console.discuss", words.say("console-change-motion"), console.step.key)
     add = [] if has_supporters else [button("console.supporters", words.say("console-add-proposer"), brief.meeting.id)]
     last = item.put[-1].outcome if item.put else None

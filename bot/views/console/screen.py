@@ -35,6 +35,7 @@ from bot.views.meetings.items import declared_on, describe_chair, item_title
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.partners_away import partners_away
 from bot.views.meetings.who_is_there import describe_quorum, doubts
+from bot.views.people.proxy_votes import offer_recording
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -246,6 +247,7 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         else None,
         button("meeting.preside", words.say("title-preside"), meeting) if console.can_hand_over else None,
         left_rules.render_button(brief, words),
+        *offer_recording(brief, words),
         button("meeting.close", words.say("title-closing"), meeting) if is_free and item is not None else None,
     ]
     attendance = button("meeting.attendance", words.say("title-attendance"), meeting)

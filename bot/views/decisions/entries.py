@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import own, own_lines, person, strong
-from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary, section
+from bot.views.components.blocks import Block, Message, actions, asking_first, button, paragraph, primary, rich, section
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Part, Quote, compose, compose_about, join_facts
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.services.read_models.decision import DecisionBrief
-    from bot.services.record.entries import WaitingEntry
+    from bot.services.record.entries import OwnProxy, WaitingEntry
     from bot.text import Words
 
 MAX_TEXT = 1900
@@ -36,7 +36,17 @@ def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
     if len(entries) == 1:
         row = actions("entry", confirm, render_refusal(entries[0].decision.id, "refuse", words))
         facts = _describe(entries[0], words)
-        return compose_about(brief, words, lead, _quote(entries[0], words), facts, intro, notice, row)
+        return compose_about(
+            brief,
+            words,
+            lead,
+            _quote(entries[0], words),
+            facts,
+            *describe_own_proxy(entries[0].own_proxy, words),
+            intro,
+            notice,
+            row,
+        )
     parts: list[Part] = [intro, notice, *list_motion_parts(entries, words)]
     shown = compose(lead, own(brief.body.name, MAX_NAME), *parts, actions("entry", confirm))
     return Message(compose(lead, own(brief.body.name, MAX_NAME), intro).text, shown.blocks)
@@ -73,8 +83,17 @@ def list_motion_parts(entries: Iterable[WaitingEntry], words: Words) -> list[Par
     for entry in entries:
         title, refuse = words.called(own(entry.decision.title, MAX_TITLE)), entry.decision.id
         parts += [section(strong(title), _describe(entry, words), accessory=render_refusal(refuse, "refuse", words))]
-        parts += [_quote(entry, words)]
+        parts += [_quote(entry, words), *describe_own_proxy(entry.own_proxy, words)]
     return parts
+
+
+def describe_own_proxy(proxy: OwnProxy | None, words: Words) -> list[Block]:
+    """Tell an absent member what they are confirming. No notification shows this kind of block."""
+    if proxy is None:
+        return []
+    key = "set-aside" if proxy.is_set_aside else "lodged" if proxy.choice else "free"
+    choice = words.say(f"choice-{proxy.choice}") if proxy.choice else ""
+    return [rich(paragraph(words.say(f"entry-proxy-{key}", choice=choice)))]
 
 
 def _quote(entry: WaitingEntry, words: Words) -> Quote:

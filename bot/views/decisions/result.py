@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
+from bot.services.people.proxy_instructions import list_set_aside
 from bot.services.record.decision_status import State, has_casting_vote
 from bot.text import Words, body_words, holder_of, own, own_lines
 from bot.views.components.blocks import (
@@ -236,6 +237,10 @@ def uncounted(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]
         )
         for seat, reason in why.items()
         if reason != "recused" or seat not in mentioned
+    ]
+    lines += [
+        words.say("minute-proxy-set-aside", member=holder_of(brief.terms, seat, words))
+        for seat in list_set_aside(brief.proxies)
     ]
     rest = [seat for seat in brief.seats if seat.seat not in outcome.refused]
     lines += [

@@ -27,6 +27,7 @@ from bot.views.meetings.items import declared_on, item_title
 from bot.views.meetings.meeting import which
 from bot.views.meetings.motions import ask_supporters, needs_supporters, supporters_asked
 from bot.views.meetings.partners_away import partners_away
+from bot.views.people.proxy_votes import ask_different_question
 
 if TYPE_CHECKING:
     from bot.rules.schema.slots import ConsensusForm
@@ -167,7 +168,7 @@ def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
     ]
     fields += funding.asked(one.budgets, words, {}, optional=True, preset=one.preset_budget)
     fields += [block for block in consulted.asked(terms, words) if not block["optional"]]
-    fields.append(_ask_way(brief, words))
+    fields += [_ask_way(brief, words), *ask_different_question(one, brief, words)]
     fields += render_put_options(brief, one, words, is_open=False)
     warnings = (dispute_line(one, terms, words), declared_on(one, brief, words), recused_line(one, brief, words))
     intro = "\n".join(filter(None, (item_title(one, words), *warnings)))

@@ -45,6 +45,7 @@ from bot.views.meetings.moving import offer_change
 from bot.views.meetings.papers import offer_update, offer_uploads, papers_buttons, papers_lines
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import presence
+from bot.views.people.proxy_votes import offer_recording
 
 if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
@@ -128,7 +129,7 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
         row.insert(0, button("agenda.agree", words.say("button-agree-agenda"), brief.meeting.id))
     if brief.around.mine:
         row.append(nothing_to_declare(brief, words))
-    row += offer_change(brief, words)
+    row += [*offer_change(brief, words), *offer_recording(brief, words)]
     if reader is not None and reader.seats and brief.sitting.state == "called":
         row.append(away_button(brief, words))
     if reader is not None and reader.stands_down and brief.sitting.state == "called":

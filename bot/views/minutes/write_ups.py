@@ -11,6 +11,7 @@ from bot.views.decisions.layout import MAX_NAME, compose, join_facts
 from bot.views.decisions.status import name_status
 from bot.views.meetings.meeting import render_message
 from bot.views.minutes.drafted import render_summary
+from bot.views.votes.presence_denied import OF_PROXY
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
     from bot.text import Words
     from bot.views.components.message_data import Data
 
-MAX_TITLE, SHORT_TITLE = 80, 40
+MAX_TITLE, SHORT_TITLE, MAX_WORDING = 80, 40, 1000
 ROOM_FOR_ROWS = TEXT_IN_MESSAGE - 1000
 OBJECTIONS = {
     "vote": "recorded-objected",
@@ -29,6 +30,7 @@ OBJECTIONS = {
     "absent": "counted-said-absent",
     "corrected": "counted-said-corrected",
     "agreeing": "counted-said-agreeing",
+    "proxy": "counted-said-proxy",
 }
 
 
@@ -64,6 +66,8 @@ def _render_row(
     is_withdrawn = put.outcome is None and not put.is_open
     facts = "" if is_short else join_facts(cost, result, motion.ref)
     lines = [_describe(brief, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
+    if not is_short and any(entry.how in OF_PROXY for entry in entries):  # They never heard its wording.
+        lines.insert(0, own(motion.text, MAX_WORDING))
     lines += [words.say(OBJECTIONS[entry.objection]) for entry in entries if entry.objection]
     can_object = not is_withdrawn and any(entry.how != "voted" or not entry.objection for entry in entries)
     incorrect = button("vote.object", label, motion.id, words.say("colon", label=label, said=motion.ref))

@@ -184,6 +184,9 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     if put.agreed and dispute is not None and dispute.denials:
         details.append(agreed_there(outcome, dispute, brief.terms, words))
     details += [*_explain_outcome(put, outcome, brief, words), *_describe_proxies(put.proxies, brief, words)]
+    details += [
+        words.say("minute-proxy-set-aside", member=name_member(seat, brief, words)) for seat in put.proxies_set_aside
+    ]
     parts: list[Part] = [_quote_decision(label, "", decision, words), *_make_paragraph(details, words)]
     if dispute is not put.dispute:
         parts += _make_paragraph([words.say("minutes-since", said=describe_standing(put, words))], words)
@@ -214,9 +217,10 @@ def _describe_objections(put: PutBrief, dispute: Dispute | None, brief: MeetingB
     seats = [] if put.agreed else [seat for seat in _list_objectors(dispute) if seat not in corrected]
     sentences = [words.say("minute-count-corrected", count=len(corrected))] if corrected else []
     absent = {denial.seat for denial in dispute.denials if denial.said is Denies.ABSENT}
+    by_proxy = {denial.seat for denial in dispute.denials if denial.of_proxy}
     groups: dict[str, list[str]] = {}
     for seat in seats:
-        fact = "vote" if seat in dispute.seats else "presence" if seat in absent else "silence"
+        fact = "vote" if seat in (*dispute.seats, *by_proxy) else "presence" if seat in absent else "silence"
         groups.setdefault(f"minute-{fact}-disputed", []).append(seat)
     for key, group in groups.items():
         names = words.listing([name_member(seat, brief, words) for seat in group])

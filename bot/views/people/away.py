@@ -9,6 +9,7 @@ from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.mandate_spans import MEETING, PERIOD
 from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, VOTE
 from bot.services.meetings.apologies import WORDS_LIMIT as MEETING_VIEWS_LIMIT
+from bot.services.people.proxy_instructions import read_choice
 from bot.services.votes.statements import WORDS_LIMIT as VOTE_VIEWS_LIMIT
 from bot.text import Words, body_words, own, person, strong, title_of
 from bot.views.components import fields, form, pages
@@ -18,6 +19,7 @@ from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
 from bot.views.meetings.items import item_title
 from bot.views.people.names import name_both_ways
+from bot.views.people.proxy_votes import ask_votes
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -44,6 +46,7 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
         return pages.refusal(barred, away.terms, words)
     entered, covers = entered or {}, _list_covers(away)
     wants_views = cover == VIEWS_ONLY or "words" in entered
+    cover = cover or (PROXY if away.proxy else "")
     chosen = cover if cover in covers else NO_ONE if cover else covers[0]
     blocks = [
         _ask_committee(away, words),
@@ -203,7 +206,7 @@ def _ask_proxy(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> lis
     rule = away.terms.proxies
     hint = "" if rule is None or rule.counts_as_present else words.say("away-proxy.no-quorum")
     holders = [(holder.person, fields.carrier(holder.name, holder.seat, words)) for holder in away.holders]
-    wanted = entered.get("holder", "")
+    wanted = entered.get("holder") or (away.proxy.mandate.person if away.proxy else "")
     blocks = [form.one_of(Field(name="holder", label=words.say("away-proxy"), hint=hint), holders, entered=wanted)]
     if wanted and wanted not in dict(holders):
         reason = away.unavailable.get(wanted, "no-vote")
@@ -212,8 +215,27 @@ def _ask_proxy(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> lis
         blocks.append(context(f"{lead} {why}"))
     if away.chosen.kind == VOTE or (rule is not None and rule.must_be_instructed):
         is_secret = away.terms.ballots.shown == "never" if away.chosen.kind == VOTE else has_secret_ballots(away.terms)
-        blocks.append(fields.instruction(rule, words, entered.get("instruction", ""), is_secret=is_secret))
-    return blocks
+        preset = entered.get("instruction") or (away.proxy and away.proxy.mandate.instruction) or ""
+        blocks.append(fields.instruction(rule, words, preset, is_secret=is_secret))
+    return [*blocks, *_ask_item_votes(away, words, entered)] if away.chosen.kind == MEETING else blocks
+
+
+def _ask_item_votes(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> list[Block]:
+    """Ask for a vote on each item. A typed choice is preset only if there is one item that it can mean."""
+    if not away.votable:
+        return [context(words.say("proxy-votes-too-late" if away.votable is None else "proxy-votes-no-agenda"))]
+    has_default = away.terms.proxies is not None and away.terms.proxies.must_be_instructed
+    typed = "" if has_default else entered.get("instruction", "")
+    given = away.proxy.answers if away.proxy else {}
+    answers = {entry.item.id: given.get(entry.item.id, "") for entry in away.votable}
+    intro = words.say("proxy-votes-intro")
+    if read_choice(typed) and len(answers) == 1:
+        answers = dict.fromkeys(answers, typed)
+    elif read_choice(typed):
+        answers = {item: answer for item, answer in answers.items() if answer}
+        intro = words.say("proxy-votes-typed", choice=words.say(f"choice-{typed}"))
+    blank = words.say("proxy-votes-as-above" if has_default else "proxy-votes-free")
+    return [context(intro), *ask_votes(away.votable, answers, blank, away.chosen.id, words)]
 
 
 def _ask_chair(away: AwayBrief, words: Words) -> list[Block]:
@@ -251,7 +273,11 @@ def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
     This message cannot be updated, so Cancel request is on the member's direct message instead.
     """
     lines = []
-    if outcome.asked:
+    if outcome.proxy_votes:
+        lines.append(words.say("proxy-votes-done", count=outcome.proxy_votes))
+    elif outcome.proxy_votes is not None and not outcome.asked:
+        lines.append(words.say("proxy-votes-all-free"))
+    if outcome.asked and not (outcome.proxy_votes and outcome.is_covered):
         name, first = name_both_ways(outcome.asked, outcome.asked_name)
         key = "away-covered" if outcome.is_covered else "away-requested"
         key = "mandate-alternate-accepted" if outcome.is_covered and outcome.request else key

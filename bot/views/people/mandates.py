@@ -58,7 +58,8 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         return render_outcome(outcome, subject)
     if data.get("presumed"):
         decline = button("mandate.decline", words.say("button-mandate-decline"), text_of(data, "mandate"))
-        notes = [words.say("cover-presumed"), *_describe_authority(data, words)]
+        key = "cover-presumed-proxy" if kind == "proxy" else "cover-presumed"
+        notes = [words.say(key, **facts), *_describe_authority(data, words)]
         return render_outcome(outcome, subject, notes, actions("mandate", decline))
     return render_outcome(outcome, subject, _describe_authority(data, words), _render_end_row(data, "held", words))
 

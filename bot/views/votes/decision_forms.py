@@ -12,7 +12,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.common.fields import TITLE_LIMIT
-from bot.services.record.ratification_votes import EVERYBODY, list_free_proxies
+from bot.services.record.ratification_votes import EVERYBODY, list_free_proxies, needs_secret_vote
 from bot.text import Words, body_words, holder_of, own, plainly, strong, title_of
 from bot.views.components import fields, form, pages
 from bot.views.components.blocks import Block, context, paragraph, rich, section
@@ -112,6 +112,8 @@ def _ask_who_disagreed(asked: MeetingAsked, words: Words) -> list[Block]:
 
 def describe_proxies_against(asked: MeetingAsked, words: Words) -> str:
     """Say that a proxy is against, but not whose: instructions are secret until the vote is recorded."""
+    if asked.noted and needs_secret_vote(asked):
+        return words.say("ratify-proxy-secret")
     choices = count_proxy_votes(asked.terms, asked.vote) if asked.noted else {}
     return words.say("ratify-proxy-against") if Choice.AGAINST in choices.values() else ""
 

@@ -27,6 +27,7 @@ Data = Mapping[str, object]
 
 MAX_REASON_LENGTH, TEXT = 500, 1900
 SAID = {"gone": ("agreeing", "nothing"), "unnamed": ("absent", "nothing")}
+OF_PROXY = ("by-proxy", "set-aside")
 """The objections available for each way of being counted. Any way not listed allows all three."""
 VOTED = frozenset({"against", "abstained", "no-vote", "refused-agreed", "refused-against", "refused-abstained"})
 """The answers on a ratification that a member may want to change to a vote which this form does not offer."""
@@ -55,6 +56,7 @@ def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
         words,
         lead,
         Quote("" if answer == "agreed" else own_lines(brief.text, TEXT, words.say("cut-here-closed"))),
+        words.money(brief.amount_pence) if how in OF_PROXY and brief.amount_pence else "",
         words.say(f"counted-{how}", answer=answer),
         words.say(f"counted-said-{denial.kind}") if denial else words.say(advice[how]) if how in advice else "",
         actions("object", buttons.about(brief, "vote.object", label, words)),
@@ -97,6 +99,10 @@ def objection(brief: DecisionBrief, words: Words) -> Block:
     answer = answer if answer in VOTED else "none"
     keys = {name: f"not-so-{name}-{how}" for name in SAID.get(how, ("absent", "agreeing", "nothing"))}
     was_absent = any((denial.person, denial.said) == (reader.person.id, "absent") for denial in _get_denials(brief))
+    if how in OF_PROXY:  # "The record is correct" only withdraws an objection. Confirming has its own request.
+        has_objected = any(denial.person == reader.person.id for denial in _get_denials(brief))
+        keys = {"agreeing": "proxy-objection-set-aside" if how == "set-aside" else "proxy-objection-counted"}
+        keys |= {"nothing": "not-so-nothing"} if has_objected else {}
     notes = dict.fromkeys(keys, words.say("not-so-withdraws") if was_absent else "")
     notes["absent"] = words.say("not-so-whole-meeting")
     choices = [

@@ -119,6 +119,21 @@ def money_back(brief: DecisionBrief, words: Words) -> Block:
     return _render_form(brief, words, ("money.back", "money-back"), intro, fields)
 
 
+def ask_how_received(words: Words) -> Block:
+    ways = [(way, _capitalise(words.say(f"received-{way}")), "") for way in RECEIVED]
+    return form.picked(Field(name="received", label=words.say("record-received")), ways)
+
+
+def _offer_proxy_vote(brief: DecisionBrief, words: Words) -> list[Block]:
+    """Say how a member who is not at the meeting can vote, if at all."""
+    if brief.room is None:
+        return []
+    if brief.terms.proxies is None:
+        return [context(words.say("record-only-present"))]
+    lodge = button("proxyvotes.record", words.say("title-proxy-votes"), brief.room.meeting)
+    return [section(words.say("record-by-proxy"), accessory=lodge)]
+
+
 def record(brief: DecisionBrief, words: Words) -> Block:
     """Render the form that records a vote received from a member by phone, email or letter, with evidence."""
     replaceable = {
@@ -129,19 +144,22 @@ def record(brief: DecisionBrief, words: Words) -> Block:
         for seat in brief.seats
         if seat.person is not None and not seat.recused and brief.terms.seat(seat.seat).votes
         if not seat.answered or seat.seat in replaceable
+        if brief.room is None or brief.room.there.get(seat.seat) == seat.person
     ]
+    absent = _offer_proxy_vote(brief, words)
     if not seats:
-        return pages.page(words, "record", [words.say("record-nobody")])
+        page = pages.page(
+            words, "record", [words.say("record-nobody" if brief.room is None else "record-nobody-present")]
+        )
+        return {**page, "blocks": [*page["blocks"], *absent]}
     fields = [
         form.chosen(Field(name="seat", label=words.say("column-member")), seats),
+        *absent,
         form.picked(
             Field(name="choice", label=words.say("record-choice")),
             [(choice, words.say(f"choice-{choice}"), "") for choice in CHOICES],
         ),
-        form.picked(
-            Field(name="received", label=words.say("record-received")),
-            [(way, _capitalise(words.say(f"received-{way}")), "") for way in RECEIVED],
-        ),
+        ask_how_received(words),
         form.typed(question("evidence", "record-evidence", words), lines=True, most=SHORT),
     ]
     if needs_reason(brief.terms, "against"):

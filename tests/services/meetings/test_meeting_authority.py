@@ -24,6 +24,7 @@ from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.meetings.recorded_proxy_votes import RecordProxyVotes, record_proxy_votes
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.standing_down import StandDown, stand_down
@@ -34,7 +35,7 @@ from bot.services.minutes.corrections import AmendNotes, Correct, amend_notes, c
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.minutes.witnessing import WitnessRecord, witness_record
 from bot.services.votes.show_of_hands import HandsEntered, RecordHands
-from storage.facts import ItemState, Person, PresenceState
+from storage.facts import ItemState, Person, PresenceState, ReceivedBy
 from tests.services.bodies.test_authority import EVERYBODY, probe
 from tests.services.meeting_world import HELD, LEAD, called, gathered, look, matters, put
 from tests.services.world import ATTENDING, COLLEAGUE, MEETING, PEOPLE, SECRETARY, TEAM
@@ -47,7 +48,7 @@ WHO = {
     **dict.fromkeys(("beginning", "presiding", "attendance", "item", "minutes-sending", "minutes-approval"), RUNNING),
     **dict.fromkeys(("minutes-noting", "witnessing"), RUNNING),
     **dict.fromkeys(("invitation", "invitation-end"), RUNNING | {PEOPLE["development-manager"]}),
-    **dict.fromkeys(("action", "confidence", "venue"), RUNNING),
+    **dict.fromkeys(("action", "confidence", "venue", "proxy-recording"), RUNNING),
     **dict.fromkeys(("nothing-declared", "view-shared", "short-notice"), frozenset(PEOPLE.values())),
     **dict.fromkeys(("minutes-copying", "minutes-release"), RUNNING),
     "show-of-hands": RUNNING,
@@ -117,6 +118,8 @@ async def acts(world, meeting):
         "declared": "Asked.",
     }
     seats = {"gp": "present"}
+    emailed = {"member": PEOPLE["medicines"], "holder": PEOPLE["gp"], "answers": {item: "for"}}
+    emailed |= {"received": ReceivedBy.EMAIL, "received_on": "2026-11-24"}
     return {
         "agenda-item": (add_item, AddItem, {"meeting": meeting, "title": "T"}),
         "agenda-edit": (move_item, MoveItem, {"item": item, "by": 1}),
@@ -124,6 +127,7 @@ async def acts(world, meeting):
         "invitation-end": (take_back, TakeBack, {"invitation": invited.id}),
         "nothing-declared": (declare_nothing, DeclareNothing, {"meeting": meeting}),
         "view-shared": (share_view, ShareView, {"meeting": meeting, "words": "Yes."}),
+        "proxy-recording": (record_proxy_votes, RecordProxyVotes, {"meeting": meeting, **emailed}),
         "minutes-copying": (copy_minutes, CopyMinutes, {"meeting": meeting, "recipients": ("x",), "way": "email"}),
         "witnessing": (witness_record, WitnessRecord, {"meeting": meeting}),
         "minutes-release": (release_minutes, ReleaseMinutes, {"meeting": meeting}),

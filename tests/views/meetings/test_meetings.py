@@ -76,6 +76,11 @@ def messages(own):
             drawn = draw(made, DATA, SAY)
             if drawn is not None:
                 yield f"{kind} ({state})", drawn
+    answers = {entry.item.id: "against" for entry in called(own).items[1:3]}
+    lodged = {"holder": "U0GP", "rest": "free", "answers": answers}
+    yield "proxy-votes (own)", AT_MEETINGS["proxy-votes"](called(own), lodged, SAY)
+    lodged |= {"by": "U0LEAD", "received": "e-mail", "received_on": "2026-11-24", "rest": "none"}
+    yield "proxy-votes (lodged by an officer)", AT_MEETINGS["proxy-votes"](called(own), lodged, SAY)
     written_up = brief(own)
     entry = OwnEntry(decision=written_up.items[2].put[0].decision.id, by="U0LEAD", how="voted", choice="for")
     entries = (entry, dataclasses.replace(entry, for_seat="gp", objection="vote"))

@@ -1,0 +1,146 @@
+"""Store a member's proxy votes on a meeting's agenda items, and say which items are still open to them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.acting import may_be_free
+from bot.rules.facts.findings import Finding
+from bot.services.alternates.mandate_answers import presume_accepted
+from bot.services.alternates.mandate_messages import list_cut_short
+from bot.services.common.cover import list_meeting_cover
+from bot.services.common.fields import FieldErrors
+from bot.services.conflicts.items_ahead import DECIDED
+from bot.services.matters.interests import list_ruled_out
+from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_hours import was_observed
+from bot.services.people.proxy_instructions import REST, Instructions, load_instructions, read_choice
+from bot.services.people.proxy_vote_receipts import send_receipt
+from bot.services.record.outcomes import list_motions
+from storage.facts import (
+    DecisionState,
+    ItemState,
+    Mandate,
+    MandateKind,
+    OfferState,
+    SittingState,
+)
+from storage.facts.acting import FREE, ProxyInstruction
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+ITEM_FIELD = "item."
+"""Followed by an item's ID, this names the field for the vote on it."""
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProxyVotesLodged:
+    """`count` is how many items now have a vote."""
+
+    count: int
+
+
+def find_proxy(tx: Transaction, meeting: MeetingFacts, member: str) -> Mandate | None:
+    """Return the member's proxy for a meeting: their latest request for it, or else the one that is in force."""
+    cover = list_meeting_cover(tx, meeting.meeting, MandateKind.PROXY, with_requests=True)
+    return max((m for m in cover if m.given_by == member), key=lambda mandate: mandate.given_at, default=None)
+
+
+def has_begun(tx: Transaction, meeting: MeetingFacts) -> bool:
+    """Return whether a meeting is under way or over, in Quorate or elsewhere."""
+    return meeting.sitting.state is not SittingState.CALLED or tx.now() >= meeting.meeting.held_at
+
+
+def can_instruct(tx: Transaction, meeting: MeetingFacts) -> bool:
+    """Return whether members can give proxy votes now. Once it begins, only a live meeting shows what is left."""
+    is_live = meeting.sitting.state is SittingState.SITTING and was_observed(meeting.meeting, meeting.sitting, tx.now())
+    return is_live or not has_begun(tx, meeting)
+
+
+def list_open_items(tx: Transaction, meeting: MeetingFacts, member: str) -> list[AgendaItem]:
+    """Return the items on which the actor can lodge the member's vote. An officer can still do so after a motion."""
+    is_own = member == tx.act.person
+    if is_own and not can_instruct(tx, meeting):
+        return []
+    return [
+        item
+        for item in tx.items(meeting.meeting.id)
+        if item.kind in DECIDED and not item.standing and item.state in (ItemState.PROPOSED, ItemState.ACCEPTED)
+        if not is_item_hidden(tx, item.id, tx.act.person) and member not in list_ruled_out(tx, item.matter)
+        if not is_own or all(motion.state is DecisionState.WITHDRAWN for motion in list_motions(tx, item))
+    ]
+
+
+def check_items(
+    tx: Transaction, meeting: MeetingFacts, member: str, answers: Mapping[str, str], current: Mapping[str, str]
+) -> FieldErrors | None:
+    """Return an error for each answer that would change a vote on an item that is no longer open to it."""
+    allowed = {item.id for item in list_open_items(tx, meeting, member)}
+    changed = (item for item, answer in answers.items() if answer != current.get(item, ""))
+    closed = (item for item in changed if item not in allowed or (answers[item] and not read_choice(answers[item])))
+    errors = {f"{ITEM_FIELD}{item}": Finding(code="proxy-item-taken", met=False, reading="entry") for item in closed}
+    return FieldErrors(errors=errors) if errors else None
+
+
+def lodge_own_votes(
+    tx: Transaction, meeting: MeetingFacts, mandate: Mandate, answers: Mapping[str, str], earlier: Instructions | None
+) -> ProxyVotesLodged:
+    """Store a member's checked answers. `earlier` has those on the proxy that they had before submitting the form."""
+    if earlier is not None:
+        copy_instructions(tx, earlier, mandate)
+    current = load_instructions(tx, mandate, meeting.meeting.id)
+    if mandate.recorded_by and may_be_free(meeting.terms, by=mandate.seat).met:
+        answers = {**answers, REST: FREE}
+    for item, answer in answers.items():
+        if answer != current.own.get(item, "") or item in current.recorded:
+            store_instruction(tx, meeting, build_instruction(tx, meeting, mandate, item, answer))
+    stored = load_instructions(tx, mandate, meeting.meeting.id)
+    # A proxy that would cut a longer one short still waits for its holder, so that the member can be warned first.
+    if stored.answers and mandate.state is OfferState.OFFERED and not list_cut_short(tx, mandate):
+        stored = Instructions(presume_accepted(tx, meeting.body, mandate), stored.rows)
+    if stored.rows:
+        send_receipt(tx, meeting, stored)
+    return ProxyVotesLodged(count=len(stored.answers.keys() - {REST}))
+
+
+def build_instruction(
+    tx: Transaction, meeting: MeetingFacts, mandate: Mandate, item: str, answer: str
+) -> ProxyInstruction:
+    return ProxyInstruction(
+        team=tx.team,
+        id=tx.new_id(),
+        meeting=meeting.meeting.id,
+        mandate=mandate.id,
+        item=item,
+        person=mandate.given_by,
+        answer=answer,
+        at=tx.now(),
+    )
+
+
+def copy_instructions(tx: Transaction, earlier: Instructions, mandate: Mandate) -> None:
+    """Keep the votes when the proxy moves to another holder."""
+    for row in earlier.rows if earlier.mandate.id != mandate.id else ():
+        is_own_gain = row.recorded_by == mandate.person
+        needs_confirmation = row.needs_confirmation or is_own_gain or (row.answer == FREE and bool(row.recorded_by))
+        tx.add_proxy_instruction(
+            replace(row, id=tx.new_id(), mandate=mandate.id, needs_confirmation=needs_confirmation)
+        )
+
+
+def store_instruction(tx: Transaction, meeting: MeetingFacts, row: ProxyInstruction) -> None:
+    """Store and log an instruction. Like a ballot, its choice is logged as a commitment."""
+    tx.add_proxy_instruction(row)
+    data: dict[str, object] = {"meeting": row.meeting, "mandate": row.mandate, "item": row.item, "of": row.person}
+    data["instruction"] = tx.text(row.answer) if row.answer else None
+    if row.recorded_by:
+        data |= {"received": row.received, "received_on": str(row.received_on)}
+    tx.log(meeting.body.id, "slack:proxy:instructed", data)

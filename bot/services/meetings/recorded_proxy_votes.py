@@ -1,0 +1,281 @@
+"""Let an officer lodge the proxy votes that a member sent by email, phone or letter, and the member dispute them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.rules.conduct.acting import may_be_free
+from bot.rules.facts.findings import Finding, Refusal
+from bot.services.alternates.applied_mandates import renew_proxy
+from bot.services.alternates.mandate_answers import end, presume_accepted
+from bot.services.alternates.mandate_spans import Span
+from bot.services.alternates.mandates import cannot_carry, offer_mandate
+from bot.services.common.cover import ENDED_ON_REQUEST
+from bot.services.common.fields import FieldErrors, read_day
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse_unknown
+from bot.services.decisions.meeting_denials import list_business
+from bot.services.decisions.presence_counted import list_counted_at
+from bot.services.decisions.presence_denied import Deny, deny
+from bot.services.meetings.apologies import sent_apologies
+from bot.services.meetings.attendance import note, noted
+from bot.services.meetings.proxy_votes import (
+    ITEM_FIELD,
+    ProxyVotesLodged,
+    build_instruction,
+    check_items,
+    copy_instructions,
+    find_proxy,
+    has_begun,
+    store_instruction,
+)
+from bot.services.people.at_meeting import change, load_meeting, open_at, refuse_at, tell_at, unfit_at
+from bot.services.people.proxy_instructions import REST, Instructions, load_instructions
+from bot.services.people.proxy_vote_receipts import end_receipt, send_receipt
+from bot.services.record.rules_input import load_facts
+from storage.facts import (
+    Act,
+    ItemState,
+    Mandate,
+    MandateKind,
+    OfferState,
+    PresenceState,
+    ReceivedBy,
+)
+from storage.facts.acting import FREE, ProxyInstruction
+from storage.facts.around_meetings import Denies
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+    from datetime import date
+
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordProxyVotes:
+    """Proxy votes that `member` sent to an officer. `answers` has a `Choice` by item, or "" to take one back.
+
+    `holder` is ignored if the member has chosen their own. With `is_rest_free`, the holder decides on other business.
+    """
+
+    act: Act
+    meeting: str
+    member: str
+    received: ReceivedBy
+    received_on: str
+    holder: str = ""
+    answers: Mapping[str, str] = field(default_factory=dict)
+    is_rest_free: bool = False
+    shown: str | None = None
+    """The ID of the proxy whose votes the form showed, or "" for none. It must still be the member's."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DisownProxyVotes:
+    act: Act
+    meeting: str
+
+
+def record_proxy_votes(tx: Transaction, command: RecordProxyVotes) -> ProxyVotesLodged | Refusal | FieldErrors:
+    """Lodge a member's proxy votes for them, send their apologies, and give them a receipt that they can dispute."""
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    if (finding := check_may_record(tx, meeting, command.act.person)) is not None:
+        return refuse_at(tx, "proxy-recording", finding, meeting)
+    tx.lock_mandates(meeting.body.id)
+    seat = _find_absent_seat(meeting, command)
+    if isinstance(seat, Finding):
+        return FieldErrors(errors={"member": seat})
+    day = _read_day_received(tx, meeting, command.received_on)
+    if isinstance(day, Finding):
+        return FieldErrors(errors={"received_on": day})
+    existing = find_proxy(tx, meeting, command.member)
+    if command.shown not in (None, existing.id if existing else ""):
+        return refuse_unknown("step-changed")
+    earlier = load_instructions(tx, existing, command.meeting) if existing else None
+    errors = _check_answers(tx, meeting, command, earlier)
+    mandate = errors or _choose_mandate(tx, meeting, command, seat, existing)
+    if isinstance(mandate, FieldErrors):
+        return mandate
+    return _lodge(tx, meeting, mandate, earlier, command, day)
+
+
+def _lodge(  # noqa: PLR0917 - the parts of one checked form
+    tx: Transaction,
+    meeting: MeetingFacts,
+    mandate: Mandate,
+    earlier: Instructions | None,
+    command: RecordProxyVotes,
+    day: date,
+) -> ProxyVotesLodged:
+    answers = {**command.answers, REST: FREE if command.is_rest_free else ""}
+    if earlier is None or earlier.mandate.id != mandate.id:
+        offer_mandate(tx, meeting.body, mandate, "slack:proxy:given")
+    if earlier is not None:
+        copy_instructions(tx, earlier, mandate)
+    if mandate.state is OfferState.OFFERED:
+        mandate = presume_accepted(tx, meeting.body, mandate)
+    template = replace(
+        build_instruction(tx, meeting, mandate, REST, ""), received=command.received.value, received_on=day
+    )
+    stored = _store_recorded(tx, meeting, mandate, answers, template)
+    if not sent_apologies(tx, meeting, command.member):
+        meeting = meeting if meeting.stored else change(tx, meeting, called_at=tx.now())
+        note(tx, meeting, mandate.seat, command.member, PresenceState.APOLOGIES, tx.now())
+    noted(tx, meeting)
+    send_receipt(tx, meeting, stored)
+    return ProxyVotesLodged(count=len(stored.answers.keys() - {REST}))
+
+
+def check_may_record(tx: Transaction, meeting: MeetingFacts, person: str) -> Finding | None:
+    """Return why a person can't lodge proxy votes for others at this meeting, or None if they can."""
+    if meeting.terms.proxies is None:
+        return not_met(meeting.terms, "no-proxies", "membership")
+    return unfit_at(tx, "proxy-recording", meeting, person)
+
+
+def _find_absent_seat(meeting: MeetingFacts, command: RecordProxyVotes) -> str | Finding:
+    seat = _find_voting_seat(meeting, command.member)
+    if seat is None or command.member == command.act.person:
+        return _build_error("absent-not-a-member")
+    return _build_error("proxy-member-present") if seat in meeting.there else seat
+
+
+def _find_voting_seat(meeting: MeetingFacts, person: str) -> str | None:
+    return next((seat for seat in meeting.seats_of(person) if seat in meeting.terms.voters), None)
+
+
+def _read_day_received(tx: Transaction, meeting: MeetingFacts, typed: str) -> date | Finding:
+    day, last = read_day(typed), find_last_day(tx, meeting)
+    return _build_error("proxy-received-late") if not isinstance(day, Finding) and day > last else day
+
+
+def find_last_day(tx: Transaction, meeting: MeetingFacts) -> date:
+    """Return the last day on which a proxy vote for this meeting can have arrived."""
+    return min(tx.now(), meeting.meeting.held_at).astimezone(ZoneInfo(meeting.terms.time_zone)).date()
+
+
+def _check_answers(
+    tx: Transaction, meeting: MeetingFacts, command: RecordProxyVotes, earlier: Instructions | None
+) -> FieldErrors | None:
+    recorded = {item: row.answer for item, row in earlier.recorded.items()} if earlier else {}
+    if command.is_rest_free and not (free := may_be_free(meeting.terms, by="")).met:
+        return FieldErrors(errors={"rest": free})
+    if not (recorded or command.is_rest_free or any(command.answers.values())):
+        field = next((f"{ITEM_FIELD}{item}" for item in command.answers), "member")
+        return FieldErrors(errors={field: _build_error("proxy-no-votes")})
+    standing = earlier.confirmed.recorded if earlier and has_begun(tx, meeting) else {}
+    if removed := [item for item, answer in command.answers.items() if not answer and item in standing]:
+        return FieldErrors(errors={f"{ITEM_FIELD}{item}": _build_error("proxy-vote-stays") for item in removed})
+    return check_items(tx, meeting, command.member, command.answers, recorded)
+
+
+def _choose_mandate(
+    tx: Transaction, meeting: MeetingFacts, command: RecordProxyVotes, seat: str, existing: Mandate | None
+) -> Mandate | FieldErrors:
+    """Return the proxy that takes the votes: the member's own if they gave one, or else one that is not yet stored."""
+    is_kept = existing is not None and (existing.recorded_by is None or command.holder in ("", existing.person))
+    person = existing.person if existing and is_kept else command.holder
+    if (holder := _find_voting_seat(meeting, person)) is None:
+        return FieldErrors(errors={"holder": not_met(meeting.terms, "holder-has-no-seat", "proxies", person=person)})
+    if existing is not None and is_kept and existing.state is OfferState.ACCEPTED:
+        return existing
+    span = Span(meeting=meeting.meeting.id)
+    if (finding := cannot_carry(tx, meeting.body, seat, holder, span, but=existing.id if existing else "")) is not None:
+        return FieldErrors(errors={"holder": finding})
+    if existing is not None and is_kept:
+        return existing
+    return Mandate(
+        team=tx.team,
+        id=tx.new_id(),
+        body=meeting.body.id,
+        kind=MandateKind.PROXY,
+        seat=seat,
+        person=person,
+        given_by=command.member,
+        given_at=tx.now(),
+        holder=holder,
+        meeting=meeting.meeting.id,
+        recorded_by=tx.act.person,
+    )
+
+
+def _store_recorded(
+    tx: Transaction, meeting: MeetingFacts, mandate: Mandate, answers: Mapping[str, str], template: ProxyInstruction
+) -> Instructions:
+    """Store an officer's changes, and apply them to the open motion if it is under one of those items.
+
+    A result can rest on the officer's word only if they entered it before the meeting, don't hold the proxy themselves,
+    and aren't replacing the member's own answer.
+    """
+    before = load_instructions(tx, mandate, meeting.meeting.id)
+    is_doubtful = has_begun(tx, meeting) or mandate.person == tx.act.person
+    recorded = {item: row.answer for item, row in before.recorded.items()}
+    for item, answer in answers.items():
+        if answer != recorded.get(item, ""):
+            row = replace(template, id=tx.new_id(), item=item, answer=answer, recorded_by=tx.act.person)
+            has_own = item in before.own or mandate.instruction is not None
+            store_instruction(tx, meeting, replace(row, needs_confirmation=bool(answer) and (is_doubtful or has_own)))
+    after = load_instructions(tx, mandate, meeting.meeting.id)
+    _update_open_motions(tx, meeting, before, after)
+    return after
+
+
+def _update_open_motions(tx: Transaction, meeting: MeetingFacts, before: Instructions, after: Instructions) -> None:
+    for listed in open_at(tx, meeting.meeting.id):
+        motion, tabled = tx.lock_decision(listed.id, exclusive=True), tx.tabled(listed.id)
+        is_applied = any(proxy.mandate == after.mandate.id for proxy in tx.proxies(listed.id))
+        if motion and tabled and (not is_applied or before.get_answer(tabled.item) != after.get_answer(tabled.item)):
+            renew_proxy(tx, motion, after.mandate)
+
+
+def disown_proxy_votes(tx: Transaction, command: DisownProxyVotes) -> ProxyVotesLodged | Refusal:
+    """Take back what an officer lodged for the actor, and object to each decision on which it was counted."""
+    meeting, member = load_meeting(tx, command.meeting), command.act.person
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    tx.lock_mandates(meeting.body.id)
+    mandate = find_proxy(tx, meeting, member)
+    before = load_instructions(tx, mandate, command.meeting) if mandate else None
+    if mandate is None or before is None or not before.recorded:
+        return refuse_at(tx, "objection", not_met(meeting.terms, "no-recorded-vote", "membership"), meeting)
+    if meeting.sitting.has_approved_minutes:
+        return refuse_at(tx, "objection", _build_error("proxy-in-minutes"), meeting)
+    is_used = _object_where_counted(tx, meeting, before.recorded.keys())
+    for item in before.recorded.keys() - (_list_taken(tx, meeting) if is_used else set()):
+        store_instruction(tx, meeting, build_instruction(tx, meeting, mandate, item, before.own.get(item, "")))
+    after = load_instructions(tx, mandate, command.meeting)
+    _update_open_motions(tx, meeting, before, after)
+    for officer in sorted({row.recorded_by or "" for row in before.recorded.values()}):
+        tell_at(tx, "proxy-votes-disowned", meeting, officer, tx.new_id(), member=member)
+    if mandate.recorded_by and not after.answers:
+        end(tx, meeting.body, mandate, ENDED_ON_REQUEST)
+    end_receipt(tx, command.meeting, mandate, "disowned")
+    return ProxyVotesLodged(count=len(after.own.keys() - {REST}))
+
+
+def _list_taken(tx: Transaction, meeting: MeetingFacts) -> set[str]:
+    """Return the items whose instructions are part of the record, and so are disputed rather than taken back."""
+    return {item.id for item in tx.items(meeting.meeting.id) if item.state is ItemState.DONE}
+
+
+def _object_where_counted(tx: Transaction, meeting: MeetingFacts, items: Collection[str]) -> bool:
+    """Object to the actor's proxy vote on each closed decision under these items. Return whether there are any."""
+    ident, is_used = meeting.meeting.id, False
+    item_of = {item.decision: item.id for item in tx.items(ident)}
+    item_of |= {tabled.decision: tabled.item for tabled in tx.tabled_at(ident)}
+    for decision in filter(None, map(tx.decision, list_business(tx, ident))):
+        counted = list_counted_at(tx, load_facts(tx, decision), ident, tx.act.person)
+        if (REST in items or item_of.get(decision.id) in items) and any(row.how.is_of_proxy for row in counted):
+            deny(tx, Deny(act=tx.act, decision=decision.id, said=Denies.AGREEING))
+            is_used = True
+    return is_used
+
+
+def _build_error(code: str) -> Finding:
+    return Finding(code=code, met=False, reading="entry")

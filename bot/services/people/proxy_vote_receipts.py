@@ -1,0 +1,49 @@
+"""Keep a member's receipt for the proxy votes that are lodged for a meeting."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.people.at_meeting import load_meeting, retell_at
+from bot.services.people.proxy_instructions import REST
+
+if TYPE_CHECKING:
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.people.proxy_instructions import Instructions
+    from storage.facts import Mandate, OutboxMessage
+    from storage.transaction import Transaction
+
+RECEIPT = "proxy-votes"
+
+
+def send_receipt(tx: Transaction, meeting: MeetingFacts, instructions: Instructions) -> None:
+    """Show the member their proxy votes. Slack notifies no one of an edit, so an officer's change is a new message."""
+    mandate, recorded = instructions.mandate, instructions.recorded.values()
+    sent = _list_sent(tx, meeting.meeting.id, mandate.given_by)
+    is_new = not sent or tx.act.person != mandate.given_by
+    if is_new and sent:
+        _post(tx, meeting, mandate.given_by, len(sent) - 1, {**sent[-1].data, "state": "replaced"})
+    data: dict[str, object] = {"mandate": mandate.id, "holder": mandate.person, "rest": instructions.get_answer(REST)}
+    data["answers"] = {item: answer for item, answer in instructions.answers.items() if item != REST}
+    if (last := max(recorded, key=lambda row: row.at, default=None)) is not None:
+        data |= {"by": last.recorded_by, "received": last.received, "received_on": str(last.received_on)}
+    _post(tx, meeting, mandate.given_by, len(sent) - (not is_new), data)
+
+
+def end_receipt(tx: Transaction, meeting: str, mandate: Mandate, state: str = "ended") -> None:
+    """Update the member's receipt, if it is for this proxy, to say that it no longer applies."""
+    sent = _list_sent(tx, meeting, mandate.given_by)
+    if sent and sent[-1].data.get("mandate") == mandate.id and (facts := load_meeting(tx, meeting, lock=False)):
+        _post(tx, facts, mandate.given_by, len(sent) - 1, {**sent[-1].data, "state": state})
+
+
+def _list_sent(tx: Transaction, meeting: str, member: str) -> list[OutboxMessage]:
+    sent: list[OutboxMessage] = []
+    while message := tx.parcel(f"{RECEIPT}:{meeting}:{len(sent)}:{member}"):
+        sent.append(message)
+    return sent
+
+
+def _post(tx: Transaction, meeting: MeetingFacts, member: str, number: int, data: dict[str, object]) -> None:
+    facts = {name: value for name, value in data.items() if name != "meeting"}
+    retell_at(tx, RECEIPT, meeting, member, f"{meeting.meeting.id}:{number}", **facts)

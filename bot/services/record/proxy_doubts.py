@@ -1,0 +1,91 @@
+"""Find the absent members whose word a result needs, because someone else set aside or lodged their proxy vote."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from itertools import product
+from typing import TYPE_CHECKING
+
+from bot.rules.engine.decide import decide
+from bot.services.people.proxy_instructions import load_instructions, read_choice
+from bot.services.record.ratification_roll import load_as_held
+from bot.services.record.ratification_votes import find_ratification_item, judged_there
+from bot.services.record.roll import list_mandates
+from bot.services.record.rules_input import build_record
+from storage.facts import MandateKind, OfferState
+from storage.facts.around_meetings import Denies
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Hashable, Mapping
+
+    from bot.rules.facts.record import Choice
+    from bot.services.record.facts import DecisionFacts
+    from storage.facts import Decision, Ratification
+    from storage.transaction import Transaction
+
+    Votes = Mapping[str, Choice | None]
+
+MAX_TRIED = 4
+"""With more proxies in doubt than this, all their members are asked, rather than trying every combination."""
+
+
+def list_awaited_on_motion(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
+    """Return, by seat, the members who have yet to confirm something that a closed motion's result depends on."""
+    room, decision = facts.room, facts.decision
+    proxies = {proxy.grantor: proxy for proxy in facts.proxies if room is not None and proxy.grantor not in room.there}
+    doubts: dict[str, set[Choice | None]] = {}
+    for seat, proxy in proxies.items():
+        if proxy.set_aside_by:
+            doubts[seat] = {proxy.instruction}
+        if proxy.unconfirmed_from and (proxy.set_aside_by or proxy.state is OfferState.ACCEPTED):
+            doubts.setdefault(seat, set()).add(read_choice(proxy.unconfirmed_from))
+    if not doubts or room is None:
+        return {}
+    terms, entered = tx.terms_on(decision), facts.as_confirmed
+
+    def summarise(votes: Votes) -> Hashable:
+        outcome = decide(terms, build_record(entered.with_proxy_votes(votes)), at=decision.closed_at)
+        return outcome.result, outcome.waiting_for
+
+    confirmed = _list_confirmed(tx, decision, room.meeting)
+    seats = _list_decisive({seat: votes for seat, votes in doubts.items() if seat not in confirmed}, summarise)
+    return {seat: proxies[seat].lodged_by for seat in seats}
+
+
+def list_awaited_on_answer(tx: Transaction, decision: Decision, answer: Ratification) -> dict[str, str]:
+    """Return, by seat, the members who have yet to confirm a proxy vote that a ratification depends on."""
+    vote, meeting = answer.vote, tx.meeting(answer.meeting)
+    if vote is None or meeting is None or not vote.proxies or not (answer.ratified or vote.voted):
+        return {}
+    item, confirmed = find_ratification_item(tx, decision, meeting), _list_confirmed(tx, decision, meeting.id)
+    mandates = {m.seat: m for m in list_mandates(tx, load_as_held(tx, meeting)) if m.kind is MandateKind.PROXY}
+    earlier = {
+        seat: load_instructions(tx, mandate, meeting.id).find_unconfirmed_from(item.id if item else "")
+        for seat, mandate in mandates.items()
+        if seat not in confirmed
+    }
+
+    def summarise(votes: Votes) -> Hashable:
+        proxies = (replace(proxy, instruction=votes.get(proxy.grantor, proxy.instruction)) for proxy in vote.proxies)
+        return judged_there(tx, decision, replace(vote, proxies=tuple(proxies)), ratified=True).met
+
+    seats = _list_decisive({seat: {read_choice(was)} for seat, was in earlier.items() if was}, summarise)
+    return {seat: mandates[seat].given_by for seat in seats}
+
+
+def _list_confirmed(tx: Transaction, decision: Decision, meeting: str) -> set[str]:
+    answers = (denial for denial in tx.denials(decision.id) if denial.of_proxy and denial.meeting == meeting)
+    return {answer.seat for answer in answers if answer.said is Denies.NOTHING}
+
+
+def _list_decisive(doubts: Mapping[str, set[Choice | None]], summarise: Callable[[Votes], Hashable]) -> list[str]:
+    """Return the seats whose other possible vote changes the result, alone or together with others."""
+    if len(doubts) > MAX_TRIED:
+        return list(doubts)
+
+    def matters(seat: str) -> bool:
+        others = ([{}, *({name: vote} for vote in votes)] for name, votes in doubts.items() if name != seat)
+        mixtures = ({name: vote for part in parts for name, vote in part.items()} for parts in product(*others))
+        return any(summarise(votes) != summarise({**votes, seat: vote}) for votes in mixtures for vote in doubts[seat])
+
+    return [seat for seat in doubts if matters(seat)]

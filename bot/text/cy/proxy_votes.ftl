@@ -1,0 +1,79 @@
+# Proxy votes on the items of a meeting.
+
+title-proxy-votes = Cofnodi procsi
+submit-proxy-votes = Cofnodi
+button-proxy-votes-change = Newid pleidleisiau
+proxy-votes-intro = Rhowch eich pleidlais ar unrhyw eitem. Mae’n cyfrif ar bob cynnig o dan yr eitem honno, ac ni fydd eich procsi yn ei gweld.
+proxy-votes-typed = Dewiswch { $choice } ar bob eitem sydd gennych mewn golwg. Ni fydd eich procsi yn ei gweld.
+proxy-votes-free = Fy mhrocsi sy’n penderfynu
+proxy-votes-as-above = Fel uchod
+proxy-votes-none = Dim pleidlais
+proxy-votes-unchanged = Fel y gadawodd yr aelod hi
+proxy-votes-no-agenda = Eich procsi sy’n penderfynu sut i bleidleisio. Pan fydd eitemau ar yr agenda, gallwch roi eich pleidlais ar bob un yma.
+proxy-votes-too-late = Mae’r cyfarfod wedi dechrau, felly eich procsi sy’n penderfynu. I bleidleisio ar eitem, gofynnwch i’r ysgrifennydd ei chofnodi.
+proxy-votes-too-many = Dim ond y { $count } eitem nesaf a ddangosir.
+proxy-votes-later-motions = Nid yw hyn yn newid cynnig sydd eisoes wedi’i benderfynu.
+proxy-votes-no-items = Nid oes eitem ar ôl ar yr agenda i bleidleisio arni. Ychwanegwch yr eitem yn gyntaf.
+proxy-votes-no-one = Mae pob aelod wedi’i gofnodi’n bresennol.
+proxy-votes-holder = Pwy sy’n dal y procsi?
+    .hint = Dewiswch yr aelod a enwyd ganddynt. Gofynnwch iddynt os na enwyd neb.
+proxy-votes-held-by = { $who } sy’n dal eu procsi.
+proxy-votes-day = Pryd y daeth i law?
+proxy-votes-rest = Busnes arall
+    .free = Dywedodd y caiff eu procsi benderfynu
+proxy-votes-recorded-done = Pleidlais brocsi wedi’i chofnodi. Mae gan yr aelod dderbynneb, a gall wrthwynebu.
+proxy-votes-done = { $count ->
+    [one] Mae eich pleidlais brocsi wedi’i chofnodi.
+   *[other] Mae eich pleidleisiau procsi ar { $count } eitem wedi’u cofnodi.
+}
+proxy-votes-lodged = Mae eich pleidleisiau procsi wedi’u cofnodi.
+proxy-votes-all-free = Nid ydych wedi rhoi pleidlais ar unrhyw eitem.
+proxy-votes-recorded = Gwiriwch y procsi a gofnododd { $who } ar eich rhan.
+proxy-votes-received = Daeth i law { $how } ar { $day }.
+proxy-votes-rest-free = { $who } sy’n dal eich procsi, ac yn penderfynu ar unrhyw beth arall.
+proxy-votes-rest-none = { $who } sy’n dal eich procsi. Nid oes ganddo bleidlais ar ddim arall.
+proxy-votes-rest-set = { $who } sy’n dal eich procsi. Mae eich cyfarwyddyd cyffredinol yn berthnasol i unrhyw beth arall.
+proxy-votes-replaced = Mae eich pleidleisiau procsi mewn neges ddiweddarach.
+proxy-votes-ended = Mae eich procsi wedi dod i ben, felly ni fydd yn bwrw rhagor o bleidleisiau.
+proxy-votes-disowned = Dywedoch fod y pleidleisiau procsi a gofnodwyd ar eich rhan yn anghywir.
+proxy-votes-disown-sure = Ni chaiff y pleidleisiau hyn eu bwrw. Bydd anghydfod am unrhyw ganlyniad sydd eisoes yn dibynnu arnynt.
+proxy-votes-objected = Dywed { $who } fod y pleidleisiau procsi a gofnodwyd gennych yn anghywir.
+    .effect = Ni chânt eu bwrw. Mae anghydfod am unrhyw ganlyniad sydd eisoes yn dibynnu arnynt.
+proxy-votes-label = Pleidleisiau procsi
+proxy-votes-apply = { $count ->
+    [one] Mae gan { $who } bleidlais brocsi ar yr eitem hon. Mae’n cyfrif ar y cynnig hwn oni bai eich bod yn ticio hwn.
+   *[other] Mae gan { $who } bleidleisiau procsi ar yr eitem hon. Maent yn cyfrif ar y cynnig hwn oni bai eich bod yn ticio hwn.
+}
+proxy-votes-different = Mae’r cynnig hwn yn gofyn cwestiwn gwahanol i’r eitem
+    .gloss = Ni fwrir y pleidleisiau hynny, a chaiff yr aelodau wybod
+cover-presumed-proxy = Nid oes angen i chi dderbyn. Caiff unrhyw bleidleisiau a roddodd { $first } eu bwrw’n awtomatig, a gofynnir i chi am eraill.
+ratify-proxy-secret = Mae angen pleidlais, am fod pleidleisiau’n gyfrinachol a bod aelod yn pleidleisio drwy brocsi.
+record-by-proxy = Mae aelod nad yw yn y cyfarfod yn pleidleisio drwy brocsi.
+record-only-present = Dim ond aelodau sydd yn y cyfarfod a gaiff bleidleisio.
+record-nobody-present = Mae pawb yn y cyfarfod wedi pleidleisio.
+counted-by-proxy = Cafodd eich pleidlais brocsi ei chyfrif ar hyn.
+counted-set-aside = Ni fwriwyd eich pleidlais brocsi, am fod hwn wedi’i gofnodi’n gwestiwn gwahanol i’r eitem ar yr agenda.
+counted-said-proxy = Gwrthwyneboch y ffordd y defnyddiwyd eich pleidlais brocsi. Mae’r pwyllgor wedi cael gwybod.
+count-denied-proxy = Mae { $who } yn gwrthwynebu’r ffordd y defnyddiwyd eu pleidlais brocsi.
+correct-objects-proxy = Mae { $who } yn gwrthwynebu’r ffordd y defnyddiwyd eu pleidlais brocsi.
+proxy-objection-counted = Nid dyna’r bleidlais a roddais ar y cwestiwn hwn
+proxy-objection-set-aside = Dylai fy mhleidlais brocsi fod wedi cyfrif
+entry-proxy-set-aside = Ni fwriwyd eich pleidlais brocsi ({ $choice }), am fod hwn wedi’i gofnodi’n gwestiwn gwahanol i’r eitem ar yr agenda. Newidiodd hynny’r canlyniad. Cadarnhewch dim ond os ydych yn derbyn hynny.
+entry-proxy-lodged = Mae’r canlyniad yn dibynnu ar y bleidlais brocsi a gofnodwyd ar eich rhan: { $choice }. Cadarnhewch dim ond os rhoddoch y bleidlais honno.
+entry-proxy-free = Mae’r canlyniad yn dibynnu ar brocsi a gofnodwyd ar eich rhan. Cadarnhewch dim ond os rhoddoch ef.
+minute-proxy-set-aside = Ni fwriwyd pleidlais brocsi { $member }, am fod y cynnig yn gofyn cwestiwn gwahanol i’r eitem ar yr agenda.
+finding-proxy-needs-vote = Ni all fod consensws, am fod pleidleisiau’n gyfrinachol a bod aelod yn pleidleisio drwy brocsi
+    .next = Cynhaliwch bleidlais yn lle hynny.
+finding-proxy-item-taken = Mae’n rhy hwyr i newid y bleidlais ar yr eitem hon
+    .next = Rhowch hi’n ôl fel yr oedd.
+finding-proxy-member-present = Dewiswch aelod sy’n absennol. Mae’r aelod hwn, neu eu dirprwy, wedi’i gofnodi’n bresennol
+finding-proxy-received-late = Dewiswch y diwrnod y daeth i law. Ni all hynny fod yn y dyfodol, nac ar ôl y cyfarfod
+finding-proxy-no-votes = Dewiswch sut y pleidleisiwyd ar o leiaf un eitem
+finding-proxy-vote-stays = Mae’r cyfarfod wedi dechrau, felly dim ond yr aelod all dynnu’r bleidlais brocsi hon yn ôl
+    .next = Os yw cynnig yn gofyn cwestiwn gwahanol, dywedwch hynny wrth ei roi gerbron.
+finding-proxy-in-minutes = Mae cofnodion y cyfarfod hwn wedi’u cymeradwyo
+    .next = Gofynnwch am benderfyniad newydd.
+finding-absent-needs-proxy = Nid yw’r aelod hwnnw wedi’i gofnodi’n bresennol yn y cyfarfod
+    .next = Dewiswch Cofnodi procsi yn lle hynny, neu cywirwch y presenoldeb.
+finding-absent-without-vote = Nid yw’r aelod hwnnw wedi’i gofnodi’n bresennol, ac nid oes pleidleisiau procsi yn eich rheolau
+    .next = Os ydynt yn y cyfarfod, cywirwch y presenoldeb.

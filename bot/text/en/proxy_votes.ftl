@@ -1,0 +1,79 @@
+# Proxy votes on the items of a meeting.
+
+title-proxy-votes = Lodge proxy vote
+submit-proxy-votes = Lodge
+button-proxy-votes-change = Change proxy votes
+proxy-votes-intro = Give your vote on any item. It counts on each motion under that item, and your proxy won’t see it.
+proxy-votes-typed = Choose { $choice } on each item that you mean. Your proxy won’t see it.
+proxy-votes-free = My proxy decides
+proxy-votes-as-above = As above
+proxy-votes-none = No vote
+proxy-votes-unchanged = As the member left it
+proxy-votes-no-agenda = Your proxy decides how to vote. Once the agenda has items, you can give your vote on each here.
+proxy-votes-too-late = The meeting has started, so your proxy decides. To vote on an item, ask the secretary to lodge it.
+proxy-votes-too-many = Only the next { $count } items are shown.
+proxy-votes-later-motions = This does not change a motion that is already decided.
+proxy-votes-no-items = The agenda has no item left to vote on. Add the item first.
+proxy-votes-no-one = Every member is recorded as present.
+proxy-votes-holder = Who holds the proxy?
+    .hint = Choose the member they named. Ask them if they named no one.
+proxy-votes-held-by = { $who } holds their proxy.
+proxy-votes-day = When did it arrive?
+proxy-votes-rest = Other business
+    .free = They said that their proxy can decide
+proxy-votes-recorded-done = Proxy vote lodged. The member has a receipt, and can object.
+proxy-votes-done = { $count ->
+    [one] Your proxy vote is lodged.
+   *[other] Your proxy votes on { $count } items are lodged.
+}
+proxy-votes-lodged = Your proxy votes are lodged.
+proxy-votes-all-free = You have given no vote on any item.
+proxy-votes-recorded = Check the proxy that { $who } lodged for you.
+proxy-votes-received = Received { $how } on { $day }.
+proxy-votes-rest-free = { $who } holds your proxy, and decides on anything else.
+proxy-votes-rest-none = { $who } holds your proxy. It has no vote on anything else.
+proxy-votes-rest-set = { $who } holds your proxy. Your general instruction applies to anything else.
+proxy-votes-replaced = A later message has your proxy votes.
+proxy-votes-ended = Your proxy has ended, so it will not vote again.
+proxy-votes-disowned = You said that the proxy votes lodged for you were incorrect.
+proxy-votes-disown-sure = These votes will not be cast. Any result that already depends on them will be disputed.
+proxy-votes-objected = { $who } says that the proxy votes you lodged are incorrect.
+    .effect = They will not be cast. Any result that already depends on them is disputed.
+proxy-votes-label = Proxy votes
+proxy-votes-apply = { $count ->
+    [one] { CAP($who) } has a proxy vote on this item. It counts on this motion unless you tick this.
+   *[other] { CAP($who) } have proxy votes on this item. They count on this motion unless you tick this.
+}
+proxy-votes-different = This motion asks a different question from the item
+    .gloss = Those proxy votes are not cast, and the members are told
+cover-presumed-proxy = You don’t need to accept. Any votes that { $first } has given are cast automatically, and you’ll be asked about others.
+ratify-proxy-secret = A vote is needed, because voting is secret and a member is voting by proxy.
+record-by-proxy = A member who is not at the meeting votes by proxy.
+record-only-present = Only members who are at the meeting can vote.
+record-nobody-present = Everyone at the meeting has voted.
+counted-by-proxy = Your proxy vote was counted on this.
+counted-set-aside = Your proxy vote was not cast, because this was recorded as a different question from the agenda item.
+counted-said-proxy = You objected to how your proxy vote was used. The committee has been told.
+count-denied-proxy = { $who } objects to how their proxy vote was used.
+correct-objects-proxy = { $who } objects to how their proxy vote was used.
+proxy-objection-counted = That is not the vote I gave on this question
+proxy-objection-set-aside = My proxy vote should have counted
+entry-proxy-set-aside = Your proxy vote ({ $choice }) was not cast, because this was recorded as a different question from the agenda item. That changed the result. Confirm only if you accept that.
+entry-proxy-lodged = The result depends on the proxy vote that was lodged for you: { $choice }. Confirm only if you gave that vote.
+entry-proxy-free = The result depends on a proxy that was lodged for you. Confirm only if you gave it.
+minute-proxy-set-aside = The proxy vote of { $member } was not cast, because the motion asked a different question from the agenda item.
+finding-proxy-needs-vote = There can be no consensus, because voting is secret and a member is voting by proxy
+    .next = Take a vote instead.
+finding-proxy-item-taken = It is too late to change the vote on this item
+    .next = Put it back as it was.
+finding-proxy-member-present = Choose a member who is absent. This member, or their deputy, is recorded as present
+finding-proxy-received-late = Choose the day it arrived. That can’t be in the future, or after the meeting
+finding-proxy-no-votes = Choose how they voted on at least one item
+finding-proxy-vote-stays = The meeting has started, so only the member can take this proxy vote back
+    .next = If a motion asks a different question, say so when you put it.
+finding-proxy-in-minutes = The minutes of this meeting have been approved
+    .next = Ask for a new decision.
+finding-absent-needs-proxy = That member is not recorded as present at the meeting
+    .next = Choose Lodge proxy vote instead, or correct the attendance.
+finding-absent-without-vote = That member is not recorded as present, and your rules have no proxy votes
+    .next = If they are at the meeting, correct the attendance.

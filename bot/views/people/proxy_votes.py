@@ -1,0 +1,171 @@
+"""Proxy votes on a meeting's agenda items: the fields that ask for them, the officer's form and the receipt."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Choice
+from bot.services.meetings.proxy_votes import ITEM_FIELD
+from bot.services.people.proxy_instructions import REST, read_choice
+from bot.text import holder_of, own, person, plainly
+from bot.views.components import form, pages
+from bot.views.components.blocks import Block, Message, actions, asking_first, bullets, button, context, rich
+from bot.views.components.cover import MAX_NAME_LENGTH
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import text_of
+from bot.views.meetings.apologies import render_about_meeting
+from bot.views.meetings.items import item_title
+from bot.views.meetings.meeting import heading
+from bot.views.votes.statement_forms import ask_how_received
+from storage.facts.acting import FREE, NO_VOTE
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.read_models.proxy_votes import ProxyVotesForm
+    from bot.text import Words
+    from bot.views.components.message_data import Data
+
+RECORD, MEMBER, DISOWN = "proxyvotes.record", "proxyvotes.member", "proxyvotes.disown"
+BLANK = "blank"
+"""The option that gives no vote on an item. Slack has no way to clear every kind of choice."""
+MAX_ITEMS, MAX_TITLE = 80, 120
+"""A modal holds 100 blocks."""
+
+
+def ask_votes(
+    items: Sequence[ItemBrief], answers: Mapping[str, str], blank: str, scope: str, words: Words
+) -> list[Block]:
+    """Render a field for each item. One that `answers` lacks has no preset. Slack keeps a choice within a `scope`."""
+    choices = [*((choice.value, words.say(f"choice-{choice}")) for choice in Choice), (BLANK, blank)]
+    blocks = []
+    for entry in items[:MAX_ITEMS]:
+        ident, cost = entry.item.id, entry.about.amount_pence if entry.about else None
+        label = plainly(own(item_title(entry, words), MAX_TITLE))
+        hint = words.say("proxy-votes-later-motions") if any(not put.is_open for put in entry.put) else ""
+        field = Field(
+            name=f"{ITEM_FIELD}{ident}", label=label, hint=words.money(cost) if cost else hint, action=f"vote~{scope}"
+        )
+        blocks.append(form.chosen(field, choices, entered=(answers[ident] or BLANK) if ident in answers else ""))
+    if len(items) > MAX_ITEMS:
+        blocks.append(context(words.say("proxy-votes-too-many", count=MAX_ITEMS)))
+    return blocks
+
+
+def read_votes(entered: Mapping[str, str]) -> dict[str, str]:
+    """Return the answer for each item on a form: a `Choice`, or "" for none."""
+    fields = ((name, value) for name, value in entered.items() if name.startswith(ITEM_FIELD))
+    return {name.removeprefix(ITEM_FIELD): read_choice(value) or "" for name, value in fields}
+
+
+def render_recording_form(options: ProxyVotesForm, words: Words) -> Block:
+    """Render the form with which an officer lodges the proxy votes that a member sent to them."""
+    brief, proxy = options.meeting, options.proxy
+    if options.barred is not None:
+        return pages.refusal(options.barred, brief.terms, words)
+    if not options.absent or not (options.items or options.member):
+        return pages.page(
+            words, "proxy-votes", [words.say("proxy-votes-no-items" if options.absent else "proxy-votes-no-one")]
+        )
+    absent = [(member, _name(brief, member)) for member in options.absent]
+    member = form.one_of(
+        Field(name="member", label=words.say("column-member"), action=MEMBER), absent, entered=options.member
+    )
+    blocks = [context(heading(brief, words)), {**member, "dispatch_action": True}]
+    if proxy is not None and proxy.recorded_by is None:
+        blocks.append(context(words.say("proxy-votes-held-by", who=_name(brief, proxy.person))))
+    else:
+        holders = [(voter, _name(brief, voter)) for voter in options.voters if voter != options.member]
+        field = question("holder", "proxy-votes-holder", words, action=f"holder~{proxy.id if proxy else ''}")
+        blocks.append(form.one_of(field, holders, entered=proxy.person if proxy else ""))
+    blocks += [
+        ask_how_received(words),
+        form.day(question("received_on", "proxy-votes-day", words), entered=options.last_day.isoformat()),
+        *_ask_recorded_votes(options, words),
+    ]
+    return form.sheet(
+        RECORD, "proxy-votes", blocks, words, about=f"{brief.meeting.id} {proxy.id if proxy else ''}".strip()
+    )
+
+
+def _ask_recorded_votes(options: ProxyVotesForm, words: Words) -> list[Block]:
+    proxy, rule = options.proxy, options.meeting.terms.proxies
+    answers = {entry.item.id: options.recorded.get(entry.item.id, "") for entry in options.items}
+    is_own = proxy is not None and proxy.recorded_by is None
+    blank = words.say("proxy-votes-unchanged" if is_own or options.answered else "proxy-votes-none")
+    scope = proxy.id if proxy else ""
+    blocks = ask_votes(options.items, answers, blank, scope, words)
+    if rule is not None and not rule.must_be_instructed and not is_own:
+        field = Field(name="rest", label=words.say("proxy-votes-rest"), optional=True, action=f"rest~{scope}")
+        ticked = [FREE] if options.recorded.get(REST) else []
+        blocks.append(form.ticked(field, [(FREE, words.say("proxy-votes-rest.free"), "")], entered=ticked))
+    return blocks
+
+
+def offer_recording(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Return Lodge proxy vote, for those who can use it."""
+    is_officer = brief.reader is not None and brief.reader.may_run
+    is_open = brief.terms.proxies is not None and brief.sitting.state in ("called", "sitting")
+    return [button(RECORD, words.say("title-proxy-votes"), brief.meeting.id)] if is_officer and is_open else []
+
+
+def ask_different_question(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Block]:
+    """Say who has a proxy vote on an item, but never which way, and ask whether it applies to this motion."""
+    if not item.instructed:
+        return []
+    names = words.listing(holder_of(brief.terms, seat, words.naming(brief.held)) for seat in item.instructed)
+    hint = plainly(words.say("proxy-votes-apply", who=names, count=len(item.instructed)))
+    field = Field(name="different", label=words.say("proxy-votes-label"), hint=hint, optional=True)
+    return [form.ticked(field, [("yes", words.say("proxy-votes-different"), words.say("proxy-votes-different.gloss"))])]
+
+
+def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
+    """Show a member their proxy votes. The notification has no item and no choice."""
+    if state := text_of(data, "state"):
+        return render_about_meeting(brief, words, words.say(f"proxy-votes-{state}"), [])
+    holder, recorder, answers = _name(brief, text_of(data, "holder")), text_of(data, "by"), data.get("answers")
+    votes = [
+        words.say(
+            "colon", label=own(item_title(entry, words), MAX_TITLE), said=words.say(f"choice-{answers[entry.item.id]}")
+        )
+        for entry in brief.items
+        if isinstance(answers, dict) and entry.item.id in answers
+    ]
+    rest = text_of(data, "rest")
+    notes = [words.say(f"proxy-votes-rest-{rest if rest in (FREE, NO_VOTE) else 'set'}", who=holder)]
+    lead = words.say("proxy-votes-lodged" if votes else "proxy-votes-all-free")
+    if recorder and (received_on := text_of(data, "received_on")):
+        day = words.plain_day(date.fromisoformat(received_on))
+        lead = words.say("proxy-votes-recorded", who=_name(brief, recorder))
+        notes.insert(
+            0, words.say("proxy-votes-received", how=words.say(f"received-{text_of(data, 'received')}"), day=day)
+        )
+    row = _list_receipt_buttons(brief, is_recorded=bool(recorder), words=words)
+    blocks = [*([rich(bullets(votes))] if votes else []), *([actions("proxyvotes", *row)] if row else [])]
+    return render_about_meeting(brief, words, lead, notes, *blocks)
+
+
+def _list_receipt_buttons(brief: MeetingBrief, *, is_recorded: bool, words: Words) -> list[Block]:
+    row = []
+    if brief.sitting.state in ("called", "sitting") and not brief.has_dispersed:
+        row.append(button("proxyvotes.change", words.say("button-proxy-votes-change"), brief.meeting.id))
+    if is_recorded and not brief.sitting.has_approved_minutes and brief.sitting.state != "stood-down":
+        label, title, warning = map(words.say, ("title-object", "entry-refuse-title", "proxy-votes-disown-sure"))
+        row.append(
+            asking_first(button(DISOWN, label, brief.meeting.id), title, warning, label, words.say("close-form"))
+        )
+    return row
+
+
+def render_disowned(brief: MeetingBrief, data: Data, words: Words) -> Message:
+    """Tell an officer that a member says the proxy votes that they lodged are wrong."""
+    lead = words.say("proxy-votes-objected", who=_name(brief, text_of(data, "member")))
+    row = [actions("proxyvotes", *offered)] if (offered := offer_recording(brief, words)) else []
+    return render_about_meeting(brief, words, lead, [words.say("proxy-votes-objected.effect")], *row)
+
+
+def _name(brief: MeetingBrief, ident: str) -> str:
+    return own(brief.names.get(ident, ""), MAX_NAME_LENGTH) or person(ident)

@@ -1,0 +1,29 @@
+"""A member without Slack lodges a proxy vote on the web page."""
+
+from __future__ import annotations
+
+from tests.outside.pages import run
+from tests.outside.phone import Phone
+from tests.stories.console import Console
+from tests.stories.workspace import CHANNEL, open_prepared_workspace
+
+
+async def test_a_proxy_vote_is_lodged_and_changed_on_the_page(tmp_path):
+    async with open_prepared_workspace(tmp_path, with_email=True) as workspace:
+        await workspace.slack.command("U0SECRETARY", CHANNEL, "/quorate agenda")
+        await workspace.until(lambda: workspace.slack.view("U0SECRETARY"), "the agenda")
+        await Console(workspace.slack, "U0SECRETARY", CHANNEL).fill_in("agenda.add", title="Physio")
+        meeting = await run(workspace, lambda tx: tx.meetings_at_hand(tx.body_by_key("cluster").id)[0].id)
+        phone = Phone(workspace)
+        await phone.sign_in(f"meeting/{meeting}")
+        await phone.press("I’m away")
+        await phone.press("Continue")
+        await phone.press("Continue", {"Who will cover": "A proxy"})
+        page = await phone.press("Ask proxy", {"Proxy": "Anita Desai", "Physio": "Against"})
+        assert "Physio: Against" in page.text
+        await phone.press("Change proxy votes")
+        await phone.press("Continue")
+        await phone.press("Continue")
+        await phone.press("Ask proxy", {"Physio": "Abstain"})
+        rows = await run(workspace, lambda tx: tx.proxy_instructions(meeting))
+        assert [row.answer for row in rows] == ["against", "abstain"]

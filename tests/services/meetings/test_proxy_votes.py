@@ -1,0 +1,389 @@
+"""Proxy votes on a meeting's items.
+
+In the cluster, a proxy is a vote but no presence (clause 3.2.2, reading 4), a member can hold one, and a proxy against
+prevents a consensus. An ordinary motion needs 7 of the 12 members, and spending needs 9 (clause 3.2.4).
+"""
+
+from __future__ import annotations
+
+import json
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.record import Choice
+from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
+from bot.services.common.fields import FieldErrors
+from bot.services.decisions.entry_answers import AnswerEntries
+from bot.services.decisions.presence_denied import Deny, deny
+from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.meetings.officer_cover import EndCoverAsOfficer, end_cover_as_officer
+from bot.services.meetings.ratification import Ratify, ratify
+from bot.services.meetings.recorded_proxy_votes import (
+    DisownProxyVotes,
+    RecordProxyVotes,
+    disown_proxy_votes,
+    record_proxy_votes,
+)
+from bot.services.minutes.write_up_answers import answer_write_up
+from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
+from bot.services.record.entries import list_confirmers
+from bot.services.record.rules_input import load_facts
+from bot.services.votes.recorded_votes import RecordVote, record_vote
+from bot.text import words
+from bot.views.people.proxy_votes import render_recording_form
+from storage.facts import ItemKind, ReceivedBy
+from storage.facts.around_meetings import Denies
+from tests.services.alternates.naming import answer as accept
+from tests.services.alternates.naming import lodge as give_for_period
+from tests.services.deciding import adopt
+from tests.services.meeting_world import HELD, LEAD, called, close, here, look, matters, put
+from tests.services.secrecy.months import accepted
+from tests.services.world import PEOPLE, SEATS, SECRETARY, refused, terms_data
+from tests.services.write_up_world import answer, audit, get_result, record_hands
+
+DENTIST, NURSE, GP = PEOPLE["dental"], PEOPLE["nursing"], PEOPLE["gp"]
+OTHERS = [seat for seat in SEATS if seat not in ("lead", "dental", "nursing")]
+SPENDING = {"decision_class": "financial", "amount": "£6,000"}
+WAITING, SIGNATURE = ("undetermined", "confirmation"), ("carried", "signature")
+
+
+async def plan(world):
+    meeting = await called(world)
+    return meeting, *(item.id for item in await matters(world, meeting))
+
+
+async def instruct(world, meeting, answers, member=DENTIST, holder=GP):
+    facts = {"body": world.body, "target": f"meeting:{meeting}", "cover": "proxy", "person": holder}
+    return await world.do(report_absence, ReportAbsence, member, answers=answers, **facts)
+
+
+async def lodge(world, meeting, answers, by=SECRETARY, **changes):
+    facts = {"member": DENTIST, "holder": GP, "received": ReceivedBy.EMAIL, "received_on": "2026-11-24", **changes}
+    return await world.do(record_proxy_votes, RecordProxyVotes, by, meeting=meeting, answers=answers, **facts)
+
+
+async def start(world, meeting, present, *, late=timedelta()):
+    """Start the meeting with this many members present, counting the Lead."""
+    world.now = HELD + late
+    accepted(await world.do(begin, Begin, SECRETARY, meeting=meeting))
+    seats = dict.fromkeys(("lead", *OTHERS[: present - 1]), "present")
+    accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=seats))
+    await world.do(preside, Preside, SECRETARY, meeting=meeting, seat="lead")
+
+
+async def count_hands(world, meeting, item, **motion):
+    """Put spending to the vote, with everyone present in favour."""
+    decision = accepted(await put(world, meeting, SECRETARY, item, **{**SPENDING, **motion})).decision
+    await record_hands(world, decision)
+    return decision
+
+
+async def agree(world, meeting, item, **motion):
+    return await put(world, meeting, SECRETARY, item, consensus="agreed", **{**SPENDING, **motion})
+
+
+async def get_confirmers(world, decision):
+    return await world.look(lambda tx: list_confirmers(tx, load_facts(tx, tx.decision(decision))))
+
+
+def list_errors(result):
+    assert isinstance(result, FieldErrors), result
+    return {name.partition(".")[0]: finding.code for name, finding in result.errors.items()}
+
+
+async def test_a_proxy_against_prevents_a_consensus_on_its_own_item_even_if_the_holder_never_answers(either, tmp_path):
+    world = either
+    meeting, first, second = await plan(world)
+    assert accepted(await instruct(world, meeting, {first: "against", second: ""})).proxy_votes == 1
+    await start(world, meeting, 7)
+    assert list_errors(await agree(world, meeting, first)) == {"consensus": "proxy-against"}
+    outcome = (await world.brief(await count_hands(world, meeting, first))).outcome
+    assert (outcome.result.value, outcome.votes_for, outcome.votes_against, outcome.present) == ("lost", 7, 1, 7)
+    other = accepted(await agree(world, meeting, second, title="Leaflets", text="That we print leaflets."))
+    assert await get_result(world, other.decision) == SIGNATURE
+    assert len([row for row in await world.parcels("counted") if row["to"] == DENTIST]) == 1
+    assert not await audit(world, tmp_path)
+
+
+@pytest.mark.parametrize(("present", "result"), [(7, ("lost",)), (8, SIGNATURE), (9, SIGNATURE)])
+async def test_a_proxy_for_is_one_vote_and_needs_no_confirmation(world, present, result):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "for"})
+    await start(world, meeting, present)
+    assert await get_result(world, await count_hands(world, meeting, first)) == result
+
+
+async def test_a_proxy_vote_does_not_make_a_quorum(world):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "for"})
+    await start(world, meeting, 5)
+    assert (await put(world, meeting, SECRETARY, first)).finding.clause == "5.2"  # No decisions without a quorum.
+
+
+async def test_a_member_can_change_a_vote_until_its_item_is_taken(world):
+    meeting, first, second = await plan(world)
+    await instruct(world, meeting, {first: "against", second: "against"})
+    await start(world, meeting, 8)
+    accepted(await instruct(world, meeting, {first: "for", second: "against"}))
+    decision = await count_hands(world, meeting, first)
+    assert await get_result(world, decision) == SIGNATURE
+    assert list_errors(await instruct(world, meeting, {first: "against"})) == {"item": "proxy-item-taken"}
+    assert accepted(await instruct(world, meeting, {first: "for", second: ""})).proxy_votes == 1
+    assert len(await world.look(lambda tx: tx.mandates_ever(world.body))) == 1
+    assert len(await world.parcels("proxy-votes")) == 1
+
+
+@pytest.mark.parametrize(("seconds", "is_in_time"), [(-1, True), (0, False), (1, False)])
+async def test_a_member_cannot_vote_once_a_meeting_may_be_under_way_elsewhere(world, seconds, is_in_time):
+    meeting, first, _ = await plan(world)
+    world.now = HELD + timedelta(seconds=seconds)
+    assert isinstance(await instruct(world, meeting, {first: "for"}), FieldErrors) is not is_in_time
+
+
+async def test_votes_are_kept_when_the_holder_changes_and_end_if_the_holder_declines(world):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "against"})
+    accepted(await instruct(world, meeting, {}, holder=PEOPLE["pharmacy"]))
+    (mandate,) = await world.look(lambda tx: tx.mandates(world.body))
+    await start(world, meeting, 7)
+    assert list_errors(await agree(world, meeting, first)) == {"consensus": "proxy-against"}
+    accepted(await world.do(answer_mandate, AnswerMandate, PEOPLE["pharmacy"], mandate=mandate.id, accept=False))
+    assert (await world.parcels("proxy-votes"))[-1]["data"]["state"] == "ended"
+    accepted(await agree(world, meeting, first))
+
+
+async def test_a_proxy_for_a_period_takes_votes_for_one_meeting_and_keeps_its_period(world):
+    meeting, first, _ = await plan(world)
+    await accept(world, await give_for_period(world, instruction=None, scope="period", last="2026-12-20"), "gp")
+    accepted(await instruct(world, meeting, {first: "for"}))
+    (mandate,) = await world.look(lambda tx: tx.mandates(world.body))
+    assert mandate.ends_at is not None
+    await start(world, meeting, 8)
+    assert await get_result(world, await count_hands(world, meeting, first)) == SIGNATURE
+
+
+async def test_a_member_who_comes_after_all_votes_in_person(world):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "against"})
+    await start(world, meeting, 8)
+    await here(world, meeting, "dental")
+    outcome = (await world.brief(await count_hands(world, meeting, first))).outcome
+    assert (outcome.votes_for, outcome.votes_against) == (9, 0)
+
+
+@pytest.mark.parametrize(("is_correct", "result"), [(True, SIGNATURE), (False, ("undetermined",))])
+async def test_a_consensus_that_sets_a_proxy_against_aside_waits_for_that_member(world, tmp_path, is_correct, result):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "against"})
+    await start(world, meeting, 7)
+    decision = accepted(await agree(world, meeting, first, is_different_question=True)).decision
+    assert await get_result(world, decision) == WAITING
+    assert not await world.parcels("signature-request")
+    assert [row["to"] for row in await world.parcels("confirmation-request")] == [DENTIST]
+    refused(await answer(world, LEAD, decision), "not-asked-to-confirm")
+    accepted(await answer(world, DENTIST, decision, is_correct=is_correct))
+    assert await get_result(world, decision) == result
+    assert bool(await world.parcels("signature-request")) is is_correct
+    assert not await audit(world, tmp_path)
+
+
+@pytest.mark.parametrize(("present", "result"), [(7, ("lost",)), (8, WAITING), (9, SIGNATURE)])
+async def test_setting_a_vote_aside_waits_only_if_it_changes_the_result(world, present, result):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "for"})
+    await start(world, meeting, present)
+    decision = await count_hands(world, meeting, first, is_different_question=True)
+    assert await get_result(world, decision) == result
+    assert [put.proxies_set_aside for item in (await look(world, meeting)).items for put in item.put] == [("dental",)]
+    assert await world.look(lambda tx: [proxy.state.value for proxy in tx.proxies(decision)]) == ["ended"]
+
+
+async def test_two_votes_that_decide_only_together_both_need_confirming(world):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "against"})
+    await instruct(world, meeting, {first: "against"}, NURSE, PEOPLE["pharmacy"])
+    await start(world, meeting, 7)
+    decision = accepted(await agree(world, meeting, first, is_different_question=True)).decision
+    assert set(await get_confirmers(world, decision)) == {DENTIST, NURSE}
+    accepted(await answer(world, NURSE, decision))
+    assert (await get_result(world, decision), await get_confirmers(world, decision)) == (WAITING, (DENTIST,))
+    accepted(await answer(world, DENTIST, decision))
+    assert await get_result(world, decision) == SIGNATURE
+
+
+@pytest.mark.parametrize(("seconds", "present", "result"), [(-1, 8, SIGNATURE), (0, 8, WAITING), (0, 9, SIGNATURE)])
+async def test_a_vote_that_the_secretary_lodges_late_waits_if_it_decides(world, tmp_path, seconds, present, result):
+    meeting, first, _ = await plan(world)
+    world.now = HELD + timedelta(seconds=seconds)
+    accepted(await lodge(world, meeting, {first: "for"}))
+    await start(world, meeting, present, late=timedelta(minutes=1))
+    decision = await count_hands(world, meeting, first)
+    assert await get_result(world, decision) == result
+    assert await get_confirmers(world, decision) == ((DENTIST,) if result == WAITING else ())
+    assert not await audit(world, tmp_path)
+
+
+async def test_a_late_vote_in_a_write_up_needs_the_member_and_then_anyone_whom_the_entry_needs(world, tmp_path):
+    terms = terms_data()
+    for kind in terms["classes"]:
+        kind["needs_signature"] = False
+    await adopt(world, terms, meetings=())
+    meeting, first, _ = await plan(world)
+    await start(world, meeting, 8, late=timedelta(days=3))
+    accepted(await lodge(world, meeting, {first: "for"}))
+    decision = await count_hands(world, meeting, first)
+    accepted(await answer(world, DENTIST, decision))
+    assert (await get_result(world, decision), await get_confirmers(world, decision)) == (WAITING, (LEAD,))
+    accepted(await answer(world, LEAD, decision))
+    assert await get_result(world, decision) == ("carried",)
+    assert not await audit(world, tmp_path)
+
+
+@pytest.mark.parametrize("case", ["replaces the member's own", "is held by the officer"])
+async def test_an_early_vote_still_waits_if_the_officers_word_is_not_enough(world, case):
+    meeting, first, _ = await plan(world)
+    if case == "replaces the member's own":
+        await instruct(world, meeting, {first: "against"})
+        options = await world.ask(read_proxy_votes_form, ProxyVotesQuery, SECRETARY, meeting=meeting, member=DENTIST)
+        shown = (block.get("element", {}) for block in render_recording_form(options, words())["blocks"])
+        assert "against" not in json.dumps([element.get("initial_option") for element in shown])
+        accepted(await lodge(world, meeting, {first: "for"}))
+    else:
+        accepted(await lodge(world, meeting, {first: "for"}, by=LEAD, holder=LEAD))
+    await start(world, meeting, 8)
+    assert await get_result(world, await count_hands(world, meeting, first)) == WAITING
+
+
+@pytest.mark.parametrize("is_rest_free", [False, True])
+async def test_the_secretary_gives_the_holder_a_free_vote_only_if_she_says_so(world, is_rest_free):
+    meeting, first, second = await plan(world)
+    accepted(await lodge(world, meeting, {first: "for"}, is_rest_free=is_rest_free))
+    await start(world, meeting, 8)
+    decision = accepted(await put(world, meeting, SECRETARY, second)).decision
+    assert len(await world.look(lambda tx: tx.proxies(decision))) == is_rest_free
+
+
+async def test_an_emailed_vote_is_never_cast_in_person(world):
+    meeting, first, _ = await plan(world)
+    await start(world, meeting, 6)
+    decision = accepted(await put(world, meeting, SECRETARY, first)).decision
+    emailed = {"seat": "dental", "choice": Choice.FOR, "received": ReceivedBy.EMAIL, "evidence": "In my inbox"}
+    refused(await world.do(record_vote, RecordVote, SECRETARY, decision=decision, **emailed), "absent-needs-proxy")
+    accepted(await lodge(world, meeting, {first: "for"}))
+    await world.votes(decision, ("lead", *OTHERS[:5]))
+    accepted(await close(world, decision))
+    accepted(await answer(world, DENTIST, decision))
+    outcome = (await world.brief(decision)).outcome
+    assert (outcome.result.value, outcome.votes_for, outcome.present) == ("carried", 7, 6)
+
+
+@pytest.mark.parametrize(
+    ("changes", "errors"),
+    [
+        ({"member": GP}, {"member": "proxy-member-present"}),
+        ({"holder": DENTIST}, {"holder": "proxy-to-oneself"}),
+        ({"holder": SECRETARY}, {"holder": "holder-has-no-seat"}),
+        ({"received_on": "2026-12-04"}, {"received_on": "proxy-received-late"}),
+        ({"member": NURSE}, {"holder": "proxy-over-limit"}),
+    ],
+)
+async def test_a_slip_by_the_secretary_is_shown_on_its_field(world, changes, errors):
+    meeting, first, _ = await plan(world)
+    await start(world, meeting, 7, late=timedelta(days=3))
+    if changes == {"member": NURSE}:
+        accepted(await lodge(world, meeting, {first: "for"}, received_on="2026-12-03"))
+    assert list_errors(await lodge(world, meeting, {first: "for"}, **changes)) == errors
+
+
+async def test_a_holders_limit_applies_before_a_write_up_has_been_started(world):
+    meeting, first, _ = await plan(world)
+    world.now = HELD + timedelta(days=3)
+    accepted(await lodge(world, meeting, {first: "for"}))
+    assert list_errors(await lodge(world, meeting, {first: "for"}, member=NURSE)) == {"holder": "proxy-over-limit"}
+
+
+async def test_an_officer_cannot_remove_a_vote_once_the_meeting_has_begun(world):
+    meeting, first, second = await plan(world)
+    accepted(await lodge(world, meeting, {first: "against", second: "against"}))
+    assert accepted(await lodge(world, meeting, {first: "against", second: ""})).count == 1
+    await start(world, meeting, 7)
+    assert list_errors(await lodge(world, meeting, {first: ""})) == {"item": "proxy-vote-stays"}
+    (mandate,) = await world.look(lambda tx: tx.mandates(world.body))
+    ending = await world.do(end_cover_as_officer, EndCoverAsOfficer, SECRETARY, cover=mandate.id, reason="Not needed")
+    refused(ending, "proxy-vote-stays")
+
+
+async def test_disowning_before_the_meeting_ends_the_proxy(world):
+    meeting, first, _ = await plan(world)
+    accepted(await lodge(world, meeting, {first: "against"}, is_rest_free=True))
+    accepted(await world.do(disown_proxy_votes, DisownProxyVotes, DENTIST, meeting=meeting))
+    assert not await world.look(lambda tx: tx.mandates(world.body))
+    assert [row["to"] for row in await world.parcels("proxy-votes-disowned")] == [SECRETARY]
+
+
+@pytest.mark.parametrize(("present", "is_disputed"), [(8, True), (9, False)])
+async def test_disowning_afterwards_disputes_a_result_that_depends_on_it(world, tmp_path, present, is_disputed):
+    meeting, first, _ = await plan(world)
+    accepted(await lodge(world, meeting, {first: "for"}))
+    await start(world, meeting, present)
+    decision = await count_hands(world, meeting, first)
+    accepted(await world.do(disown_proxy_votes, DisownProxyVotes, DENTIST, meeting=meeting))
+    assert (await world.brief(decision)).status.is_disputed is is_disputed
+    accepted(await world.do(deny, Deny, DENTIST, decision=decision, said=Denies.NOTHING))
+    assert not (await world.brief(decision)).status.is_disputed
+    assert not await audit(world, tmp_path)
+
+
+@pytest.mark.parametrize("choice", ["for", "against", "abstain"])
+async def test_with_secret_ballots_every_proxy_vote_gets_the_same_answer(world, choice):
+    terms = terms_data()
+    terms["ballots"]["shown"] = "never"
+    await adopt(world, terms, meetings=())
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: choice})
+    await start(world, meeting, 7)
+    assert list_errors(await agree(world, meeting, first)) == {"consensus": "proxy-needs-vote"}
+
+
+async def plan_ratification(world):
+    meeting = await called(world, kind="ordinary")
+    decision = await world.opened(decision_class="ordinary", amount="")
+    await world.votes(decision, OTHERS[:7])
+    await world.close(decision)
+    items = (entry.item for entry in (await look(world, meeting)).items)
+    return decision, meeting, next(item.id for item in items if item.kind is ItemKind.RATIFICATION)
+
+
+async def ask_to_ratify(world, decision, **facts):
+    return await world.do(ratify, Ratify, SECRETARY, decision=decision, ratified=True, declared="All asked.", **facts)
+
+
+async def test_a_proxy_against_a_ratification_needs_a_vote(world):
+    decision, meeting, item = await plan_ratification(world)
+    accepted(await instruct(world, meeting, {item: "against"}))
+    await start(world, meeting, 7)
+    assert isinstance(await ask_to_ratify(world, decision), FieldErrors)
+    accepted(await ask_to_ratify(world, decision, voted=True))
+    assert await get_result(world, decision) == ("carried",)
+    assert DENTIST in [row["to"] for row in await world.parcels("counted")]
+
+
+@pytest.mark.parametrize(("present", "waits"), [(6, True), (7, False)])
+async def test_a_ratification_that_a_late_vote_decides_waits_for_the_member(world, tmp_path, present, waits):
+    decision, meeting, item = await plan_ratification(world)
+    await start(world, meeting, present)
+    accepted(await lodge(world, meeting, {item: "for"}))
+    assert accepted(await ask_to_ratify(world, decision, voted=True)).is_unconfirmed is waits
+    if waits:
+        assert await get_result(world, decision) == ("carried", "ratification")
+        (entry,) = await world.look(lambda tx: tx.meeting_entries(meeting))
+        confirm = {"decisions": (entry.id,), "is_correct": True}
+        refused(await world.do(answer_write_up, AnswerEntries, LEAD, **confirm), "not-asked-to-confirm")
+        accepted(await world.do(answer_write_up, AnswerEntries, DENTIST, **confirm))
+    assert await get_result(world, decision) == ("carried",)
+    accepted(await world.do(deny, Deny, DENTIST, decision=decision, said=Denies.AGREEING))
+    assert await get_result(world, decision) == (("carried", "ratification") if waits else ("carried",))
+    assert not await audit(world, tmp_path)
