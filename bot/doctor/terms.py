@@ -18,6 +18,6 @@ async def check_shipped_terms(store: Store, bodies: Iterable[Body]) -> list[Rema
         clauses = await store.read(find_outdated_clauses, query)
         if clauses is not None:
             where = f" (clause {', '.join(clauses)})" if clauses else ""
-            problem = f"{body.name} has not adopted the corrected terms of reference{where}, so results may be wrong."
+            problem = f"{body.name} has not adopted the corrected terms of reference{where}, so earlier rules apply."
             remarks.append(note(problem, "Ask its secretary to open the offer in Slack, or to type `/quorate terms`."))
     return remarks

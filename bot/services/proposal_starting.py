@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
@@ -11,6 +11,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposals import build_opening
+from bot.services.decisions.urgent_deadline import choose_urgent_deadline
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
 from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE
 
@@ -23,8 +24,6 @@ if TYPE_CHECKING:
     from bot.services.votes.seconding import ToBeSeconded
     from storage.facts.proposals import Proposal
     from storage.transaction import Transaction
-
-_ROUNDING_MINUTES = 15
 
 
 def start_proposal(
@@ -49,12 +48,9 @@ def get_proposed_deadline(proposal: Proposal, opening: OpeningBrief) -> dict[str
 
 
 def _choose_deadline(proposal: Proposal, opening: OpeningBrief, decision_class: str) -> dict[str, str]:
-    """Return the usual deadline or, for an urgent vote, the first quarter of an hour that the terms allow."""
-    if proposal.route != BY_URGENT_VOTE:
-        return _split(opening.usual, opening.zone) if opening.usual else {}
-    earliest = opening.earliest_of.get(decision_class, opening.earliest) + timedelta(minutes=1)
-    deadline = _split(earliest + timedelta(minutes=-earliest.minute % _ROUNDING_MINUTES), opening.zone)
-    return deadline | {"time": "00:15"} if deadline["time"] == "00:00" else deadline  # Midnight is refused.
+    if proposal.route == BY_URGENT_VOTE:
+        return choose_urgent_deadline(opening, decision_class)
+    return _split(opening.usual, opening.zone) if opening.usual else {}
 
 
 def _split(moment: datetime, zone: str) -> dict[str, str]:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
-
 from tests.stories.deciding.talks import answered, opens
 from tests.stories.forms import list_fields, read_page, read_store, submit
 from tests.stories.test_new_decision import LEAD, MEMBER, find_decision, follow, list_buttons, workspace
@@ -128,7 +126,7 @@ async def test_a_members_urgent_proposal_reaches_the_chair_as_urgent(workspace):
     await submit(workspace, MEMBER, text="That we replace it.")
     await workspace.answer(LEAD, "Will you start this urgent vote?", "proposal.take")
     vote = await find_decision(workspace, "Replace the fridge")
-    assert timedelta(hours=1) <= vote.closes_at - vote.opened_at < timedelta(hours=3)
+    assert (vote.closes_at.date(), vote.closes_at.hour) == (vote.opened_at.date(), 17)
 
 
 async def test_chairs_action_turns_into_an_urgent_vote_with_what_was_entered(workspace):

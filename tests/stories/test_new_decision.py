@@ -67,7 +67,7 @@ async def test_an_urgent_vote_without_a_cost_is_ordinary_and_its_preset_close_ou
     assert (await submit(workspace, LEAD, **FRIDGE)).errors == {}
     vote = await find_decision(workspace, FRIDGE["title"])
     assert vote.decision_class == "ordinary"
-    assert timedelta(hours=1) <= vote.closes_at - vote.opened_at < timedelta(hours=3)
+    assert (vote.closes_at.date(), vote.closes_at.hour) == (vote.opened_at.date(), 17)
 
 
 async def test_a_sum_in_the_proposal_cannot_pass_as_ordinary_by_leaving_the_cost_blank(workspace):

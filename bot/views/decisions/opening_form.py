@@ -11,6 +11,7 @@ from bot.rules.facts.record import Channel
 from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.services.common.fields import read_day
 from bot.services.decisions.decision_types import find_default_types, list_types
+from bot.services.decisions.urgent_deadline import choose_urgent_deadline
 from bot.services.read_models.earlier_decision import FollowedBrief
 from bot.services.record.chosen_budget import choose_preset
 from bot.services.record.matter_links import REPLACES, RESCINDS
@@ -126,12 +127,8 @@ def _render_further_fields(
 
 
 def preset_earliest_close(brief: OpeningBrief) -> dict[str, str]:
-    """Return the date and time for an urgent vote: the first full hour still allowed once the form is filled in."""
-    defaults = find_default_types(brief.terms, Channel.REMOTE) or ()
-    earliest = max((brief.earliest_of.get(kind.id, brief.earliest) for kind in defaults), default=brief.earliest)
-    close = (earliest + TIME_TO_FILL_IN + timedelta(minutes=59)).replace(minute=0).astimezone(ZoneInfo(brief.zone))
-    time = f"{close:%H:%M}"
-    return {"date": close.date().isoformat(), "time": "00:30" if time == "00:00" else time}  # Midnight is refused.
+    """Return the date and time for an urgent vote, which must still be allowed once the form is filled in."""
+    return choose_urgent_deadline(brief, delay=TIME_TO_FILL_IN)
 
 
 def preset_budget(brief: OpeningBrief, values: Values, *, is_dated_today: bool = False) -> str:

@@ -152,8 +152,17 @@ def test_rarely_used_fields_wait_behind_a_button_unless_one_has_a_value():
     [("10:30", ("2026-12-01", "11:00")), ("10:31", ("2026-12-01", "12:00")), ("23:10", ("2026-12-02", "00:30"))],
 )
 def test_an_urgent_vote_closes_at_the_first_full_hour_that_leaves_time_to_type(earliest, preset):
-    brief = _opening(earliest=datetime.fromisoformat(f"2026-12-01T{earliest}+00:00"))
+    channels = dict(b.terms().channels)
+    channels[Channel.REMOTE] = channels[Channel.REMOTE].model_copy(update={"early_close": None})
+    terms = dataclasses.replace(b.terms(), channels=channels)
+    brief = _opening(terms=terms, earliest=datetime.fromisoformat(f"2026-12-01T{earliest}+00:00"))
     assert tuple(opening_form.preset_earliest_close(brief).values()) == preset
+
+
+@pytest.mark.parametrize(("earliest", "day"), [("14:59", "01"), ("15:00", "01"), ("15:01", "02"), ("23:10", "02")])
+def test_an_urgent_vote_that_closes_once_everyone_has_voted_runs_to_the_end_of_a_day(earliest, day):
+    brief = _opening(earliest=datetime.fromisoformat(f"2026-12-01T{earliest}+00:00"))
+    assert opening_form.preset_earliest_close(brief) == {"date": f"2026-12-{day}", "time": "17:00"}
 
 
 @pytest.mark.parametrize(("ratified", "callback"), [(True, "ratification.ratified"), (False, "ratification.refused")])
