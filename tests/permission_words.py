@@ -52,6 +52,7 @@ ACTS = {
     "approval": "say that their organisation must still approve",
     "position": "give a written position",
     "view": "share their views",
+    "comment": "comment",
     "money": "report spending",
     "money-end": "withdraw or overrule a report of spending",
     "recording": "record a member's vote",

@@ -11,6 +11,7 @@ from bot.views.components.blocks import Message
 from bot.views.components.both import both
 from bot.views.console.requests import render_close_request
 from bot.views.corrections import messages as correction_messages
+from bot.views.decisions import comments
 from bot.views.decisions.entries import render_entry_refused
 from bot.views.decisions.result import result
 from bot.views.decisions.translation import read_in
@@ -233,6 +234,7 @@ RENDER: Mapping[str, Render] = {
     "rule-changed": _require_decision(steps.rule_changed),
     "statement-receipt": _require_decision(steps.statement_receipt),
     "statement-shared": _require_decision(steps.statement_shared),
+    "comment": _require_decision(comments.render_comment),
     "casting-request": _require_decision(steps.casting_request),
     "casting-given": _require_decision(steps.casting_given),
     "entry-refused": _require_decision(render_entry_refused),
@@ -324,6 +326,7 @@ RENDER_DAILY: Mapping[str, Render] = {"digest": lambda brief, _data, words: dige
 RENDER_EXPIRED = dict.fromkeys(
     ("reminder", "nudge", "card-direct", "proxy-reminder", "matter-told"), _require_decision(requests.spent)
 ) | {
+    "comment": _require_decision(comments.render_hidden),
     "meeting-tomorrow": _require_meeting(tomorrow.render_expired),
     "write-up-summary": _require_meeting(drafted.over),
     "write-up-request": _require_meeting(write_up_requests.render_answered),

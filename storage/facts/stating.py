@@ -79,6 +79,21 @@ class Statement:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Comment:
+    """A member's comment on a vote. Unlike a statement, it has no effect on the result, and rows are append-only."""
+
+    team: str
+    id: str
+    decision: str
+    seat: str
+    person: str
+    words: str
+    is_confidential: bool
+    """Its author was told that it was confidential. It stays so, even if the vote is made public."""
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Step:
     team: str
     decision: str

@@ -63,7 +63,7 @@ NOT_PERSONAL = {
     "It is what someone said on the business, or the evidence for their vote, and a result may rest on it.": (
         *("ballots.reason", "denials.words", "money_words.words", "recorded_votes.evidence"),
         *("recorded_votes.objection", "ruleanswers.reason", "signatures.reason", "statements.words", "steps.words"),
-        "viewsshared.words",
+        *("comments.words", "viewsshared.words"),
     ),
     "It says why the minutes were corrected, and is listed with them.": (
         "corrections.words",

@@ -11,11 +11,12 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.guidance import Guidance
 from storage.facts.proposals import Proposal
-from storage.facts.stating import MoneyWord, RecordedVote, RuleAnswer, Statement, Step, StoredCount
+from storage.facts.stating import Comment, MoneyWord, RecordedVote, RuleAnswer, Statement, Step, StoredCount
 from storage.queries.row_mapper import RowMapper
 from storage.queries.scope import TransactionScope
 
 STATEMENTS = RowMapper(Statement, t.Statements)
+COMMENTS = RowMapper(Comment, t.Comments)
 STEPS = RowMapper(Step, t.Steps, by="decision")
 RECORDED = RowMapper(RecordedVote, t.RecordedVotes, by="ballot")
 MONEY = RowMapper(MoneyWord, t.MoneyWords)
@@ -43,6 +44,9 @@ _SELECT_ANSWERED = Prepared(
             )
         )
     )
+)
+_SELECT_COMMENTS = Prepared(
+    COMMENTS.select().where(COMMENTS.table.c.decision == bindparam("decision")).order_by(COMMENTS.table.c.number)
 )
 _SELECT_STEPS = Prepared(STEPS.select().where(_p.decision == bindparam("decision")).order_by(_p.at))
 _SELECT_MONEY_WORDS = Prepared(MONEY.select().where(_m.decision == bindparam("decision")).order_by(_m.number))
@@ -110,6 +114,13 @@ class StatementQueries(TransactionScope):
 
     def end_statement(self, statement: str, why: str) -> None:
         STATEMENTS.update(self._link, self.team, statement, {"ended": why})
+
+    def add_comment(self, comment: Comment) -> None:
+        self._add(COMMENTS, comment)
+
+    def comments(self, decision: str) -> tuple[Comment, ...]:
+        """Return the comments on a decision, oldest first."""
+        return self._all(COMMENTS, _SELECT_COMMENTS, decision=decision)
 
     def add_step(self, step: Step) -> None:
         """Store a procedural step. A decision can have only one step of each kind, and it is permanent."""

@@ -73,7 +73,7 @@ from storage.tables.petitions import Backings, Petitions
 from storage.tables.practices import Practices
 from storage.tables.proposals import Proposals
 from storage.tables.record_corrections import RecordCorrections
-from storage.tables.stating import MoneyWords, RecordedVotes, RuleAnswers, Statements, Steps, UnnamedCounts
+from storage.tables.stating import Comments, MoneyWords, RecordedVotes, RuleAnswers, Statements, Steps, UnnamedCounts
 from storage.tables.uploads import UploadFiles, Uploads
 
 __all__ = [
@@ -97,6 +97,7 @@ __all__ = [
     "Chairings",
     "Checkpoints",
     "Codes",
+    "Comments",
     "Confirmations",
     "Conflicts",
     "Contacts",

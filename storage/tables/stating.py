@@ -39,6 +39,19 @@ class Statements(Row, table=True):
     )
 
 
+class Comments(Row, table=True):
+    number: int | None = number()
+    team: str
+    id: str
+    decision: str
+    seat: str
+    person: str
+    words: str = column(Text())
+    is_confidential: bool
+    at: datetime = column(Instant())
+    __table_args__ = (owned("decisions", "decision"), UniqueConstraint("team", "id"), Index(None, "team", "decision"))
+
+
 class Steps(Row, table=True):
     team: str = Field(primary_key=True)
     decision: str = Field(primary_key=True)

@@ -36,6 +36,7 @@ BETWEEN_MEETINGS = {
     "ballot": "vote.for",
     "conflict": "conflict.declare",
     "view": "view.share",
+    "comment": "form:comment.add",
     "objection": "form:vote.object",
     **dict.fromkeys(("nomination", "proxy", "alternate-naming", "proxy-for-a-time"), "form:away.send"),
     "nomination-answer": "alternate.accept",

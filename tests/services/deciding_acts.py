@@ -15,6 +15,7 @@ from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.reminding import RemindNow, remind_now
 from bot.services.votes.approvals import NeedApproval, need_approval
 from bot.services.votes.calling import CallVote, call_vote
+from bot.services.votes.comments import AddComment, add_comment
 from bot.services.votes.consensus import AnswerConsensus, MoveToVote, answer_consensus, move_to_vote
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.services.votes.statements import (
@@ -41,6 +42,7 @@ ALLOWED = {
         "approval": MEMBERS,
         "position": {GP},
         "view": MEMBERS,
+        "comment": MEMBERS,
         "money": MEMBERS,
         "money-end": {DENTAL, LEAD},
         "recording": {SECRETARY},
@@ -110,6 +112,7 @@ async def acts(world, state):
         "approval": (need_approval, NeedApproval, about),
         "position": (state_position, StatePosition, {**about, "choice": Choice.FOR}),
         "view": (share_views, ShareViews, {**about, "words": "Think of parking"}),
+        "comment": (add_comment, AddComment, {**about, "words": "Think of parking"}),
         "money": (say_money, SayMoney, {**about, "reason": "It costs rent"}),
         "money-end": (take_money_back, TakeMoneyBack, {"decision": hidden, "reason": "It is free"}),
         "recording": (record_vote, RecordVote, {**phoned, "seat": "medicines"}),

@@ -41,7 +41,7 @@ _STORIES = {
         consensus.block+ decision.again decision.again+ decision.chosen decision.needed
         decision.withdraw decision.withdraw+ money.back money.back+ money.say money.say+ objection.withdraw open.body position.state position.state+
         result.confirm result.confirm+
-        signature.decline signature.decline+ view.share vote.object+ vote.record+ vote.remind vote.check vote.change decision.correct decision.correct+
+        signature.decline signature.decline+ view.share vote.object+ vote.record+ vote.remind comment.add comment.add+ vote.change decision.correct decision.correct+
         /practice practice.for practice.end agenda.bring decision.extend decision.extend+
     """,
     "test_a_decision_is_rescinded_on_the_page": "decision.rescind open.relation",
@@ -162,6 +162,7 @@ RETIRED = frozenset(
     {
         *("alternate.send", "alternate.send+", "proxy.give", "proxy.give+", "view.share+", "meeting.share-view+"),
         *("setup.defaults", "setup.questions+", "acting.name-alternate+", "acting.proxy-for-a-time+", "acting.scope"),
+        "vote.check",  # Only the warning that a vote is closing still has it.
         *("standing.change", "standing.keep"),  # Only an earlier version's form names a standing deputy.
         *("meeting.begin", "meeting.everybody", "meeting.nobody-declares", "meeting.take"),
         *("meeting.close-vote", "meeting.close-vote+", "ratification.ratified", "ratification.ratified+"),

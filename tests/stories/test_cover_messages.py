@@ -354,7 +354,10 @@ async def test_the_receipt_for_a_holders_own_vote_offers_the_proxy_until_it_is_c
     *choices, others = (
         element for block in receipt["blocks"] if block["type"] == "actions" for element in block["elements"]
     )
-    assert (len(choices), [option["text"]["text"] for option in others["options"]]) == (3, ["Change vote", "Details"])
+    assert (len(choices), [option["text"]["text"] for option in others["options"]]) == (
+        3,
+        ["Change vote", "Comment", "Details"],
+    )
     await away.workspace.until(lambda: prompt in inbox(away, HOLDER)[0], "the receipt in Messages")
     if has_member_voted:
         await away.workspace.tap(MEMBER, "vote.for")

@@ -72,6 +72,15 @@ class Workspace:
         """Tap a button of the card in the channel."""
         await self.slack.press(user, CHANNEL, self.card(user)["ts"], action)
 
+    async def check_vote(self, user: str, channel: str, ts: str) -> None:
+        """Press Check my vote, as a card that an earlier release posted has it."""
+        card = self.slack.world.channels[channel].messages[ts]
+        buttons = (element for block in card.blocks if block["type"] == "actions" for element in block["elements"])
+        details = next(button for button in buttons if button["action_id"] == "decision.needed")
+        old = {"type": "actions", "block_id": "old", "elements": [{**details, "action_id": "vote.check"}]}
+        card.blocks = [*(block for block in card.blocks if block.get("block_id") != "old"), old]
+        await self.slack.press(user, channel, ts, "vote.check")
+
     async def told(self, user: str, words: str) -> dict[str, Any]:
         """Wait for a direct message to `user` that contains these words."""
 

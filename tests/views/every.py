@@ -8,6 +8,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ruling
 from bot.services.decisions.checking_actions import ActionChecked
 from bot.services.decisions.proposal import OpeningBrief
+from bot.services.read_models.comments import CommentBrief
 from bot.services.read_models.decision import RegisterLine
 from bot.services.read_models.decision_log import DecisionLog, Search
 from bot.services.read_models.explanation import Explanation
@@ -62,6 +63,8 @@ def decisions(own: str):
         "nominations": (b.nomination(), b.nomination(id="N2", state=b.OfferState.ACCEPTED)),
         "proxies": (b.proxy(), b.proxy(id="P2", state=b.OfferState.ACCEPTED)),
         "statements": (b.statement(words=own), b.statement(id="S000000002", kind=b.Said.VIEW, words=own)),
+        "comments": (CommentBrief(id="K1", name=own, words=own, at=b.CLOSES),),
+        "comment_count": 1,
         "recorded": (b.recorded(evidence=own, objection=own),),
         "taken_down": frozenset({"7Q3F-2K"}),
         "money": b.money_said(words=own),
@@ -187,6 +190,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "concern-raised": {"statement": "S000000001"},
         "statement-receipt": {"statement": "S000000002"},
         "statement-shared": {"statement": "S000000002"},
+        "comment": {"comment": "K1"},
         "casting-given": {"by": "U0LEAD", "choice": "for"},
         "quorum-warning": {"can_remind": True},
         "vote-opened": {"by": "U0LEAD"},

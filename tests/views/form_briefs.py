@@ -20,7 +20,7 @@ from bot.services.record.budgets import BudgetBrief
 from bot.services.record.spending import Commitment
 from bot.text import words
 from bot.views.bodies import budget_moves, budgets, guidance, matters
-from bot.views.decisions import opening_form
+from bot.views.decisions import comments, opening_form
 from bot.views.meetings import before_vote, confidences, edit_agenda, papers, uploads
 from bot.views.meetings.apologies import render_apologies_form
 from bot.views.minutes import corrections, notes
@@ -74,6 +74,8 @@ def _render_vote_forms(opening, own):
     yield "whose apologies", render_apologies_form("M1", "U0SECRETARY", [("U0GP", own)], SAY)
     yield "decline a proposal", proposals.declining("P1", SAY)
     yield "ask to abstain", abstaining.asking(vote.id, own, ("gp", "dental"), b.terms(), SAY)
+    yield "comment", comments.render_form(vote, SAY)
+    yield "confidential comment", comments.render_form(replace(vote, confidential="Staffing"), SAY)
     yield "block", statement_forms.concern(vote, SAY, block=True)
     partner = b.opened(title=own, terms=b.terms("pmg"), reader=b.reader(seats=("chief-operating-officer",)))
     yield "position", statement_forms.position(partner, SAY)

@@ -199,7 +199,7 @@ OTHERS = {
     """,
     "Statements that are never counted": """
         confirm_yearly declare_nothing nobody_declares share_view share_views state_position declare_interest
-        change_interest end_interest end_uncovered_absence begin_practice try_vote end_practice
+        change_interest end_interest end_uncovered_absence begin_practice try_vote end_practice add_comment
     """,
     "Arranging and running a meeting, without deciding anything": """
         call_meeting move_meeting stand_down answer_short_notice begin prepare_agenda add_item add_items edit_item

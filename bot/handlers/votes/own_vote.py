@@ -1,4 +1,4 @@
-"""Shows members their own vote: after they cast it, and when they choose Check my vote or Change vote."""
+"""Shows members their own vote: after they cast it, and when they ask to see or change it."""
 
 from __future__ import annotations
 

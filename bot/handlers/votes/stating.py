@@ -9,9 +9,11 @@ from bot.handlers.core.naming import build_ephemeral, confirm_command, make_deci
 from bot.handlers.votes.own_vote import refresh_details
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.committed import RecordCommitted, record_committed
 from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.votes.approvals import NeedApproval, need_approval
+from bot.services.votes.comments import AddComment, Commented, add_comment
 from bot.services.votes.my_votes import MeantQuery, meant
 from bot.services.votes.statements import (
     LackAuthority,
@@ -21,6 +23,7 @@ from bot.services.votes.statements import (
     share_views,
     state_position,
 )
+from bot.views.decisions import comments
 from bot.views.votes import committed, statement_forms
 
 
@@ -63,6 +66,17 @@ async def share(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_form(desk, tap, await desk.run(share_views, command), "views-done")
 
 
+async def save_comment(desk: HandlerContext, tap: Interaction) -> Answer:
+    is_confidential = comments.CONFIDENTIAL_FIELD in tap.all_entered
+    field = comments.CONFIDENTIAL_FIELD if is_confidential else comments.FIELD
+    command = AddComment(act=tap.act, decision=tap.value, words=tap.entered(field), is_confidential=is_confidential)
+    result = await desk.run(add_comment, command)
+    if isinstance(result, FieldErrors):
+        result = FieldErrors(errors={field: result.errors["words"]})
+    was_sent = isinstance(result, Commented) and result.is_confidential
+    return await respond_to_form(desk, tap, result, "comment-sent" if was_sent else "comment-posted")
+
+
 async def commits_money(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record a member's statement that a decision involves spending."""
     command = SayMoney(
@@ -100,6 +114,7 @@ ask_money = make_modal_handler(statement_forms.money)
 ask_back = make_modal_handler(statement_forms.money_back)
 
 ACTIONS = {
+    "comment.add": make_modal_handler(comments.render_form),
     "money.say": ask_money,
     "money.back": ask_back,
     "money.committed": make_modal_handler(committed.render_form),
@@ -109,6 +124,7 @@ ACTIONS = {
     "position.state": ask_position,
 }
 VIEWS = {
+    "comment.add": save_comment,
     "money.say": commits_money,
     "money.back": commits_none,
     "money.committed": save_committed,

@@ -23,7 +23,16 @@ CONTEXT = 30
 """The number of characters shown on each side of a match."""
 KINDS = {
     "decision": ("decisions", "earlierdecisions", "fundings", "ratifications", "signatures", "tableddecisions"),
-    "comment": ("ballots", "denials", "money_words", "recorded_votes", "statements", "steps", "viewsshared"),
+    "comment": (
+        "ballots",
+        "comments",
+        "denials",
+        "money_words",
+        "recorded_votes",
+        "statements",
+        "steps",
+        "viewsshared",
+    ),
     "interest": ("conflicts", "interests", "item_conflicts", "matterrulings"),
     "agenda": ("agendaitems", "uploads"),
     "meeting": ("corrections", "minutescopies", "movings", "presences", "recordcorrections", "sittings"),

@@ -77,6 +77,7 @@ PERMISSIONS: Mapping[str, Authority] = {
     "approval": _permit(When.NOT_WITHDRAWN, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
     "position": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
     "view": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
+    "comment": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
     "money": _permit(When.RUNNING, "money-by-members", "membership", Role.HOLDER, Role.ALTERNATE),
     "money-end": _permit(When.RUNNING, "not-your-word", "membership", Role.DECLARANT, Role.PRESIDING),
     "recording": _permit(When.RUNNING, "not-the-secretariat", "membership", Role.SECRETARIAT),

@@ -40,6 +40,11 @@ def decision_told(tx: Transaction, decision: Decision, person: str | None = None
     return redact(decision)
 
 
+def can_read_in_confidence(tx: Transaction, decision: Decision, person: str) -> bool:
+    """Return whether a person may read what is confidential about a decision, even if the rest is now public."""
+    return bool(person) and _can_read_decision(tx, decision, person)
+
+
 def to_everybody(decision: Decision) -> Decision:
     """Return a decision that is safe to show anywhere, including reminders and calendars."""
     return decision if decision.confidential is None else redact(decision)

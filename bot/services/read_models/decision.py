@@ -7,6 +7,7 @@ from enum import StrEnum
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
+from bot.services.read_models.comments import CommentBrief
 from bot.services.record.decision_status import NO_CONDITIONS, Conditions, DecisionStatus, derive_status
 from bot.services.record.periods import NO_PERIODS, Periods
 from bot.services.record.status_facts import is_awaiting_chair, loses_ties
@@ -206,6 +207,9 @@ class DecisionBrief:
     """Agreement is sought (or was, at the close): there is no vote."""
     statements: tuple[Statement, ...] = ()
     """Members' responses other than votes. Everyone can see them."""
+    comments: tuple[CommentBrief, ...] = ()
+    """Those that the reader may see. Like the outlook, they are left out of the brief for a receipt."""
+    comment_count: int = 0
     steps: tuple[Step, ...] = ()
     money: MoneyBrief | None = None
     recorded: tuple[RecordedVote, ...] = ()

@@ -17,6 +17,7 @@ from bot.services.decisions.signature import signatories
 from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import Presider, presider, presiding_over
+from bot.services.read_models.comments import describe_comments
 from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced
 from bot.services.read_models.readers import ReaderBrief, add_extending, reader_on
 from bot.services.read_models.seats import seat_briefs
@@ -111,7 +112,7 @@ def brief_of(
         **_describe_turnout(facts, terms),
         chosen=_find_proxy_choices(facts, reader),
         **(_name_people(tx, facts, signing, recorded, with_proposer=is_full) if names else {}),
-        **_describe_stage(facts),
+        **_describe_stage(facts) | (describe_comments(tx, decision, reader or "") if is_full else {}),
         money=money_brief(tx, decision, presiding.person if presiding else None),
         **_describe_recorded(tx, facts, recorded),
         presiding=presiding.person if presiding else None,

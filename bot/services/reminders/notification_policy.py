@@ -305,6 +305,7 @@ TABLE: tuple[Told, ...] = (
             *("concern-raised", "vote-opened", "money-said", "statement-shared", "vote-recorded", "vote-objected"),
             *("minutes-approved", "members-changed", "seat-follows", "terms-coming", "terms-in-force", "body-live"),
             *("body-moved", "channel-back", "duty-said", "matter-marked", "report-came", "member-stops"),
+            "comment",
         ),
     ),
     Told(

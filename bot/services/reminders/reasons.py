@@ -79,6 +79,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "vote-asked": (OWED, "consensus"),
     **dict.fromkeys(("money-said", "rule-changed", "matter-told"), (ACTED, "")),
     **dict.fromkeys(("statement-receipt", "statement-shared"), (ACTED, "absence")),
+    "comment": (ACTED, ""),
     "casting-request": (OWED, "tie"),
     "casting-given": (ACTED, "tie"),
     "confirmation-request": (OWED, "confirmation"),

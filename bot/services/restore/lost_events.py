@@ -34,7 +34,7 @@ TO_REDO = {
         *("body", "calendar-address", "channel", "channel-language", "contact", "draft", "guidance", "letterhead"),
         *("parent", "publishing", "sub-group", "terms"),
     ),
-    OTHER: ("checkpoint", "duty", "earlier", "matter", "paper:issued", "report", "review"),
+    OTHER: ("checkpoint", "comment", "duty", "earlier", "matter", "paper:issued", "report", "review"),
 }
 """The lines of the officers' list of what to do again, each with its events. An event that is not listed is `other`."""
 ANNOUNCED = frozenset(

@@ -127,7 +127,6 @@ spoken-vote = { $choice ->
  }
 button-change-vote = Newid pleidlais
 button-change-response = Newid ymateb
-option-check-vote = Gwirio fy mhleidlais
 option-spending = Mae hyn yn cynnwys gwariant
 option-spending-plan = Nid yw hyn yn y cynllun
 option-lack-authority = Mae angen awdurdod arnaf
@@ -180,7 +179,7 @@ request-discussion-over = Mae’r cyfnod trafod wedi dod i ben.
 request-corrected = Mae’r cynnig hwn wedi’i gywiro. Y cynnig newydd: { $ref }.
 discussion-you = Byddwch yn cael cais i bleidleisio pan fydd y bleidlais yn agor.
 
-## Receipts and Check my vote
+## Receipts
 
 you-only-break-ties = Chi sydd yn y gadair, felly nid yw eich pleidlais yn cyfrif o blaid nac yn erbyn. Dim ond dangos eich bod wedi cymryd rhan y mae. Os bydd y bleidlais yn gyfartal, gofynnir i chi am bleidlais fwrw.
 you-voted = { $choice ->

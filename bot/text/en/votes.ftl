@@ -148,7 +148,6 @@ spoken-vote = { $choice ->
  }
 button-change-vote = Change vote
 button-change-response = Change response
-option-check-vote = Check my vote
 option-spending = This involves spending
 option-spending-plan = This is not in the plan
 option-lack-authority = I need authority first
@@ -201,7 +200,7 @@ request-discussion-over = The discussion period has ended.
 request-corrected = This proposal was corrected and replaced by { $ref }.
 discussion-you = You’ll be asked to vote when voting opens.
 
-## Receipts and Check my vote
+## Receipts
 
 you-only-break-ties = You’re in the chair, so your vote is not counted for or against. It only shows that you took part. If there is a tie, you’re asked for a casting vote.
 you-voted = { $choice ->

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.text import Words, body_words, holder_of, strong
 from bot.views.components.blocks import Block, Message, header, message, section
 from bot.views.decisions import buttons
+from bot.views.decisions.comments import count_comments
 from bot.views.decisions.conflicts import many_recused
 from bot.views.decisions.consensus import IN_THE_WAY, knows_block, steps_taken, to_answer
 from bot.views.decisions.details import (
@@ -76,9 +77,7 @@ def _render_open(brief: DecisionBrief, words: Words) -> Message:
     ]
     facts = lines if brief.confidential is None else lines[:1]
     text = summarise(brief, words, status, *summarise_proposal(brief, words), *facts)
-    footer = join_facts(
-        name_proposer(brief, words), name_cost_confirmer(brief, words), *list_voting_rules(brief, words), brief.ref
-    )
+    footer = join_facts(*_list_small_print(brief, words), *list_voting_rules(brief, words), brief.ref)
     return message([text], blocks, footer=footer)
 
 
@@ -89,9 +88,11 @@ def _render_ended(brief: DecisionBrief, words: Words, status: str, result: str) 
         *([buttons.explain(brief, words)] if result else []),
     ]
     text = summarise(brief, words, result or status, status if result else "", kept(brief, words))
-    return message(
-        [text], blocks, footer=join_facts(name_proposer(brief, words), name_cost_confirmer(brief, words), brief.ref)
-    )
+    return message([text], blocks, footer=join_facts(*_list_small_print(brief, words), brief.ref))
+
+
+def _list_small_print(brief: DecisionBrief, words: Words) -> list[str]:
+    return [count_comments(brief, words), name_proposer(brief, words), name_cost_confirmer(brief, words)]
 
 
 def _render_heading(brief: DecisionBrief, words: Words, *status: str) -> list[Block]:

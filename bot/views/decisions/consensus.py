@@ -40,18 +40,16 @@ def to_answer(brief: DecisionBrief, words: Words) -> list[Block]:
 
     A private copy offers only what its reader can do. A deputy who can't vote yet keeps the buttons, which say why.
     """
-    reader, options = brief.reader, [buttons.needed(brief, words)]
+    reader, details = brief.reader, buttons.needed(brief, words)
     seats = {*reader.seats, *reader.acting_for} if reader is not None and reader.not_yet is None else None
     if seats is not None and brief.terms.voters.isdisjoint(seats):
-        return [actions("besides", buttons.declare(brief, words) if seats else None, *options)]
-    if not brief.needs_no_vote and not brief.periods.discussed_until:
-        options.append(buttons.about(brief, "vote.check", words.say("option-check-vote"), words))
+        return [actions("besides", buttons.declare(brief, words) if seats else None, details)]
+    options = [] if brief.needs_no_vote or brief.is_being_recorded else [buttons.away(brief, words)]
     if not brief.withheld and not isinstance(by_money(brief), Finding):
         options.append(buttons.about(brief, "money.say", words.say(keyed(brief, "option-spending")), words))
     if brief.terms.deferral is not None and not brief.needs_no_vote:
         options.append(buttons.about(brief, "authority.lack", words.say("option-lack-authority"), words))
-    away = None if brief.needs_no_vote or brief.is_being_recorded else buttons.away(brief, words)
-    return [*render_choices(brief, words), actions("besides", buttons.declare(brief, words), away, menu(*options))]
+    return [*render_choices(brief, words), actions("besides", buttons.declare(brief, words), details, menu(*options))]
 
 
 def render_choices(brief: DecisionBrief, words: Words) -> list[Block]:

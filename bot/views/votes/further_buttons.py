@@ -10,6 +10,7 @@ from bot.text import Words, own
 from bot.views.components.blocks import Block, Message, actions, button, menu, note, select_menu
 from bot.views.components.files import file_button
 from bot.views.decisions import buttons
+from bot.views.decisions.comments import offer_comment
 from bot.views.decisions.consensus import awaits_confirmation, can_start_again, move_on, to_next_agenda
 from bot.views.decisions.hindrances import in_dispute
 from bot.views.decisions.in_error import render_ask_button
@@ -42,6 +43,7 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
         main.append(move_on(brief, words))  # It stays a button, because a menu option cannot ask for confirmation.
     if reader.withdraws or (reader.withdraws is None and _is_chair_or_opener(brief, reader)):
         main.append(_make_button(brief, "decision.withdraw", "title-withdraw", words))
+    main += offer_comment(brief, words)
     options = main[MAX_TOOL_BUTTONS:]
     if has_begun and reader.is_secretariat and not brief.consenting:
         options.append(_make_button(brief, "vote.record", "title-record", words))

@@ -9,6 +9,7 @@ from bot.views.components.blocks import Block, Message, actions, menu, message, 
 from bot.views.components.cover import proxy_choices
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
+from bot.views.decisions.comments import offer_comment
 from bot.views.decisions.consensus import own_lines_for, render_choices
 from bot.views.decisions.details import closing_time, get_wait_minutes, list_early_close
 from bot.views.decisions.layout import join_facts
@@ -61,7 +62,7 @@ def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = 
 
 
 def render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool = False) -> Message:
-    """Answer Check my vote: with the receipt for the vote that counts now, or else with the reader's position."""
+    """Render the receipt for the vote that counts now, or else the reader's position."""
     words = words.naming(brief.held)
     reader = brief.reader
     if reader is not None and reader.my_ballot is not None:
@@ -92,7 +93,8 @@ def _render_next_proxy(brief: DecisionBrief, words: Words) -> list[Block]:
     if brief.reader is None or not brief.reader.proxies_to_cast or not running(brief):
         return []
     proxy, name = brief.reader.proxies_to_cast[0]
-    others = menu(buttons.change(brief, words) if is_vote_changeable(brief) else None, buttons.needed(brief, words))
+    change = buttons.change(brief, words) if is_vote_changeable(brief) else None
+    others = menu(change, *offer_comment(brief, words), buttons.needed(brief, words))
     return [
         section(strong(words.say("receipt-proxy-uncast", member=own(name, 60) or words.say("somebody-new")))),
         actions(f"proxyvote.{proxy}", *proxy_choices(proxy, brief.ref, words, name), others),
@@ -142,4 +144,5 @@ def _render_buttons(brief: DecisionBrief, words: Words, *, can_change: bool, cha
         return [buttons.voting(brief, words, buttons.needed(brief, words))]
     if can_change and changing:
         return render_choices(brief, words)
-    return [actions("receipt", buttons.change(brief, words) if can_change else None, buttons.needed(brief, words))]
+    change = buttons.change(brief, words) if can_change else None
+    return [actions("receipt", change, *offer_comment(brief, words), buttons.needed(brief, words))]

@@ -10,6 +10,7 @@ from bot.views.components.blocks import PIECE, Block, context, header, paragraph
 from bot.views.components.form import modal
 from bot.views.decisions import buttons
 from bot.views.decisions.card import list_public_votes, list_voting_rules
+from bot.views.decisions.comments import render_comments
 from bot.views.decisions.conflicts import list_interest_rulings, many_recused
 from bot.views.decisions.consensus import concerns, deadline_words, own_lines_for, render_choices, rows
 from bot.views.decisions.details import (
@@ -70,6 +71,7 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         *(block for label, text in rows(brief, words) for block in _render_long(label, text.split("\n"))),
         *_render_long(words.say("details-background"), list_background(brief, words)),
         *_render_proposal(brief, words),
+        *render_comments(brief, words),
         context(join_facts(words.say("proxy-vote-receipt", receipt=ballot[1]) if ballot else "", brief.ref)),
     ]
     return modal(CALLBACK_ID, title, blocks, close=close, about=brief.id)

@@ -69,7 +69,9 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         Step(who=LEAD, on=(REF, "in favour to carry"), taps="decision.needed", keeps=True, shows=("Vote details",)),
         Step(who=LEAD, at=OPEN, taps="vote.remind", shows=("Reminder sent to", DENTIST)),
         Step(who=DENTIST, at=MESSAGES, sees=("Your vote is needed", "Vote by")),
-        Step(who=GP, on=(REF, "in favour to carry"), taps="vote.check", sees=("Only visible to you", "You voted For")),
+        Step(who=GP, on=(REF, "in favour to carry"), taps="decision.needed", keeps=True, shows=("You voted For",)),
+        Step(who=GP, at=OPEN, taps="comment.add", fills={"words": "Is there parking?"}, sees=("Comment posted.",)),
+        Step(who=GP, on=(REF, "in favour to carry"), taps="vote.for", sees=("Only visible to you", "You voted For")),
         Step(
             who=GP, on=("Only visible to you", "You voted For"), taps="vote.change", sees=("You voted For", "Abstain")
         ),

@@ -152,7 +152,7 @@ async def test_someone_who_responded_and_then_left_is_not_offered_another_respon
     card = await general_card(workspace, "0 of 12 have responded")
 
     async def check_vote():
-        await slack.press("U0GP", GENERAL, card["ts"], "vote.check")
+        await workspace.check_vote("U0GP", GENERAL, card["ts"])
         return str(slack.messages(GENERAL, "U0GP")[-1]["blocks"])
 
     await slack.press("U0GP", GENERAL, card["ts"], "consensus.agree")

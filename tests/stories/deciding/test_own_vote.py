@@ -26,7 +26,7 @@ async def test_a_vote_on_the_card_shows_its_receipt_in_the_channel_and_is_change
     slack = workspace.slack
     await workspace.tap(HUW, "vote.for")
     receipt = await workspace.shown_privately(HUW, "You voted For.")
-    assert slack.actions(receipt) == ["vote.change", "decision.needed"]
+    assert slack.actions(receipt) == ["vote.change", "comment.add", "decision.needed"]
     await slack.press(HUW, CHANNEL, receipt["ts"], "vote.change")
     assert slack.actions(list_private(workspace, HUW)[0]) == ["vote.for", "vote.against", "vote.abstain"]
     await slack.press(HUW, CHANNEL, receipt["ts"], "vote.against")
@@ -42,7 +42,7 @@ async def test_a_vote_on_the_card_shows_its_receipt_in_the_channel_and_is_change
 
 async def test_a_member_checks_their_vote_then_casts_and_changes_it_in_details(workspace):
     slack = workspace.slack
-    await workspace.tap(HUW, "vote.check")
+    await workspace.check_vote(HUW, CHANNEL, workspace.card()["ts"])
     assert "vote.for" in slack.actions(await workspace.shown_privately(HUW, "You haven’t voted."))
     await workspace.tap(HUW, "decision.needed")
     await slack.press_view(HUW, "vote.for")

@@ -21,7 +21,7 @@ from tests.views.vote_briefs import NAMES, in_state
 SAY = words().at(b.OPENED)
 VOTE_BY = "Vote by Tue 1 Dec, 5pm · £12,500"
 TURNOUT, NEEDS = "5 of 12 have voted  ●●●●●○○○○○○○", "Needs 9 in favour to carry"
-CHOICES, OTHERS = ["For", "Against", "Abstain"], ["Declare an interest", "I’m away", "Details", "Check my vote"]
+CHOICES, OTHERS = ["For", "Against", "Abstain"], ["Declare an interest", "Details", "I’m away"]
 
 
 def render(brief):
@@ -137,7 +137,7 @@ def test_the_menu_offers_spending_and_authority_only_where_they_apply():
     ordinary = b.opened(decision_class="ordinary", amount_pence=None)
     assert list_labels(render(ordinary))[-1] == "This involves spending"
     partnership = b.opened(terms=b.terms("pmg"), decision_class="ordinary", seats=())
-    assert list_labels(render(partnership))[-2:] == ["Check my vote", "I need authority first"]
+    assert list_labels(render(partnership))[-2:] == ["I’m away", "I need authority first"]
 
 
 def test_a_long_proposal_is_cut_and_a_long_title_leaves_the_cost():

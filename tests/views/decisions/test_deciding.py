@@ -100,12 +100,18 @@ def test_each_reader_has_the_buttons_of_their_own_part():
         return [one["action_id"] for one in buttons(found)]
 
     secretary = b.reader("finance", seats=(), is_secretariat=True)
-    assert tapped(acts(b.opened(reader=b.reader("gp")), SAY)) == ["conflict.declare", "away.open", "view.share"]
+    assert tapped(acts(b.opened(reader=b.reader("gp")), SAY)) == [
+        "comment.add",
+        "conflict.declare",
+        "away.open",
+        "view.share",
+    ]
     assert tapped(acts(b.opened(reader=secretary), SAY)) == ["vote.record"]
     lead = seeking(reader=b.reader("lead"), presiding=b.person_of("lead"))
     assert tapped(acts(lead, SAY)) == [
         "consensus.vote",
         "decision.withdraw",
+        "comment.add",
         "conflict.declare",
         "away.open",
         "view.share",

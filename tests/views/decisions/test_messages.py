@@ -186,7 +186,7 @@ def test_a_request_to_vote_has_the_whole_vote_in_it(data):
         TEXT,
         "Rhydfelin Cluster · Proposed by Carys Llewellyn · cluster-2026-3",
     ]
-    assert tapped == [*VOTING, "conflict.declare", "away.open", "decision.needed", "vote.check"]
+    assert tapped == [*VOTING, "conflict.declare", "decision.needed", "away.open"]
     assert text == f"Vote by Tue 1 Dec 2026, 5pm: Wound-care clinic, £12,500. {b.TEXT}"
 
 
@@ -208,7 +208,7 @@ def test_a_reminder_that_is_no_longer_owed_is_not_sent():
     assert RENDER["reminder"](b.closed(), {"seat": "dental"}, SAY) is None
 
 
-NOT_VOTE_REQUESTS = {"matter-told", "quorum-warning", "ratification-notice"}
+NOT_VOTE_REQUESTS = {"comment", "matter-told", "quorum-warning", "ratification-notice"}
 
 
 @pytest.mark.parametrize("kind", sorted(RENDER_EXPIRED.keys() - AT_MEETINGS.keys() - NOT_VOTE_REQUESTS))

@@ -22,9 +22,8 @@ ALL = [
     "vote.against",
     "vote.abstain",
     "conflict.declare",
-    "away.open",
     "decision.needed",
-    "vote.check",
+    "away.open",
 ]
 
 

@@ -27,7 +27,7 @@ def test_a_receipt_says_how_you_voted_and_its_notification_does_not():
         "You can change it until Tue 1 Dec, 5pm.",
         "Recorded 25 Nov, 9:14am · cluster-2026-3",
     ]
-    assert [one["text"]["text"] for one in buttons(drawn.blocks)] == ["Change vote", "Details"]
+    assert [one["text"]["text"] for one in buttons(drawn.blocks)] == ["Change vote", "Comment", "Details"]
     assert drawn.text == "Vote recorded: Wound-care clinic, £12,500. You can change it until Tue 1 Dec, 5pm."
 
 
@@ -46,7 +46,8 @@ def test_check_my_vote_offers_the_buttons_only_to_someone_who_can_vote():
     owing = render_own_vote(b.opened(reader=b.reader()), NOW)
     assert (read(owing.blocks)[1], list_actions(owing)) == ("You haven’t voted.", [*VOTING, "decision.needed"])
     for reader in (b.reader(recused=True, owes=False), b.reader("finance", attendee="finance", owes=False)):
-        assert list_actions(render_own_vote(b.opened(reader=reader), NOW, changing=True)) == ["decision.needed"]
+        offered = list_actions(render_own_vote(b.opened(reader=reader), NOW, changing=True))
+        assert offered == ["comment.add"] * reader.recused + ["decision.needed"]
 
 
 def test_check_my_vote_says_who_recorded_it():
@@ -122,7 +123,7 @@ def test_the_receipt_of_a_vote_that_counts_no_more_says_so_and_has_no_buttons(co
     said, tapped, _ = as_read("receipt", b.opened(reader=reader), CAST)
     assert (said[1], tapped) == (last, [])
     standing = as_read("receipt", b.opened(reader=b.reader(my_ballot=(b.Choice.FOR, CAST["ballot"]))), CAST)
-    assert standing[1] == ["vote.change", "decision.needed"]
+    assert standing[1] == ["vote.change", "comment.add", "decision.needed"]
 
 
 def test_a_receipt_says_that_the_vote_may_fall_with_a_ruling_that_is_still_to_come():

@@ -73,7 +73,8 @@ def test_moving_to_a_vote_keeps_its_confirmation_and_further_tools_go_in_the_men
     brief = in_state("consensus", reader=b.reader("lead", reminds=True, corrects=True), presiding="U0LEAD")
     *_, remind, move_on, more = controls(render_details(brief, SAY)["blocks"])
     assert (remind["action_id"], move_on["action_id"], "confirm" in move_on) == ("vote.remind", "consensus.vote", True)
-    assert [option["text"]["text"] for option in more["options"]][:2] == ["Withdraw proposal", "Correct a mistake"]
+    labels = [option["text"]["text"] for option in more["options"]]
+    assert labels[:3] == ["Withdraw proposal", "Comment", "Correct a mistake"]
 
 
 @pytest.mark.parametrize(("state", "is_covered"), [(b.OfferState.ACCEPTED, True), (b.OfferState.OFFERED, False)])
