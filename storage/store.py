@@ -29,6 +29,7 @@ from storage.queries.decisions import DECISIONS
 from storage.queries.feeds import feed_of
 from storage.queries.heartbeat import record_heartbeat
 from storage.queries.people import BODIES
+from storage.queries.redraws import mark_linked
 from storage.recent_activity import RecentActivity
 from storage.transaction import Transaction
 
@@ -242,7 +243,10 @@ class Store:
         def work(link: DbConnection) -> bool:
             if sent_ts and parcel.kind in outbox.TIMED_KINDS:
                 outbox.record_delivery(link, parcel.team, parcel.key, self._clock(link))
-            return outbox.mark_sent(link, parcel, sent_channel, sent_ts, rest_until)
+            is_marked = outbox.mark_sent(link, parcel, sent_channel, sent_ts, rest_until)
+            if is_marked and parcel.kind == "card" and parcel.decision and sent_ts not in ("", parcel.sent_ts):
+                mark_linked(link, parcel.team, parcel.decision)
+            return is_marked
 
         return await self._write(work, repeatable=True)
 

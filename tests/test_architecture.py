@@ -114,6 +114,7 @@ CALLED = {
     "conversations_members": {"channels:read", "groups:read"},
     "conversations_invite": {"channels:manage", "groups:write"}, "conversations_kick": {"channels:manage", "groups:write"},
     "conversations_history": {"channels:history", "groups:history", "im:history"},
+    "conversations_replies": {"channels:history", "groups:history"},
     "files_getUploadURLExternal": "files:write", "files_completeUploadExternal": "files:write",
     "files_info": "files:read",
     "views_open": set(), "views_push": set(), "views_update": set(), "views_publish": set(), "auth_test": set(),

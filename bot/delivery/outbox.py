@@ -15,6 +15,7 @@ from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.clock import Clock
 from bot.delivery.audiences import Audiences
+from bot.delivery.card_links import CardLinks
 from bot.delivery.facts import has_subject, load_message_data
 from bot.delivery.gate import Gate
 from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
@@ -38,6 +39,7 @@ from bot.tenant import TEAM
 from bot.text import tongues
 from bot.views.bodies.erasing import render_cleared
 from bot.views.components.blocks import Message
+from bot.views.components.card_link import add_card_link
 from bot.views.decisions.withheld import render_withheld
 from bot.views.messages import render
 from storage.facts import Act, OutboxMessage
@@ -59,6 +61,7 @@ class _Rendered(NamedTuple):
     message: Message
     hash: str
     why: Mapping[str, object]
+    thread: str = ""
 
 
 @dataclass(slots=True)
@@ -77,6 +80,7 @@ class Delivery:
     gate: Gate = field(default_factory=Gate)
     uploads: Uploads = field(init=False)
     mail: Mail = field(init=False)
+    card_links: CardLinks = field(init=False)
     _member_mail: MemberMail = field(init=False)
     _email_turn: asyncio.Lock = field(default_factory=asyncio.Lock, init=False)
     _emails: set[asyncio.Task[None]] = field(default_factory=set, init=False)
@@ -100,6 +104,7 @@ class Delivery:
     def __post_init__(self) -> None:
         self._sender = Sender(self.client, self.history, self.store.linked_accounts.get_cached)
         self.uploads = Uploads(self.store, self._sender)
+        self.card_links = CardLinks(self.store, self.client, self._last)
         self.mail = Mail(self.store, self.clock)
         self._member_mail = MemberMail(self.store, self.clock)
         self._retries = RetryPolicy(self.store, self.clock, self.gate)
@@ -280,6 +285,8 @@ class Delivery:
         """Render a message from current data. Return None if there is nothing to send, or it must stay as it is."""
         if parcel.redraw and parcel.sent_hash == WITHHELD:
             return None
+        # These can wait, so they come before the facts are read.
+        link, thread = await self.card_links.find_link(parcel), await self.card_links.find_thread(parcel)
         about, language = await load_message_data(self.store, parcel, language=audience.language)
         if about is None and parcel.redraw == Redraw.OTHERS and has_subject(parcel):
             return None  # Its reader can no longer see its subject.
@@ -291,17 +298,19 @@ class Delivery:
             return _Rendered(withheld, WITHHELD, {})
         data = {name: value for name, value in parcel.data.items() if name != AFTER_ERASURE}
         message = render(parcel.kind, about, data, languages, again=bool(parcel.sent_ts))
-        if message is None and parcel.sent_ts and AFTER_ERASURE in parcel.data:
+        if message is not None:
+            message = add_card_link(message, link, languages)
+        elif parcel.sent_ts and AFTER_ERASURE in parcel.data:
             message = render_cleared(languages)
         if message is None:
             return None
-        return _Rendered(message, hash_message(message), occasion(parcel, about) if self.reasons else {})
+        return _Rendered(message, hash_message(message), occasion(parcel, about) if self.reasons else {}, thread)
 
     async def _send(self, parcel: OutboxMessage, rendered: _Rendered, pace: float, lease: Lease) -> None:
         if parcel.redraw:
             self._limiter.spend_tokens(1)
         try:
-            channel, ts = await self._sender.send(parcel, rendered.message, rendered.why, lease)
+            channel, ts = await self._sender.send(parcel, rendered.message, rendered.why, lease, rendered.thread)
         except TooLateError:
             log.warning("held up; another program has it", kind=parcel.kind, parcel=parcel.id)
         except SlackApiError as error:

@@ -33,6 +33,12 @@ It reads at least `PAGES` if rate limits allow, because Slack's clock and ours m
 It asks for at most `MAX_PAGES`, counting the calls that were rate limited, so that no message waits for ever.
 """
 SKEW_SECONDS = 60.0
+NO_THREAD = frozenset(
+    {
+        *("thread_not_found", "invalid_thread_ts", "cannot_reply_to_message"),
+        *("restricted_action_non_threadable_channel", "restricted_action_thread_locked"),
+    }
+)
 TOO_LONG = frozenset({"msg_blocks_too_long", "msg_too_long"})
 
 
@@ -107,9 +113,11 @@ class Sender:
     """Searches that a rate limit interrupted, by workspace and message."""
 
     async def send(
-        self, parcel: OutboxMessage, message: Message, why: Mapping[str, object], lease: Lease
+        self, parcel: OutboxMessage, message: Message, why: Mapping[str, object], lease: Lease, thread: str = ""
     ) -> tuple[str, str]:
         """Post or update a message, and return its `(channel, ts)`. `why` is added to the metadata of a new message.
+
+        `thread` is the ts of the message to reply to. If that has gone, the reply is posted in the channel.
 
         Raises TooLateError, SlackApiError, a network error, or whatever the SDK raises for a truncated response.
         """
@@ -117,11 +125,12 @@ class Sender:
             updated = await self._update(parcel.sent_channel, parcel.sent_ts, message)
             if updated or not _may_post_again(parcel):
                 return parcel.sent_channel, parcel.sent_ts
-        if parcel.tried_at is not None and (earlier := await self._find_earlier_send(parcel, lease)):
+        if parcel.tried_at is not None and (earlier := await self._find_earlier_send(parcel, lease, thread)):
             await self._update(*earlier, message)  # the earlier attempt's content may be out of date
             return earlier
         await lease.ensure_held()
-        response = await _call_shortening_if_needed(
+        post = partial(
+            _call_shortening_if_needed,
             self.client.chat_postMessage,
             message,
             channel=parcel.sent_channel or parcel.to,  # a user ID works, which saves conversations.open
@@ -129,6 +138,12 @@ class Sender:
             unfurl_links=False,
             unfurl_media=False,
         )
+        try:
+            response = await (post(thread_ts=thread) if thread else post())
+        except SlackApiError as error:
+            if not thread or code_of(error) not in NO_THREAD:
+                raise
+            response = await post()
         return str(response["channel"]), str(response["ts"])
 
     async def _update(self, channel: str, ts: str, message: Message) -> bool:
@@ -141,13 +156,14 @@ class Sender:
             return False
         return True
 
-    async def _find_earlier_send(self, parcel: OutboxMessage, lease: Lease) -> tuple[str, str] | None:
+    async def _find_earlier_send(self, parcel: OutboxMessage, lease: Lease, thread: str = "") -> tuple[str, str] | None:
         """Return the `(channel, ts)` of the message if an earlier attempt posted it after all."""
         if not self.history:
             return None
         try:
             channel = parcel.sent_channel or await self.conversation(parcel.to)
-            ts = await self.search_history(parcel, channel, lease, partial(is_from_parcel, parcel))
+            ts = await self._search_thread(parcel, channel, thread, lease) if thread else ""
+            ts = ts or await self.search_history(parcel, channel, lease, partial(is_from_parcel, parcel))
         except SlackApiError as error:
             if is_retryable(error):
                 raise
@@ -155,6 +171,27 @@ class Sender:
             log.warning("history cannot be read", kind=parcel.kind, parcel=parcel.id, error=code_of(error))
             return None
         return (channel, ts) if ts else None
+
+    async def _search_thread(self, parcel: OutboxMessage, channel: str, thread: str, lease: Lease) -> str:
+        """Return the ts of an earlier attempt's reply, or "". A channel's history leaves out replies."""
+        cursor = ""
+        for _ in range(MAX_PAGES):
+            await lease.ensure_held()
+            try:
+                page = await self.client.conversations_replies(
+                    channel=channel, ts=thread, include_all_metadata=True, limit=PAGE, cursor=cursor or None
+                )
+            except SlackApiError as error:
+                if code_of(error) in NO_THREAD or (cursor and is_rate_limited(error)):
+                    return ""  # A retry would start again at the first page, and so never finish.
+                if is_rate_limited(error):
+                    raise SearchRateLimitedError("replies are rate limited", error.response) from None  # type: ignore[no-untyped-call]
+                raise
+            if match := next(filter(partial(is_from_parcel, parcel), page.get("messages") or ()), None):
+                return str(match["ts"])
+            if not (cursor := str((page.get("response_metadata") or {}).get("next_cursor") or "")):
+                break
+        return ""
 
     async def search_history(
         self, parcel: OutboxMessage, channel: str, lease: Lease, ours: Callable[[Mapping[str, Any]], bool]

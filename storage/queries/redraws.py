@@ -25,6 +25,14 @@ HISTORY = frozenset(
     }
 )
 """The kinds of message that do not follow their subject. Every other kind does, including a new one."""
+LINKED_TO_CARD = frozenset(
+    {
+        *("result", "result-notice", "result-corrected", "not-ratified"),
+        *("reminder", "vote-asked", "nudge", "matter-told", "proxy-ballot", "proxy-reminder", "casting-request"),
+        *("signature-request", "conflict-ruling", "confirmation-request", "ratification-prompt", "ratification-notice"),
+    }
+)
+"""The results and requests that link to their decision's card, and so follow it to wherever it is posted."""
 MAX_RECEIPTS = 300
 """If more people than this have receipts for a vote, a change to the whole vote leaves their receipts alone."""
 COMMITTEE_TABLES = frozenset({"absences", "appointments", "bodies", "mandates"})
@@ -113,6 +121,19 @@ def _prepare_mark_changed_vote() -> Prepared:
 _MARK_CHANGED_VOTE = _prepare_mark_changed_vote()
 
 
+def _prepare_mark_linked() -> Prepared:
+    """Skip locked rows. The sender already holds the card's row, so waiting could deadlock with a ballot."""
+    is_linked = text(f"kind IN ({', '.join(map(repr, sorted(LINKED_TO_CARD)))})")
+    linked = select(_o.number).where(_o.team == _team, _o.decision == bindparam("by_subject"), is_linked)
+    was_claimed = _o.taken > literal_column("0")
+    numbers = linked.where(was_claimed, IS_SENT_OR_WAITING).with_for_update(skip_locked=True).correlate(None)
+    others: Any = literal_column(str(Redraw.OTHERS.value))
+    return Prepared(update(TABLE).where(_o.number.in_(numbers)).values(build_redraw_values(others)))
+
+
+_MARK_LINKED = _prepare_mark_linked()
+
+
 @dataclass(slots=True)
 class Changes:
     """The subjects that a transaction has changed, the people whom the change is about, and single messages by key."""
@@ -165,6 +186,12 @@ def mark_own(link: DbConnection, team: str, changes: Changes, last_receipt: str 
                 _mark(link, _MARK_CHANGED_VOTE, team, changes, by_subject=subject, by_receipt=last_receipt)
             else:
                 _mark(link, _MARK_OWN[name], team, changes, by_subject=subject)
+
+
+def mark_linked(link: DbConnection, team: str, decision: str) -> None:
+    """Mark the messages that link to a card which has just been posted. They may have been rendered without it."""
+    if link.change(_MARK_LINKED, by_team=team, by_subject=decision):
+        link.posted = True
 
 
 def _mark(link: DbConnection, statement: Prepared, team: str, changes: Changes, **values: str) -> None:

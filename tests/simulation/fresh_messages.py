@@ -16,6 +16,7 @@ from bot.delivery.sending import Sender
 from bot.services.people.seated import SeatedQuery
 from bot.text import tongues
 from bot.views.components.blocks import Message
+from bot.views.components.card_link import add_card_link
 from bot.views.decisions.withheld import render_withheld
 from bot.views.messages import render
 from storage.facts import Act, OutboxMessage
@@ -84,7 +85,10 @@ class FreshMessages:
             return None  # Choosing a language does not translate earlier messages.
         languages = tuple(words.at(now).for_zones(audience.zones) for words in tongues(language))
         withheld = render_withheld(parcel.kind, about, languages) if parcel.to[0] in "CG" else None
-        return withheld or render(parcel.kind, about, parcel.data, languages, again=True)
+        if withheld or (message := render(parcel.kind, about, parcel.data, languages, again=True)) is None:
+            return withheld
+        link = await self._steps.workspace.demo.bot.delivery.card_links.find_link(parcel)
+        return add_card_link(message, link, languages)
 
 
 def _describe_change(sent: Message, fresh: Message) -> str:

@@ -49,17 +49,16 @@ async def test_the_cards_menu_works_by_keyboard(demo, visit):
     window = await visit("U0DENTAL")
     keys, card = window.page.keyboard, window.card(REF)
     await skip_to_content(window)
+    await press_button(window, card, "Details")
+    await expect(window.dialog).to_contain_text("You haven’t voted.")
+    await keys.press("Escape")
+    await expect(card.get_by_role("button", name="Details")).to_be_focused()
     await press_button(window, card, "More choices")
-    await expect(window.page.get_by_role("menuitem", name="Details")).to_be_focused()
+    await expect(window.page.get_by_role("menuitem", name="I’m away")).to_be_focused()
     await keys.press("Enter")
-    await expect(window.dialog).to_contain_text("Yet to vote")
+    await expect(window.dialog).to_contain_text("What will you miss?")
     await keys.press("Escape")
     await expect(card.get_by_role("button", name="More choices")).to_be_focused()
-    await keys.press("Enter")
-    await keys.press("ArrowDown")
-    await expect(window.page.get_by_role("menuitem", name="Check my vote")).to_be_focused()
-    await keys.press("Enter")
-    await window.sees("You haven’t voted.")
 
 
 async def test_a_menu_choice_is_sent_while_the_previous_one_awaits_its_response(demo, visit):
@@ -73,13 +72,13 @@ async def test_a_menu_choice_is_sent_while_the_previous_one_awaits_its_response(
 
     await window.page.route("**/desk/action", hold_response, times=1)
     await more.click()
-    await window.page.get_by_role("menuitem", name="Details").click()
-    await expect(window.dialog).to_contain_text("Yet to vote")
+    await window.page.get_by_role("menuitem", name="I’m away").click()
+    await expect(window.dialog).to_contain_text("What will you miss?")
     await window.close()
     await expect(more).to_have_attribute("aria-busy", "true")
     await more.click()
-    await window.page.get_by_role("menuitem", name="Check my vote").click()
-    await window.sees("You haven’t voted.")
+    await window.page.get_by_role("menuitem", name="I’m away").click()
+    await expect(window.dialog).to_contain_text("What will you miss?")
     released.set()
     await window.answered()
 
@@ -88,7 +87,9 @@ async def test_a_member_declares_an_interest_and_sends_views_by_keyboard(demo, v
     window = await visit("U0DENTAL")
     keys, card = window.page.keyboard, window.card(REF)
     await skip_to_content(window)
-    await press_button(window, card, "I’m away")
+    await press_button(window, card, "More choices")
+    await expect(window.page.get_by_role("menuitem", name="I’m away")).to_be_focused()
+    await keys.press("Enter")
     await tab_to(window, window.field("cover").get_by_role("radio", checked=True))
     await keys.press("ArrowUp")
     await expect(window.dialog.get_by_role("button", name="Send views")).to_be_visible()
@@ -97,7 +98,8 @@ async def test_a_member_declares_an_interest_and_sends_views_by_keyboard(demo, v
     await keys.type("Mondays suit us.")
     await press_button(window, window.dialog, "Send views")
     await window.sees("Views sent.")
-    await expect(card.get_by_role("button", name="I’m away")).to_be_focused()
+    await expect(card.get_by_role("button", name="More choices")).to_be_focused()
+    await keys.press("Shift+Tab")
     await keys.press("Shift+Tab")
     await keys.press("Enter")
     await tab_to(window, window.dialog.get_by_role("combobox", name="Type of interest"))
@@ -156,3 +158,10 @@ async def test_axe_finds_no_fault_in_the_card_home_or_the_forms(demo, visit, set
     await window.tap(window.dialog, "decision.open")
     await check("decision.open", window.field("title"))
     assert faults == {}
+
+
+async def test_the_link_in_a_request_opens_the_card_and_its_thread(demo, visit):
+    window = await visit("U0DENTAL")
+    await window.page.get_by_role("link", name="Quorate – Messages").click()
+    await window.page.get_by_role("link", name="View the card and its thread").first.click()
+    await expect(window.page.locator("#thread")).to_contain_text("in favour to carry")

@@ -11,9 +11,21 @@ const unescape = (text) => text.replace(/&(?:amp|lt|gt);/g, (one) => ENTITIES[on
 const STYLES = { "*": "strong", _: "em", "~": "s" };
 const SAFE_LINK = /^(https?:\/\/|mailto:|tel:)/i;
 
-/** A link out of the page; anything but web, mail and telephone addresses is only text. */
+const MESSAGE_LINK = /^\/archives\/(\w+)\/p(\d+)(\d{6})$/;
+
+/** Returns this page's own address for a permalink, or null for any other link. */
+function findMessage(address) {
+  const url = URL.canParse(address) ? new URL(address) : null;
+  const isHere = url && url.protocol === "http:"; // Slack's own links are https. The demo may be behind another host.
+  const [, channel, seconds, fraction] = (isHere && MESSAGE_LINK.exec(url.pathname)) || [];
+  return channel ? `#${channel}/${url.searchParams.get("thread_ts") ?? `${seconds}.${fraction}`}` : null;
+}
+
+/** A link to a message or out of the page; anything but web, mail and telephone addresses is only text. */
 export function linkNode(address, words) {
   if (!SAFE_LINK.test(address)) return document.createTextNode(words || address);
+  const message = findMessage(address);
+  if (message) return el("a", { href: message }, words || address);
   return el("a", { href: address, target: "_blank", rel: "noopener noreferrer" }, words || address.replace(/^mailto:/i, ""));
 }
 
