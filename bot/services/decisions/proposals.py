@@ -306,7 +306,7 @@ def _answer(tx: Transaction, body: Body, answered: Proposal, *, by: str, vote: D
     data = describe_proposal(body, proposal, ref) | {"confidential": is_confidential}
     if not proposal.is_withdrawn:
         notify_about_body(tx, "proposal-answered", body, proposal.proposed_by, proposal.id, data=data)
-    changes = {name: data[name] for name in ("by", "withdrawn", "confidential") if name in data}
+    changes = {name: value for name, value in data.items() if name in ("by", "withdrawn", "confidential")}
     for about in (proposal.id, f"{proposal.id}:away"):  # A receipt loses its button, and may need to hide its title.
         if (receipt := tx.parcel(f"proposal-sent:{about}:{proposal.proposed_by}")) is not None:
             notify_about_body(tx, "proposal-sent", body, receipt.to, about, data={**receipt.data, **changes}, anew=True)

@@ -24,6 +24,7 @@ from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
 from bot.services.meetings.recorded_proxy_votes import RecordProxyVotes, record_proxy_votes
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.meetings.show_of_hands import record_show_of_hands
@@ -52,6 +53,7 @@ WHO = {
     **dict.fromkeys(("nothing-declared", "view-shared", "short-notice"), frozenset(PEOPLE.values())),
     **dict.fromkeys(("minutes-copying", "minutes-release"), RUNNING),
     "show-of-hands": RUNNING,
+    "apologies": frozenset({SECRETARY}),
     "agenda-edit": RUNNING | {PEOPLE["development-manager"]},
     **dict.fromkeys(("tabling", "vote-closing"), frozenset({LEAD, SECRETARY})),
     "item-ruling": frozenset({LEAD}),
@@ -128,6 +130,7 @@ async def acts(world, meeting):
         "nothing-declared": (declare_nothing, DeclareNothing, {"meeting": meeting}),
         "view-shared": (share_view, ShareView, {"meeting": meeting, "words": "Yes."}),
         "proxy-recording": (record_proxy_votes, RecordProxyVotes, {"meeting": meeting, **emailed}),
+        "apologies": (record_apologies, RecordApologies, {"meeting": meeting, "people": (PEOPLE["medicines"],)}),
         "minutes-copying": (copy_minutes, CopyMinutes, {"meeting": meeting, "recipients": ("x",), "way": "email"}),
         "witnessing": (witness_record, WitnessRecord, {"meeting": meeting}),
         "minutes-release": (release_minutes, ReleaseMinutes, {"meeting": meeting}),

@@ -348,10 +348,10 @@ async def test_with_secret_ballots_every_proxy_vote_gets_the_same_answer(world, 
     assert list_errors(await agree(world, meeting, first)) == {"consensus": "proxy-needs-vote"}
 
 
-async def plan_ratification(world):
+async def plan_ratification(world, **proposal):
     meeting = await called(world, kind="ordinary")
-    decision = await world.opened(decision_class="ordinary", amount="")
-    await world.votes(decision, OTHERS[:7])
+    decision = await world.opened(**{"decision_class": "ordinary", "amount": "", **proposal})
+    await world.votes(decision, ("lead", *OTHERS[:8]))
     await world.close(decision)
     items = (entry.item for entry in (await look(world, meeting)).items)
     return decision, meeting, next(item.id for item in items if item.kind is ItemKind.RATIFICATION)
@@ -361,14 +361,13 @@ async def ask_to_ratify(world, decision, **facts):
     return await world.do(ratify, Ratify, SECRETARY, decision=decision, ratified=True, declared="All asked.", **facts)
 
 
-async def test_a_proxy_against_a_ratification_needs_a_vote(world):
-    decision, meeting, item = await plan_ratification(world)
-    accepted(await instruct(world, meeting, {item: "against"}))
+@pytest.mark.parametrize(("choice", "is_agreed"), [("for", True), ("abstain", True), ("against", False)])
+async def test_seven_can_ratify_spending_by_consensus_unless_a_proxy_is_against(world, choice, is_agreed):
+    decision, meeting, item = await plan_ratification(world, **SPENDING)
+    accepted(await instruct(world, meeting, {item: choice}))
     await start(world, meeting, 7)
-    assert isinstance(await ask_to_ratify(world, decision), FieldErrors)
-    accepted(await ask_to_ratify(world, decision, voted=True))
-    assert await get_result(world, decision) == ("carried",)
-    assert DENTIST in [row["to"] for row in await world.parcels("counted")]
+    assert isinstance(await ask_to_ratify(world, decision), FieldErrors) is not is_agreed
+    assert (DENTIST in [row["to"] for row in await world.parcels("counted")]) is is_agreed
 
 
 @pytest.mark.parametrize(("present", "waits"), [(6, True), (7, False)])
