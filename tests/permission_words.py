@@ -43,6 +43,7 @@ ACTS = {
     "title": "edit the title",
     "mistake": "correct a mistake",
     "reminding": "send a reminder",
+    "vote-paper": "add or remove a paper, or send members a note",
     "extension": "extend the deadline",
     "disclosure": "end confidentiality",
     "consensus": "agree, raise a concern or block",

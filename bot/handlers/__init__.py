@@ -36,9 +36,9 @@ from bot.handlers.core.naming import make_choice_handler
 from bot.handlers.core.typed_words import add_word_reading
 from bot.handlers.decisions import (
     casting,
+    changing,
     choosing,
     decision_log,
-    extending,
     looking_up,
     opening,
     practising,
@@ -47,6 +47,7 @@ from bot.handlers.decisions import (
     rescinding,
     signing,
     unchecked_rules,
+    vote_papers,
 )
 from bot.handlers.meetings import (
     after_votes,
@@ -103,7 +104,8 @@ HANDLERS = (
     alternates,
     proxies,
     opening,
-    extending,
+    changing,
+    vote_papers,
     choosing,
     practising,
     proposing,

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 MAX_STEPS = 12
 _SUBJECT_BY_ACTION = {
-    **dict.fromkeys(("decision.needed", "decision.explain", "vote.change"), "decision"),
+    **dict.fromkeys(("decision.needed", "decision.explain", "decision.papers", "vote.change"), "decision"),
     **dict.fromkeys(("agenda.show", "agenda.edit", "papers.show"), "meeting"),
 }
 _STEP = r"[0-9a-f]{8}(?:_(?:decision|meeting)_[0-9A-Z]{1,40})?"

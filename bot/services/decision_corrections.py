@@ -1,6 +1,7 @@
 """Correct a decision before anyone else has voted, by withdrawing it and opening the corrected version in its place.
 
-If the terms allow amendments, this can also be done later. The voting period then restarts and everyone votes again.
+It can also be done later, as an amendment or in place of withdrawing the vote and starting another. The voting period
+then restarts and everyone votes again.
 """
 
 from __future__ import annotations
@@ -43,6 +44,8 @@ class CorrectDecision:
     act: Act
     decision: str
     form: OpenDecision
+    restarts: bool = False
+    """The user has been told that others have taken part, and that their votes will not count."""
 
 
 @service_result
@@ -70,12 +73,12 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     person = command.act.person
     roles = offices(tx, decision, terms, person)
     finding = check_free_to_end(facts, terms, person) or _check_correctable(tx, facts, terms, roles, person)
-    if finding is not None:
+    if finding is not None and not (command.restarts and may_restart(tx, facts, terms, roles, person)):
         return refuse(tx, "mistake", finding, decision)
     # A chair's action on the same spending must stay one commitment with the corrected vote.
     after = next((action.id for action in tx.opened_again(decision.id)), decision.again_of or "")
     form = replace(command.form, act=command.act, body=decision.body, after=after, matter=decision.matter)
-    form = replace(form, rescinds=bool(decision.rescinds))
+    form = replace(form, rescinds=bool(decision.rescinds), papers_from=decision.id)
     ready = ready_to_open(tx, form, corrects=decision.id)
     if isinstance(ready, Refusal | FieldErrors):
         return ready
@@ -120,6 +123,17 @@ def _reuse_requests(tx: Transaction, old_keys: Mapping[str, str], corrected: str
 def may_correct(tx: Transaction, facts: DecisionFacts, terms: Terms, roles: frozenset[Role], person: str = "") -> bool:
     """Return whether someone with these roles may correct the decision now."""
     return _check_correctable(tx, facts, terms, roles, person) is None
+
+
+def may_restart(tx: Transaction, facts: DecisionFacts, terms: Terms, roles: frozenset[Role], person: str) -> bool:
+    """Return whether others' votes are all that prevents a correction, so that this person may start the vote again.
+
+    Seconders carry over only to an amendment, so a vote that needs them must be withdrawn instead.
+    """
+    decision = facts.decision
+    finding = check_free_to_end(facts, terms, person) or _check_correctable(tx, facts, terms, roles, person)
+    is_seconded = seconders(terms, decision.decision_class, decision.channel) is not None
+    return finding is not None and finding.code == "answers-are-in" and not is_seconded
 
 
 def _check_correctable(

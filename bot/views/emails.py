@@ -60,7 +60,7 @@ IN_FULL = frozenset({
     "proxy-offer", "proxy-answered", "proxy-void", "proxy-ballot", "proxy-reminder", "cover-requested",
     "proxy-votes", "proxy-votes-disowned", "proxy-holder-away", "deputy-away", "proxy-at-risk", "proxy-period-at-risk",
     "write-up-request", "quorum-warning", "venue-changed", "no-longer-invited", "papers-changed", "invitation-recorded",
-    "paper-not-in-pack",
+    "paper-not-in-pack", "vote-changed",
     "deputy-voted", "absence-recorded", "absence-ended", "cover-ended-by-officer", "standing-question",
     "mandate-offer", "mandate-answered", "mandate-ended", "return-asked", "return-noted", "return-answered",
     "alternate-noted", "alternate-confirmed", "meeting-notice", "meeting-moved", "meeting-stood-down",

@@ -73,6 +73,7 @@ from bot.views.votes import (
     urgent,
 )
 from bot.views.votes.chairs_actions import render_withdrawn
+from bot.views.votes.change_form import render_vote_changed
 
 if TYPE_CHECKING:
     from bot.services.people.seated import Seated
@@ -225,6 +226,7 @@ RENDER: Mapping[str, Render] = {
     "ratified": _require_decision(answers.ratified),
     "not-ratified": _require_decision(ratification.render_stop_notice),
     "withdrawn": _require_decision(answers.withdrawn),
+    "vote-changed": _require_decision(render_vote_changed),
     "consensus-receipt": _require_decision(steps.consensus_receipt),
     "concern-raised": _require_decision(steps.concern_raised),
     "vote-opened": _require_decision(steps.vote_opened),

@@ -122,6 +122,8 @@ class Decision:
     """Who was consulted, or None if that was not recorded."""
     papers: str | None = None
     """Papers for members to read before voting, with one link or name per line. None if there are none."""
+    uploads: str | None = None
+    """The IDs of its uploaded papers, separated by spaces. They are not frozen: the log has the hash of each."""
     reminded_at: datetime | None = None
     """When someone last sent a reminder to everyone who had not responded."""
     corrected_as: str | None = None

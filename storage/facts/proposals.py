@@ -28,6 +28,8 @@ class Proposal:
     """Why it was declined."""
     answered_by: str | None = None
     answered_at: datetime | None = None
+    uploads: str | None = None
+    """The IDs of its uploaded papers, as in `Decision`."""
     route: str | None = None
     """How the member wants it decided: `BY_URGENT_VOTE`, `BY_MEETING`, or None for an ordinary vote."""
     budget: str | None = None

@@ -1,4 +1,4 @@
-"""Papers that were uploaded for agenda items. The bytes are stored apart, so that listing papers never reads them."""
+"""Papers that were uploaded for agenda items and votes. The bytes are stored apart, so that a list never reads them."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ class Upload:
     """An uploaded paper. `item` and `meeting` say where it was first added; `AgendaItem.uploads` says where it is.
 
     `ending` is its file extension. `pages` is 0 unless it is a PDF that a pack can include. `mark` is the log's
-    commitment to its title.
+    commitment to its title. A paper for a vote has no `item` or `meeting`.
     """
 
     team: str
@@ -25,6 +25,8 @@ class Upload:
     size: int
     pages: int
     added_at: datetime
+    decision: str | None = None
+    """The latest vote that it was attached to, which decides who may read it. None until that vote starts."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -17,6 +17,14 @@ _DELETE = [
     Prepared(delete(table).where(table.c.team == bindparam("by_team"), table.c.id == bindparam("by")))
     for table in (UPLOADS.table, FILES.table)
 ]
+_SELECT_HOLDERS = {
+    table.name: Prepared(
+        select(table.c.id, table.c.uploads).where(
+            table.c.team == bindparam("team"), table.c.body == bindparam("body"), table.c.uploads.is_not(None)
+        )
+    )
+    for table in (t.table_of(t.Decisions), t.table_of(t.Proposals))
+}
 _SELECT_LISTINGS = Prepared(
     select(_i.tree)
     .distinct()
@@ -39,6 +47,19 @@ class UploadQueries(TransactionScope):
 
     def update_upload(self, upload: str, *, pages: int) -> None:
         UPLOADS.update(self._link, self.team, upload, {"pages": pages})
+
+    def move_upload(self, upload: str, decision: str) -> None:
+        UPLOADS.update(self._link, self.team, upload, {"decision": decision})
+
+    def decisions_with_upload(self, upload: Upload) -> list[str]:
+        return self._list_holders("decisions", upload)
+
+    def proposals_with_upload(self, upload: Upload) -> list[str]:
+        return self._list_holders("proposals", upload)
+
+    def _list_holders(self, table: str, upload: Upload) -> list[str]:
+        rows = self._link.rows(_SELECT_HOLDERS[table], team=self.team, body=upload.body)
+        return [ident for ident, uploads in rows if upload.id in uploads.split()]
 
     def uploads(self, body: str) -> tuple[Upload, ...]:
         """Return a body's papers, oldest first, including those that were removed from an agenda."""

@@ -49,6 +49,7 @@ class Decisions(Row, table=True):
     confidential: str | None = column(Text(), nullable=True)
     consulted: str | None = column(Text(), nullable=True)
     papers: str | None = column(Text(), nullable=True)
+    uploads: str | None = None
     reminded_at: datetime | None = column(Instant(), nullable=True)
     corrected_as: str | None
     extended_at: datetime | None = column(Instant(), nullable=True)

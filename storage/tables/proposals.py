@@ -25,6 +25,7 @@ class Proposals(Row, table=True):
     reason: str = column(Text())
     answered_by: str | None
     answered_at: datetime | None = column(Instant(), nullable=True)
+    uploads: str | None = None
     route: str | None = None
     budget: str | None = None
     form: Mapping[str, object] | None = column(Document(), nullable=True)

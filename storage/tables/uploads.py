@@ -23,6 +23,7 @@ class Uploads(Row, table=True):
     size: int
     pages: int
     added_at: datetime = column(Instant())
+    decision: str | None = None
     __table_args__ = (owned("bodies", "body"), Index(None, "team", "body"))
 
 

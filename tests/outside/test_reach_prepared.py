@@ -46,7 +46,7 @@ from tests.stories.forms import read_store
 from tests.stories.workspace import Workspace, open_prepared_workspace, text_of
 
 MEMBER, GP, GUEST, ZONE = "U0ALTERNATE2", "U0GP", "U0GUEST", "Europe/London"
-SIGNPOSTS = re.compile(r"decision\.(needed|explain)|agenda\.show|task\.open|home\.(?!go|admin).*")
+SIGNPOSTS = re.compile(r"decision\.(needed|explain|change)|agenda\.show|task\.open|home\.(?!go|admin).*")
 """The buttons that only lead to another page."""
 
 
@@ -157,6 +157,7 @@ async def test_a_member_reaches_the_acts_of_a_vote_before_and_after_it_closes(co
     await committee.open_vote(MEMBER, confidential="It names staff.")
     await committee.perform("disclosure")
     await committee.perform("title", {"Title": "Flu clinics in winter"})
+    await committee.perform("vote-paper", {"Note to members": "See the rota."})
     await committee.perform("mistake", {"Title": "Flu clinic"})
     await committee.perform("withdrawal")
 

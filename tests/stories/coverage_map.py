@@ -42,7 +42,7 @@ _STORIES = {
         decision.withdraw decision.withdraw+ money.back money.back+ money.say money.say+ objection.withdraw open.body position.state position.state+
         result.confirm result.confirm+
         signature.decline signature.decline+ view.share vote.object+ vote.record+ vote.remind comment.add comment.add+ vote.change decision.correct decision.correct+
-        /practice practice.for practice.end agenda.bring decision.extend decision.extend+
+        /practice practice.for practice.end agenda.bring decision.change decision.change+
     """,
     "test_a_decision_is_rescinded_on_the_page": "decision.rescind open.relation",
     "test_the_chair_confirms_one_recorded_casting_vote_and_refuses_another": "entry.confirm entry.refuse",
@@ -120,6 +120,10 @@ _STORIES = {
     "test_a_paper_is_uploaded_downloaded_removed_and_erased": """
         papers.show papers.get papers.pack papers.pack-both papers.remove papers.erase papers.erase+ papers.erase-now+
     """,
+    "test_a_quote_goes_from_a_proposal_to_its_vote_which_is_then_changed": """
+        proposal.papers decision.papers vote-papers.get vote-papers.remove vote-papers.wait+ decision.restart+
+        decision.extend decision.title decision.title+
+    """,
     "test_the_secretary_takes_in_what_the_body_had_before": """
         /earlier earlier.ask earlier.give+ earlier.preview+
     """,
@@ -149,7 +153,7 @@ _STORIES = {
     """,
     "test_the_lead_says_whether_two_matters_are_the_same": "matter.same matter.different",
     "test_a_decision_that_was_marked_confidential_by_mistake_is_opened_up": """
-        decision.disclose decision.disclose+ decision.title decision.title+ open.more
+        decision.disclose decision.disclose+ open.more
     """,
     "test_an_organisation_must_still_agree_to_what_its_member_agreed_to": """
         /approval approval.need put.more

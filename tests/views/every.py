@@ -156,6 +156,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
             "starts_at": "2027-01-14T14:00:00+00:00",
         },
         "proposal-answered": {"title": own, "reason": own, "by": "U0LEAD"},
+        "vote-changed": {"by": "U0LEAD", "added": 2, "note": own},
         "withdrawn": {"by": "U0LEAD", "reason": own},
         "practice-card": {
             "practice": "P1",

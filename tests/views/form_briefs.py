@@ -18,9 +18,11 @@ from bot.services.read_models.proxy_votes import ProxyVotesForm
 from bot.services.read_models.uploads import ItemPaper
 from bot.services.record.budgets import BudgetBrief
 from bot.services.record.spending import Commitment
+from bot.services.vote_changes import ChangeOptions
 from bot.text import words
 from bot.views.bodies import budget_moves, budgets, guidance, matters
 from bot.views.decisions import comments, opening_form
+from bot.views.decisions.paper_fields import PaperOptions
 from bot.views.meetings import before_vote, confidences, edit_agenda, papers, uploads
 from bot.views.meetings.apologies import render_apologies_form
 from bot.views.minutes import corrections, notes
@@ -34,6 +36,7 @@ from bot.views.votes import (
     proposals,
     statement_forms,
 )
+from bot.views.votes.change_form import render_change_form
 from storage.facts import Budget, Decision, SittingState
 from storage.facts.uploads import Upload
 from tests.views import briefs as b
@@ -63,8 +66,11 @@ def _render_vote_forms(opening, own):
     yield "vote again", opening_form.opening([opening], SAY, {"title": own}, form_of="again", after=vote.id)
     vetoing = replace(vote.terms, signature=vote.terms.signature.model_copy(update={"veto": True}))
     yield "veto", decision_forms.decline_signature(replace(vote, terms=vetoing), SAY)
-    yield "edit title", decision_forms.edit_title(vote, SAY)
-    yield "extend a deadline", decision_forms.extend(vote, vote.closes_at + timedelta(days=7), SAY)
+    latest, papers = vote.closes_at + timedelta(days=7), PaperOptions(takes_files=True)
+    options = ChangeOptions(title_bar=None, latest=latest, adds_papers=True, sends_note=True, restarts=True)
+    yield "edit title", render_change_form(b.closed(title=own), options, SAY)
+    yield "change a vote", render_change_form(vote, options, SAY, papers)
+    yield "restart a vote", opening_form.opening([opening], SAY, {"title": own}, form_of="restart", papers=papers)
     yield "end confidentiality", decision_forms.disclose(vote, SAY)
     yield "correct a vote", opening_form.opening([opening], SAY, {"title": own}, form_of="mistake", after=vote.id)
     refusal = Finding(

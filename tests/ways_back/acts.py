@@ -211,8 +211,8 @@ OTHERS = {
         add_action finish_action take_back_duty mark_matter close_matter send_up ask_file remind_now remind_owners nudge
         notify_unseen_refusal
     """,
-    "More time for a vote, which keeps every ballot": """
-        extend_vote
+    "More time for a vote, or a change to its papers, which keeps every ballot": """
+        change_vote remove_vote_paper
     """,
     "Settings, and following what Slack reports": """
         choose_language set_channel_language choose_notices make_feed stop_feed keep_letterhead enter_guidance

@@ -84,7 +84,7 @@ class Checked:
         elif ":paper:" in kind:
             self.papers.append((self.log.size, str(said.get("at")), line))
             self.logged_papers.append({"entry": said.get("seq"), "at": said.get("at"), **said["data"]})
-        elif kind == "slack:agenda:paper-uploaded":
+        elif kind in ("slack:agenda:paper-uploaded", "slack:decision:paper-uploaded"):
             self.bundle.check_upload(said["data"])
         elif kind == BEFORE:
             self.before += 1

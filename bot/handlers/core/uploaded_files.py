@@ -12,13 +12,18 @@ import aiohttp
 from bot.handlers.core.context import restore_slack_ids
 from bot.handlers.core.incidents import report_incident
 from bot.oauth.accounts import AbsentError
+from bot.services.agenda.uploads import CheckedFile
+from bot.services.common.fields import TITLE_LIMIT, clean_text
 from bot.tenant import TEAM
+from bot.views.components.form import amend
+from bot.writers.uploads import ENDINGS, MAX_BYTES, MAX_MEGABYTES, UnfitPaperError, check_paper
 
 if TYPE_CHECKING:
     from slack_sdk.web.async_client import AsyncWebClient
 
     from bot.handlers.core.context import Answer, HandlerContext
     from bot.handlers.core.interactions import Interaction
+    from bot.text import Words
 
 SLACK = ".slack.com"
 DOWNLOAD_SECONDS = 30
@@ -35,8 +40,27 @@ class NotHandedOverError(Exception):
 
 def get_uploaded_file(tap: Interaction, name: str = "file") -> Mapping[str, Any] | None:
     """Return Slack's file object for the first file in a form's field, or None if the field is empty."""
+    return next(iter(list_uploaded_files(tap, name)), None)
+
+
+def list_uploaded_files(tap: Interaction, name: str = "file") -> list[Mapping[str, Any]]:
     fields = tap.view.get("state", {}).get("values", {}).get(name, {})
-    return next((file for element in fields.values() for file in element.get("files") or ()), None)
+    return [file for element in fields.values() for file in element.get("files") or ()]
+
+
+async def read_paper(desk: HandlerContext, file: Mapping[str, Any], words: Words) -> CheckedFile | str:
+    """Download and check a paper, whose title is its file's name. If it is unfit, return what the user should do."""
+    name, _, ending = str(file.get("name", "")).strip().rpartition(".")
+    ending = ending.lower()
+    try:
+        data = await read_file(desk, file, MAX_BYTES) if ending in ENDINGS else b""
+        pages = await asyncio.to_thread(check_paper, ending, data)
+    except NotHandedOverError:
+        return words.say("file-not-read")
+    except UnfitPaperError as error:
+        return words.say(f"upload-unfit-{error.why}", most=MAX_MEGABYTES)
+    title = clean_text(name)[:TITLE_LIMIT] or words.say("document-paper")
+    return CheckedFile(title=title, ending=ending, data=data, pages=pages)
 
 
 async def read_file(desk: HandlerContext, file: Mapping[str, Any], most: int) -> bytes:
@@ -61,10 +85,12 @@ async def answer_in_time(
     seconds: float,
     waiting: Mapping[str, Any],
     render: Callable[[list[str]], Mapping[str, Any]],
+    keeps_form: bool = False,
 ) -> Answer:
     """Return the result of `work` if it is ready within `seconds`. Otherwise show `waiting`, and the result later.
 
     A late result that has no view of its own is shown by `render`, which gets the lines of its errors, if any.
+    With `keeps_form`, errors are shown on the form instead.
     """
     task = desk.run_in_background(work)
 
@@ -78,7 +104,9 @@ async def answer_in_time(
         except Exception as error:  # noqa: BLE001  the request is over, so nothing else would report it
             answer = await report_incident(desk, tap, error)
         result = answer if isinstance(answer, Mapping) else {}
-        view = result.get("view") or render("\n".join(result.get("errors", {}).values()).splitlines())
+        errors = result.get("errors", {})
+        view = amend(tap.view, errors) if keeps_form and errors else result.get("view")
+        view = view or render("\n".join(errors.values()).splitlines())
         shown = restore_slack_ids(tap, {"response_action": "update", "view": view})["view"]
         await desk.client.views_update(view_id=str(tap.view["id"]), view=shown)
 

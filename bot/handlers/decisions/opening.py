@@ -18,7 +18,9 @@ from bot.handlers.core.answers import (
 from bot.handlers.core.context import Answer, HandlerContext, can_push
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_decision_command
+from bot.handlers.core.uploaded_files import list_uploaded_files
 from bot.handlers.decisions.choosing import open_chooser
+from bot.handlers.decisions.vote_papers import Files, list_dropped, read_paper_options, submit_with_files
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.services.common.fields import FieldErrors
@@ -31,11 +33,11 @@ from bot.services.decisions.disclosure import Disclose, disclose
 from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.decisions.opening import WithdrawDecision, Withdrawn, check_opening, open_decision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision, OpeningBrief
-from bot.services.decisions.titles import EditTitle, edit_title
 from bot.services.read_models.earlier_decision import FollowedBrief, read_followed
 from bot.services.read_models.register import BodiesQuery, BriefQuery, bodies_to_open_in, brief
 from bot.services.record.matter_links import RESCINDS
 from bot.services.record.withdrawals import WithdrawalQuery, check_can_withdraw
+from bot.services.vote_changes import ChangeQuery, read_change_options
 from bot.services.votes.seconding import ToBeSeconded
 from bot.text import person
 from bot.views.components import pages
@@ -44,16 +46,20 @@ from bot.views.components.form import MORE
 from bot.views.decisions import opening_form
 from bot.views.decisions.funding import is_budget_preset
 from bot.views.decisions.new_decision import CHOOSER, URGENT_VOTE
+from bot.views.decisions.paper_fields import FILE
 from bot.views.decisions.rescinding import RELATION, SEPARATE, to_rescind
 from bot.views.decisions.same_matter import keep_questions
 from bot.views.votes import chairs_actions, decision_forms, filling, proposals
+from bot.views.votes.change_form import confirm_withdrawal
 
 _FORMS = {
     "decision.open": "opening",
     "decision.again": "again",
     "decision.urgent": "urgent",
     "decision.correct": "mistake",
+    "decision.restart": "restart",
 }
+_CORRECTIONS = frozenset({"decision.correct", "decision.restart"})
 _FIELDS_SHOWN_ON_DEMAND = frozenset({"class", "budget", "plan_line", "consulted", "time"})
 
 
@@ -110,9 +116,10 @@ def _parse_form(tap: Interaction) -> OpenDecision:
         project=tap.entered("project"),
         consulted=tap.entered("consulted"),
         papers=tap.entered("papers"),
+        dropped=list_dropped(tap),
         confidential=tap.entered("confidential"),
         money=tap.entered("money"),
-        after="" if tap.view.get("callback_id") == "decision.correct" else earlier,
+        after="" if tap.view.get("callback_id") in _CORRECTIONS else earlier,
         withdraws=earlier if urgent else "",
         proposal=proposal,
         same_matter=read_matter_answers(tap),
@@ -143,11 +150,14 @@ async def start(desk: HandlerContext, tap: Interaction) -> Answer:
     is_urgent_vote = tap.name == URGENT_VOTE
     is_instead = is_urgent_vote and tap.view.get("callback_id") in {"decision.urgent", "page.refusal"}
     entered = {name: value for name, value in tap.all_entered.items() if is_instead and name != "class"}
+    papers = await read_paper_options(desk, tap)
+    if is_instead and list_uploaded_files(tap):
+        entered[FILE] = "yes"
     if first.proposes:
-        form = proposals.proposing(first, words, entered, is_urgent=is_urgent_vote)
+        form = proposals.proposing(first, words, entered, is_urgent=is_urgent_vote, papers=papers)
     else:
         entered |= opening_form.preset_earliest_close(first) if is_urgent_vote else {}
-        form = opening_form.opening(usable, words, entered, form_of="urgent" if is_action else "opening")
+        form = opening_form.opening(usable, words, entered, form_of="urgent" if is_action else "opening", papers=papers)
     await (desk.update_modal if is_instead else desk.open_modal)(tap, form)
     return None
 
@@ -199,8 +209,10 @@ async def _render_following(
     entered = to_rescind(decision, words) if is_rescinding else filling.to_open_again(decision)
     entered |= {RELATION: relation} if relation and not is_rescinding and followed.in_force else {}
     bodies = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=decision.body.id, after=followed.id))
+    entered |= filling.keep_deadline(decision, bodies[0]) if decision.was_urgent and not is_rescinding else {}
+    papers = await read_paper_options(desk, tap, followed.id)
     return opening_form.opening(
-        bodies, words, entered | dict(kept or {}), form_of="again", after=followed.id, followed=followed
+        bodies, words, entered | dict(kept or {}), form_of="again", after=followed.id, followed=followed, papers=papers
     )
 
 
@@ -211,6 +223,7 @@ def _has_other_wording(tap: Interaction) -> bool:
 
 async def _switch_wording(desk: HandlerContext, tap: Interaction) -> Block:
     kept = {name: value for name, value in tap.all_entered.items() if name in ("date", "time", "confidential")}
+    kept |= {FILE: "yes"} if list_uploaded_files(tap) else {}
     return await _render_following(desk, tap, _read_metadata(tap)[1], tap.entered(RELATION), kept)
 
 
@@ -224,9 +237,15 @@ async def put_right(desk: HandlerContext, tap: Interaction) -> Answer:
     bodies = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=decision.body.id, after=decision.id))
     entered = filling.to_correct(decision, bodies[0]) | ({RELATION: RESCINDS} if decision.rescinds else {})
     followed = await _read_followed(desk, tap, decision.id)
-    await desk.open_modal(
-        tap, opening_form.opening(bodies, words, entered, form_of="mistake", after=decision.id, followed=followed)
+    options = await desk.read(read_change_options, ChangeQuery(act=tap.act, decision=decision.id, channel=tap.channel))
+    kind, papers = (
+        "restart" if options and options.restarts else "mistake",
+        await read_paper_options(desk, tap, decision.id),
     )
+    form = opening_form.opening(
+        bodies, words, entered, form_of=kind, after=decision.id, followed=followed, papers=papers
+    )
+    await desk.open_modal(tap, form)
     return None
 
 
@@ -240,15 +259,20 @@ async def correct_action(desk: HandlerContext, tap: Interaction) -> Answer:
         return None
     query = BodiesQuery(act=tap.act, body=decision.body.id, way=Channel.URGENT, after=decision.id)
     bodies = await desk.read(bodies_to_open_in, query)
-    entered = filling.to_correct(decision, bodies[0])
-    await desk.open_modal(tap, opening_form.opening(bodies, words, entered, form_of="urgent", after=decision.id))
+    entered, papers = filling.to_correct(decision, bodies[0]), await read_paper_options(desk, tap, decision.id)
+    form = opening_form.opening(bodies, words, entered, form_of="urgent", after=decision.id, papers=papers)
+    await desk.open_modal(tap, form)
     return None
 
 
 async def correct(desk: HandlerContext, tap: Interaction) -> Answer:
     """Save a correction to an open vote. If someone has voted meanwhile, offer to withdraw the vote instead."""
-    _, earlier, _ = _read_metadata(tap)
-    command = CorrectDecision(act=tap.act, decision=earlier, form=await _read_command(desk, tap))
+    return await submit_with_files(desk, tap, _correct)
+
+
+async def _correct(desk: HandlerContext, tap: Interaction, files: Files) -> Answer:
+    earlier, form = _read_metadata(tap)[1], replace(await _read_command(desk, tap), files=files)
+    command = CorrectDecision(act=tap.act, decision=earlier, form=form, restarts=tap.name == "decision.restart")
     result = await desk.run(correct_decision, command)
     words = await desk.words(tap)
     if isinstance(result, Refusal):
@@ -259,21 +283,6 @@ async def correct(desk: HandlerContext, tap: Interaction) -> Answer:
     facts = {"ref": result.ref, "was": result.was} if isinstance(result, MistakeCorrected) else {}
     done = "corrected-vote-again" if isinstance(result, MistakeCorrected) and result.had_voted else "corrected-done"
     return await _ask_further(desk, tap, result) or await respond_to_form(desk, tap, result, done, **facts)
-
-
-async def ask_title(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Open the form with the title as it was typed, even for a reader who is shown its translation."""
-    decision = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
-    words = await desk.words(tap)
-    await desk.open_modal(
-        tap, pages.not_found(words) if decision is None else decision_forms.edit_title(decision, words)
-    )
-    return None
-
-
-async def save_title(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(edit_title, EditTitle(act=tap.act, decision=tap.value, title=tap.entered("title")))
-    return await respond_to_form(desk, tap, result, "edit-title-done")
 
 
 async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -298,6 +307,8 @@ async def _render_again(desk: HandlerContext, tap: Interaction, errors: Mapping[
     entered = {"body": body} | tap.all_entered
     if tap.name == "open.more" or "confidential" in entered:
         entered[MORE] = "yes"
+    if list_uploaded_files(tap):
+        entered[FILE] = "yes"  # If the field were hidden, Slack would forget its files.
     if tap.name == "open.date" and not earlier and not proposal and is_budget_preset(tap.view, tap.entered("budget")):
         del entered["budget"]  # The preset follows the closing date.
     replaced = "" if tap.entered(RELATION) == SEPARATE else earlier
@@ -308,10 +319,11 @@ async def _render_again(desk: HandlerContext, tap: Interaction, errors: Mapping[
     if not bodies:
         return pages.nothing_to_open(words)
     followed = await _read_followed(desk, tap, earlier)
-    if kind == "mistake" and followed is not None and followed.is_rescission:
+    if kind in ("mistake", "restart") and followed is not None and followed.is_rescission:
         entered[RELATION] = RESCINDS
+    papers = await read_paper_options(desk, tap, earlier or proposal)
     form = opening_form.opening(
-        bodies, words, entered, errors, form_of=kind, after=earlier, proposal=proposal, followed=followed
+        bodies, words, entered, errors, form_of=kind, after=earlier, proposal=proposal, followed=followed, papers=papers
     )
     return keep_questions(tap.view, form)
 
@@ -328,7 +340,11 @@ async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     """Start a vote from the submitted form, or ask its author to check a chair's action."""
     if _has_other_wording(tap):  # It was submitted before it could be rendered again.
         return {"response_action": "update", "view": await _switch_wording(desk, tap)}
-    command = await _read_command(desk, tap)
+    return await submit_with_files(desk, tap, _send)
+
+
+async def _send(desk: HandlerContext, tap: Interaction, files: Files) -> Answer:
+    command = replace(await _read_command(desk, tap), files=files)
     result = await desk.run(check_action if command.channel is Channel.URGENT else open_decision, command)
     if isinstance(result, ActionChecked):
         about = json.dumps([result.request, tap.view.get("external_id")])
@@ -369,6 +385,8 @@ async def ask_withdrawal(desk: HandlerContext, tap: Interaction) -> Answer:
 async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
     command = WithdrawDecision(act=tap.act, decision=tap.value, reason=tap.entered("reason"))
     result = await desk.run(withdraw_decision, command)
+    if isinstance(result, Withdrawn) and result.can_restart:
+        return await desk.confirm(tap, confirm_withdrawal(result.decision, await desk.words(tap)))
     is_action = isinstance(result, Withdrawn) and result.is_chairs_action
     return await respond_to_form(desk, tap, result, "action-withdrawn-done" if is_action else "decision-withdrawn-done")
 
@@ -392,7 +410,6 @@ ACTIONS = {
     "decision.again": again,
     "decision.withdraw": ask_withdrawal,
     "decision.correct": put_right,
-    "decision.title": ask_title,
     "decision.disclose": make_modal_handler(decision_forms.disclose),
     "decision.correct-action": correct_action,
     "matter.same": answer_about_matter,
@@ -410,7 +427,7 @@ VIEWS = {
     "decision.urgent": send,
     "decision.correct": correct,
     "decision.withdraw": withdraw,
-    "decision.title": save_title,
+    "decision.restart": correct,
     "decision.disclose": open_up,
     "decision.take-action": take,
 }

@@ -8,6 +8,7 @@ from dataclasses import replace
 from bot.handlers.core.answers import ask_about_spending, confirm_sent, keep_refused_form, respond_to_form, show_outcome
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.decisions.vote_papers import Files, read_paper_options, submit_with_files
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.amounts import MONEY
@@ -37,11 +38,15 @@ from storage.facts.proposals import BY_URGENT_VOTE
 
 async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record a proposal from the submitted form, or add the questions that its vote would need answered."""
+    return await submit_with_files(desk, tap, _send)
+
+
+async def _send(desk: HandlerContext, tap: Interaction, files: Files) -> Answer:
     facts = {name: tap.entered(name) for name in ("title", "text", "amount", "budget", "date", "time")}
     is_urgent, tap = tap.value.endswith(URGENT_SUFFIX), replace(tap, value=tap.value.removesuffix(URGENT_SUFFIX))
     answers = {name: tap.entered(name) for name in ANSWERS}
     result = await desk.run(
-        propose, Propose(act=tap.act, body=tap.value, is_urgent=is_urgent, answers=answers, **facts)
+        propose, Propose(act=tap.act, body=tap.value, is_urgent=is_urgent, answers=answers, files=files, **facts)
     )
     if isinstance(result, Refusal):
         return await keep_refused_form(desk, tap, result)
@@ -49,7 +54,8 @@ async def send(desk: HandlerContext, tap: Interaction) -> Answer:
         return await confirm_sent(desk, tap, result, "proposed-done")
     if needed := result.errors.keys() & {*ANSWERS} - {MONEY, *tap.all_entered}:
         (opening,) = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=tap.value))
-        form = proposals.proposing(opening, await desk.words(tap), tap.all_entered, is_urgent=is_urgent, needed=needed)
+        words, papers = await desk.words(tap), await read_paper_options(desk, tap)
+        form = proposals.proposing(opening, words, tap.all_entered, is_urgent=is_urgent, needed=needed, papers=papers)
         return {"response_action": "update", "view": form}
     return await ask_about_spending(desk, tap, result) or await respond_to_form(desk, tap, result, "proposed-done")
 
@@ -83,7 +89,8 @@ async def _render_opening(desk: HandlerContext, tap: Interaction, errors: Mappin
     entered |= opening_form.preset_earliest_close(bodies[0]) if proposal.route == BY_URGENT_VOTE else {}
     entered |= get_proposed_deadline(proposal, bodies[0])
     by_field = {name: finding for name, finding in errors.items() if name != "date"}
-    form = opening_form.opening(bodies, words, entered, by_field, proposal=proposal.id)
+    papers = await read_paper_options(desk, tap, proposal.id)
+    form = opening_form.opening(bodies, words, entered, by_field, proposal=proposal.id, papers=papers)
     if not errors:
         return form
     matters = ((name, finding) for name, finding in errors.items() if name.startswith(FIELD_PREFIX))

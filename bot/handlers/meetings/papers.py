@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Mapping
 from functools import partial
 from typing import Any
@@ -15,13 +14,12 @@ from bot.handlers.core.meeting_answers import (
     respond_to_meeting_form,
     show_result_page,
 )
-from bot.handlers.core.uploaded_files import NotHandedOverError, answer_in_time, get_uploaded_file, read_file
+from bot.handlers.core.uploaded_files import answer_in_time, get_uploaded_file, read_paper
 from bot.services.agenda.papers import AddPaper, PaperAdded, SendPapers, add_paper, send_papers
 from bot.services.agenda.uploads import UploadPaper, upload_paper
 from bot.text import plainly
 from bot.views.components import pages
 from bot.views.meetings import papers
-from bot.writers.uploads import ENDINGS, MAX_BYTES, MAX_MEGABYTES, UnfitPaperError, check_paper
 
 WAIT_SECONDS = 2.0
 """How long the acknowledgement waits for an upload to be checked and stored."""
@@ -53,16 +51,11 @@ async def add(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def _upload(desk: HandlerContext, tap: Interaction, file: Mapping[str, Any]) -> Answer:
-    words, ending = await desk.words(tap), str(file.get("name", "")).strip().rpartition(".")[2].lower()
-    try:
-        data = await read_file(desk, file, MAX_BYTES) if ending in ENDINGS else b""
-        count = await asyncio.to_thread(check_paper, ending, data)
-    except NotHandedOverError:
-        return _reject(words.say("file-not-read"))
-    except UnfitPaperError as error:
-        return _reject(words.say(f"upload-unfit-{error.why}", most=MAX_MEGABYTES))
+    words = await desk.words(tap)
+    if isinstance(paper := await read_paper(desk, file, words), str):
+        return _reject(paper)
     item, title = tap.entered("item"), tap.entered("title")
-    command = UploadPaper(act=tap.act, item=item, title=title, ending=ending, data=data, pages=count)
+    command = UploadPaper(act=tap.act, item=item, title=title, ending=paper.ending, data=paper.data, pages=paper.pages)
     result = await desk.run(upload_paper, command)
     if isinstance(result, PaperAdded) and result.left_out:
         await refresh_parent_modal(desk, tap, words.say("paper-added-done"))

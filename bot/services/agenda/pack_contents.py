@@ -7,7 +7,7 @@ from enum import StrEnum
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.order import is_listed
-from bot.services.agenda.upload_readers import can_read_upload
+from bot.services.agenda.upload_readers import can_read_upload, list_item_uploads
 from bot.services.people.at_meeting import load_meeting, tell_at
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import ItemState, SittingState
@@ -47,7 +47,12 @@ def find_left_out(tx: Transaction, meeting: str) -> dict[str, LeftOut]:
     is left, so that Part I says nothing about them.
     """
     items = (item for item in tx.items(meeting) if item.state != ItemState.NOT_TAKEN)
-    papers = [(item, upload) for item in items for upload in filter(None, map(tx.upload, item.uploads.split()))]
+    item_of = {
+        ident: item
+        for item in items
+        for ident in list_item_uploads(item, tx.decision(item.decision) if item.decision else None)
+    }
+    papers = [(item_of[upload.id], upload) for upload in filter(None, map(tx.upload, item_of))]
     papers.sort(key=lambda paper: (not is_listed(paper[0]), not can_read_upload(tx, paper[1], ""), paper[1].added_at))
     left_out, room = {}, MAX_JOINED_BYTES
     for upload in (upload for _, upload in papers if upload.ending == "pdf"):

@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.items import is_withdrawn
-from bot.services.people.confidence import can_read_shared_paper
+from bot.services.people.confidence import can_read_shared_paper, decision_told, privy
 
 if TYPE_CHECKING:
-    from storage.facts import AgendaItem
+    from storage.facts import AgendaItem, Decision
     from storage.facts.uploads import Upload
     from storage.transaction import Transaction
 
@@ -20,7 +20,18 @@ def list_items_with(tx: Transaction, upload: Upload) -> list[AgendaItem]:
 
 
 def can_read_upload(tx: Transaction, upload: Upload, person: str) -> bool:
-    """Return whether `person`, who is empty for an audience of anyone, may read a paper."""
+    """Return whether `person`, who is empty for an audience of anyone, may read a paper.
+
+    A vote's paper is as confidential as the vote. Until the vote starts, it is treated as confidential.
+    """
+    if not upload.item:
+        vote = tx.decision(upload.decision) if upload.decision else None
+        return decision_told(tx, vote, person) is vote if vote else bool(person and privy(tx, upload.body, person))
     current: list[AgendaItem | None] = [item for item in list_items_with(tx, upload) if not is_withdrawn(item)]
     items = current or [tx.item(upload.item)]
     return None not in items and can_read_shared_paper(tx, filter(None, items), person)
+
+
+def list_item_uploads(item: AgendaItem, about: Decision | None) -> list[str]:
+    """Return the IDs of an item's papers, then those of the vote that it ratifies, notes or continues."""
+    return [*item.uploads.split(), *((about.uploads or "").split() if about else ())]

@@ -1,4 +1,4 @@
-"""Upload papers for agenda items, and remove them."""
+"""Store uploaded papers, and add them to agenda items or remove them."""
 
 from __future__ import annotations
 
@@ -20,8 +20,18 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 MAX_UPLOADS = 10
-"""The most papers that can be uploaded for one item."""
+"""The most papers that can be uploaded for one item or vote."""
 GONE = Refusal(finding=Finding(code="no-such-paper", met=False, reading="state"))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CheckedFile:
+    """A file that has been checked as one of the type `ending`. `pages` is as in `Upload`."""
+
+    title: str
+    ending: str
+    data: bytes = field(repr=False)
+    pages: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -43,6 +53,23 @@ class RemovePaper:
     paper: str
 
 
+def store_upload(tx: Transaction, body: str, file: CheckedFile, item: AgendaItem | None = None) -> Upload:
+    """Store a paper for an agenda item, or else for a vote, and log its hash."""
+    upload = Upload(
+        team=tx.team, id=tx.new_id(), body=body, meeting=item.meeting if item else "", item=item.id if item else "",
+        title=file.title, mark=tx.text(file.title), ending=file.ending, size=len(file.data), pages=file.pages,
+        added_at=tx.now(),
+    )  # fmt: skip
+    tx.add_upload(upload, file.data)
+    data = {"upload": upload.id, "title": upload.mark, "form": upload.ending}
+    data["sha256"] = hashlib.sha256(file.data).hexdigest()
+    if item is None:
+        tx.log(body, "slack:decision:paper-uploaded", data)
+    else:
+        tx.log(body, "slack:agenda:paper-uploaded", {"item": item.id, **data})
+    return upload
+
+
 def upload_paper(tx: Transaction, command: UploadPaper) -> PaperAdded | Refusal | FieldErrors:
     """Store a paper for an item, and log its hash. The item's proposer or the secretariat can do this."""
     if isinstance(loaded := load_item_for_papers(tx, command.item), Refusal):
@@ -55,15 +82,10 @@ def upload_paper(tx: Transaction, command: UploadPaper) -> PaperAdded | Refusal 
     }
     if (error := wrong_fields(errors)) is not None:
         return error
-    upload = Upload(
-        team=tx.team, id=tx.new_id(), body=item.body, meeting=item.meeting, item=item.id, title=title,
-        mark=tx.text(title), ending=command.ending, size=len(command.data), pages=command.pages, added_at=tx.now(),
-    )  # fmt: skip
     before = find_left_out(tx, item.meeting)
-    tx.add_upload(upload, command.data)
+    file = CheckedFile(title=title, ending=command.ending, data=command.data, pages=command.pages)
+    upload = store_upload(tx, item.body, file, item)
     tx.update_item(item.id, uploads=f"{item.uploads} {upload.id}".strip())
-    data = {"item": item.id, "upload": upload.id, "title": upload.mark, "form": upload.ending}
-    tx.log(item.body, "slack:agenda:paper-uploaded", {**data, "sha256": hashlib.sha256(command.data).hexdigest()})
     note_paper_change(tx, meeting, item)
     left_out = {ident: why for ident, why in find_left_out(tx, item.meeting).items() if ident not in before}
     why = left_out.pop(upload.id, None)
@@ -87,3 +109,15 @@ def remove_paper(tx: Transaction, command: RemovePaper) -> PaperAdded | Refusal:
 
 def detach_upload(tx: Transaction, item: AgendaItem, upload: Upload) -> None:
     tx.update_item(item.id, uploads=" ".join(ident for ident in item.uploads.split() if ident != upload.id))
+
+
+def detach_from_votes(tx: Transaction, upload: Upload) -> None:
+    """Take a paper off every vote and proposal that has it."""
+    for decision in filter(None, map(tx.decision, tx.decisions_with_upload(upload))):
+        tx.update_decision(decision.id, uploads=drop_upload(decision.uploads, upload.id))
+    for proposal in filter(None, map(tx.proposal, tx.proposals_with_upload(upload))):
+        tx.update_proposal(proposal.id, uploads=drop_upload(proposal.uploads, upload.id))
+
+
+def drop_upload(uploads: str | None, upload: str) -> str | None:
+    return " ".join(ident for ident in (uploads or "").split() if ident != upload) or None

@@ -9,7 +9,7 @@ from bot.papers.kept import said_in, unpacked
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.paper_changes import note_paper_change
 from bot.services.agenda.upload_readers import can_read_upload, list_items_with
-from bot.services.agenda.uploads import GONE, detach_upload
+from bot.services.agenda.uploads import GONE, detach_from_votes, detach_upload
 from bot.services.bodies.erasure import WordsErased, check_authority
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_in, refuse_unknown
@@ -62,6 +62,7 @@ def erase_paper(tx: Transaction, command: ErasePaper) -> WordsErased | FieldErro
         if (meeting := load_meeting(tx, item.meeting)) is not None:
             note_paper_change(tx, meeting, tx.item(item.id) or item, withdrawn=1)
         detach_upload(tx, tx.item(item.id) or item, upload)
+    detach_from_votes(tx, upload)
     for tree in tx.agendas_issued_since(upload):
         if (stored := tx.text_of(tree)) is not None and title.is_in(said_in(unpacked(stored))):
             tx.forget_text(tree)

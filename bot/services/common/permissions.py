@@ -67,6 +67,7 @@ PERMISSIONS: Mapping[str, Authority] = {
     "withdrawal": _permit(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
     "mistake": _permit(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
     "title": _permit(When.NOT_WITHDRAWN, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
+    "vote-paper": _permit(When.RUNNING, "not-adding-papers", "opening", Role.OPENER, Role.CHAIR, Role.SECRETARIAT),
     "reminding": _permit(When.RUNNING, "not-reminding", "opening", Role.PRESIDING, Role.OPENER, Role.SECRETARIAT),
     "extension": _permit(When.RUNNING, "not-extending", "opening", Role.PRESIDING),
     "disclosure": _permit(When.NOT_WITHDRAWN, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),

@@ -13,6 +13,7 @@ from bot.rules.facts.record import Channel
 from bot.services.common.messages import send_confidential_copies
 from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_decision
 from bot.services.decisions.opening import enter
+from bot.services.decisions.papers import attach_papers
 from bot.services.decisions.proposal import Draft
 from bot.services.decisions.vote_reminders import ask_to_vote, queue_vote_reminders
 from bot.services.record.chosen_budget import find_budget
@@ -87,6 +88,7 @@ def _open_second_vote(tx: Transaction, earlier: Decision, days: int) -> None:
     if (funding := tx.funding(earlier)) is not None:
         draft = replace(draft, budget=find_budget(tx, earlier), project=funding.project)
     decision = enter(tx, body, draft, tx.now(), attempt=earlier.attempt + 1, after=earlier.id)
+    attach_papers(tx, decision, (earlier.uploads or "").split())
     ask_to_vote(tx, decision)
 
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from bot.rules.facts.findings import Waiting
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.opening import Opened, Ready, open_decision, ready_to_open
+from bot.services.decisions.papers import with_files_stored
 from bot.services.decisions.proposal import as_kept, as_typed
 from bot.services.decisions.signature import signatories
 from bot.services.record.disputes import waits_for
@@ -72,7 +73,7 @@ def check_action(tx: Transaction, command: OpenDecision) -> ActionChecked | Take
     if ready.draft.closes_at is not None:
         return open_decision(tx, command)
     needs_signature, needs_cost_confirmed, names = False, False, tuple[str, ...]()
-    needs_rule_confirmed = False
+    needs_rule_confirmed, command = False, with_files_stored(tx, command)
     with tx.rehearse() as trial:
         result = open_decision(trial, command)
         if isinstance(result, Opened) and (decision := trial.decision(result.decision)) is not None:

@@ -14,6 +14,7 @@ from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, c
 from bot.services.common.messages import announce, refresh_card, send_confidential_copies
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse, refuse_in, refuse_unknown
+from bot.services.common.roles import Role
 from bot.services.decisions.chairs_action import ActionHeld, attach_confirmations, check_not_ruled_out, hold_action
 from bot.services.decisions.closing import close_and_announce
 from bot.services.decisions.cost_rule import apply_replaced_cost, explain_limit
@@ -24,6 +25,7 @@ from bot.services.decisions.linking import join_linked, link_form
 from bot.services.decisions.matter_interests import apply_to_decision, join_matters
 from bot.services.decisions.money import carry_spending
 from bot.services.decisions.open_votes import check_no_open_vote
+from bot.services.decisions.papers import attach_papers, check_room, list_papers, with_files_stored
 from bot.services.decisions.proposal import Draft, OpenDecision, as_kept
 from bot.services.decisions.proposals import check_unanswered, take_up
 from bot.services.decisions.reopening import (
@@ -87,6 +89,8 @@ class Withdrawn:
     ref: str
     title: str
     is_chairs_action: bool = False
+    can_restart: bool = False
+    """It was a vote between meetings, and this person started it or is the Chair."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -126,7 +130,7 @@ def open_decision(tx: Transaction, command: OpenDecision) -> Opened | ToBeSecond
     ready = ready_to_open(tx, command)
     if isinstance(ready, Refusal | FieldErrors):
         return ready
-    command = replace(command, decision_class=ready.draft.decision_class)
+    command = replace(with_files_stored(tx, command), decision_class=ready.draft.decision_class)
     held = hold_action(tx, ready.body, command, ready.links)
     waiting = held or await_seconders(tx, ready.body, command.channel, ready.draft.title, as_kept(command))
     return waiting or open_ready(tx, command, ready)
@@ -137,13 +141,13 @@ def ready_to_open(tx: Transaction, command: OpenDecision, *, corrects: str = "")
     body = tx.body(command.body)
     if body is None:
         return refuse_unknown("no-such-body")
-    now = tx.now()
+    now, too_many = tx.now(), check_room(len(list_papers(tx, command)) + len(command.files))
     command, links = link_form(tx, command)
     if links.questions is not None and FIELD_PREFIX + RESCINDS in links.questions.errors:
         return links.questions  # The answer decides whether a type and a cost are needed.
     if (obstacle := check_rescinding(tx, command)) is not None:
         return refuse_in(tx, "decision", obstacle, body=body.id)
-    draft = read_draft(tx, body, command, now)
+    draft = too_many or read_draft(tx, body, command, now)
     if isinstance(draft, FieldErrors):
         return draft
     finding = permitted(tx, body, draft, closes_at=draft.closes_at, now=now)
@@ -201,6 +205,7 @@ def open_ready(tx: Transaction, command: OpenDecision, found: Ready) -> Opened:
     decision = enter(tx, found.body, draft, now, after=found.after or command.after, withdraws=mistaken)
     record_links(tx, found.body, found.links, decision, command.act.person)
     attach_confirmations(tx, command, decision)
+    attach_papers(tx, decision, list_papers(tx, with_files_stored(tx, command)))
     take_up(tx, command.proposal, decision)
     ask_members(tx, decision)
     if found.withdraws is not None:
@@ -322,7 +327,14 @@ def withdraw_decision(tx: Transaction, command: WithdrawDecision) -> Withdrawn |
         return FieldErrors(errors={"reason": problem})
     is_action = decision.state is DecisionState.CLOSED
     (withdraw_action if is_action else take_back)(tx, decision, by=command.act.person, reason=reason)
-    return Withdrawn(decision=decision.id, ref=decision.ref, title=decision.title, is_chairs_action=is_action)
+    can_restart = decision.channel is Channel.REMOTE and not roles.isdisjoint({Role.OPENER, Role.CHAIR})
+    return Withdrawn(
+        decision=decision.id,
+        ref=decision.ref,
+        title=decision.title,
+        is_chairs_action=is_action,
+        can_restart=can_restart,
+    )
 
 
 def take_back(tx: Transaction, decision: Decision, *, by: str, reason: str) -> None:

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
 
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
+    from bot.services.agenda.uploads import CheckedFile
     from bot.services.record.budgets import BudgetBrief
     from storage.facts import Body
 
@@ -93,6 +94,13 @@ class OpenDecision:
     """The people who were consulted, if the principles in the terms require consultation."""
     papers: str = ""
     """The papers for members to read before voting, with one link or name on each line."""
+    files: tuple[CheckedFile, ...] = ()
+    """The files on the form. Once they are stored, their IDs are in `uploads` instead."""
+    uploads: tuple[str, ...] = ()
+    papers_from: str = ""
+    """The ID of the decision whose uploaded papers it keeps. By default they are those of `proposal` or `after`."""
+    dropped: tuple[str, ...] = ()
+    """The IDs of any of those papers that are not to be kept."""
     elsewhere: str = ""
     """The language of the translations in `title_there` and `text_there`, or "" if there are none."""
     title_there: str = ""
@@ -121,14 +129,14 @@ class OpenDecision:
 
 
 def as_kept(form: OpenDecision) -> dict[str, object]:
-    """Serialise a form, without its `act`, so that it can be stored and opened later. `as_typed` is the inverse."""
-    return {spec.name: getattr(form, spec.name) for spec in fields(form) if spec.name != "act"}
+    """Serialise a form, without its `act` and `files`, so that it can be opened later. `as_typed` is the inverse."""
+    return {spec.name: getattr(form, spec.name) for spec in fields(form) if spec.name not in ("act", "files")}
 
 
 def as_typed(kept: Mapping[str, Any], act: Act) -> OpenDecision:
     """Restore a stored form in the name of the person in `act`, who can no longer be asked any questions."""
-    restored = {"channel": Channel(kept["channel"]), "confirmed": tuple(kept.get("confirmed", ()))}
-    return OpenDecision(**{**kept, **restored, "act": act, "can_ask": False})
+    restored = {name: tuple(kept.get(name, ())) for name in ("confirmed", "uploads", "dropped")}
+    return OpenDecision(**{**kept, **restored, "channel": Channel(kept["channel"]), "act": act, "can_ask": False})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -25,6 +25,7 @@ from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.decision_types import infer_type
 from bot.services.decisions.form import FIELD_OF, permitted, read_draft, zone_of
+from bot.services.decisions.papers import check_room, store_files
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.people.away import find_away
 from bot.services.people.in_body import roles_in
@@ -38,6 +39,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from bot.rules.terms.parts import Terms
+    from bot.services.agenda.uploads import CheckedFile
     from storage.facts import Body, Decision
     from storage.transaction import Transaction
 
@@ -54,6 +56,7 @@ class Propose:
     body: str
     title: str
     text: str
+    files: tuple[CheckedFile, ...] = ()
     amount: str = ""
     is_urgent: bool = False
     budget: str = ""
@@ -140,7 +143,7 @@ def _read_proposal(tx: Transaction, body: Body, command: Propose) -> Proposal | 
         "text": check_words(text, name="text", limit=TEXT_LIMIT),
         "amount": amount if isinstance(amount, Finding) else None,
     }
-    if (invalid := wrong_fields(errors)) is not None:
+    if (invalid := wrong_fields(errors) or check_room(len(command.files))) is not None:
         return invalid
 
     offered = {NO_BUDGET, *(budget.id for budget in list_offered_budgets(tx, body))}
@@ -153,6 +156,7 @@ def _read_proposal(tx: Transaction, body: Body, command: Propose) -> Proposal | 
         amount=clean_text(command.amount),
         proposed_by=command.act.person,
         proposed_at=tx.now(),
+        uploads=" ".join(store_files(tx, body.id, command.files)) or None,
         route=BY_URGENT_VOTE if command.is_urgent else None,
         budget=command.budget if amount and command.budget in offered else None,
     )
@@ -346,6 +350,7 @@ def describe_proposal(body: Body, one: Proposal, ref: str = "") -> dict[str, obj
         "title": one.title,
         "text": one.text,
         "amount": one.amount,
+        "has_papers": bool(one.uploads),
         "person": one.proposed_by,
         "by": one.answered_by or "",
         "reason": one.reason,

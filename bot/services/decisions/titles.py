@@ -53,14 +53,19 @@ def edit_title(tx: Transaction, command: EditTitle) -> TitleEdited | Refusal | F
     if finding is not None:
         return refuse(tx, "title", finding, decision)
     title = clean_text(command.title)
-    if (error := check_words(title, name="title", limit=TITLE_LIMIT)) is not None:
+    if (error := check_new_title(decision, title)) is not None:
         return FieldErrors(errors={"title": error})
-    if _list_amounts(title) != _list_amounts(decision.title):
-        return FieldErrors(errors={"title": Finding(code="title-changes-amount", met=False, reading="entry")})
     if title != decision.title:
         tx.update_decision(decision.id, title_history="\n".join((*decision.titles, title)))
         tx.log(decision.body, RETITLED, {"ref": decision.ref, "title": tx.text(title)}, decision=decision.id)
     return TitleEdited(decision=decision.id, ref=decision.ref)
+
+
+def check_new_title(decision: Decision, title: str) -> Finding | None:
+    if (error := check_words(title, name="title", limit=TITLE_LIMIT)) is not None:
+        return error
+    is_same_cost = _list_amounts(title) == _list_amounts(decision.title)
+    return None if is_same_cost else Finding(code="title-changes-amount", met=False, reading="entry")
 
 
 def check_title_editable(

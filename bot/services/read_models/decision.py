@@ -239,6 +239,11 @@ class DecisionBrief:
     """The reason that it is confidential, or None if it is not."""
     consulted: str | None = None
     papers: str | None = None
+    was_urgent: bool = False
+    """It has ended, and was an urgent vote."""
+    upload_count: int = 0
+    can_restart: bool = False
+    """It is a withdrawn vote between meetings that no other has replaced."""
     check: str = ""
     """The verification code of a closed decision: four words that change if the record is altered."""
     periods: Periods = NO_PERIODS

@@ -13,6 +13,7 @@ from bot.rules.terms.bands import get_class_title
 from bot.services.common.messages import get_body
 from bot.services.decisions.chairs_action import find_rejection, list_denied_links
 from bot.services.decisions.money import money_brief
+from bot.services.decisions.paper_changes import check_may_change_papers
 from bot.services.decisions.signature import signatories
 from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
@@ -64,6 +65,7 @@ from bot.services.record.ties import (
 )
 from bot.services.record.totals import EVERYONE
 from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
+from bot.services.record.urgency import is_urgent
 from bot.services.record.withdrawn_actions import describe_withdrawal
 from storage.facts import DecisionState, ItemState, OfferState
 
@@ -334,6 +336,8 @@ def _describe_opening(tx: Transaction, decision: Decision, terms: Terms) -> dict
         "confidential": decision.confidential,
         "consulted": decision.consulted,
         "papers": decision.papers,
+        "upload_count": len((decision.uploads or "").split()),
+        **({} if decision.state is DecisionState.OPEN else _describe_restart(tx, decision, terms)),
         "corrected_as": decision.corrected_as,
         "approvals": approvals_missing(tx, decision),
         "opened_by": decision.opened_by,
@@ -359,12 +363,22 @@ def _find_corrected(tx: Transaction, decision: Decision) -> str:
     return earlier.ref if earlier is not None and earlier.corrected_as == decision.ref else ""
 
 
+def _describe_restart(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, bool]:
+    is_withdrawn = decision.state is DecisionState.WITHDRAWN and decision.channel is Channel.REMOTE
+    can_restart = is_withdrawn and not decision.corrected_as and not tx.opened_again(decision.id)
+    return {"can_restart": can_restart, "was_urgent": is_urgent(terms, decision)}
+
+
 def _describe_reader(
     tx: Transaction, facts: DecisionFacts, reader: str, presiding: Presider | None, *, in_full: bool
 ) -> ReaderBrief:
     terms = tx.terms_on(facts.decision)
     brief = reader_on(tx, facts, terms, reader, presiding.person if presiding else None)
-    return add_extending(tx, facts, terms, brief) if in_full else brief
+    if not in_full:
+        return brief
+    is_open = facts.decision.state is DecisionState.OPEN
+    adds_papers = is_open and check_may_change_papers(tx, facts.decision, terms, reader) is None
+    return add_extending(tx, facts, terms, replace(brief, adds_papers=adds_papers))
 
 
 def _build_outlook(facts: DecisionFacts, terms: Terms, reader: str | None, now: datetime) -> Outlook:

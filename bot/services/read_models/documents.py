@@ -22,6 +22,7 @@ from bot.services.read_models.meeting import MeetingBrief, meeting_brief, told_t
 from bot.services.read_models.outside import NoticeBrief, last_closed, notice, told_outside
 from bot.services.read_models.report import ReportBrief, may_read, report
 from bot.services.read_models.uploads import ItemPaper, list_uploads, meeting_uploads
+from bot.services.read_models.vote_papers import VotePapersQuery, read_vote_papers
 from bot.services.record.checkpoints import latest_checkpoint
 from bot.services.registers.asked import Asked
 from bot.services.registers.evidence import EvidenceBrief, evidence
@@ -62,7 +63,10 @@ class Document(StrEnum):
     EARLIER = "earlier"
     """The empty workbook for importing a body's records from before it used Quorate."""
     PAPER = "paper"
-    """An uploaded paper. Its `about` is the IDs of the meeting, the item and the paper, separated by spaces."""
+    """An uploaded paper. Its `about` is the IDs of the meeting, the item and the paper, separated by spaces.
+
+    For a vote or a proposal, it is that ID and the paper's.
+    """
 
 
 OF_A_MEETING = frozenset({Document.AGENDA, Document.PACK, Document.MINUTES, Document.NOTE})
@@ -125,7 +129,7 @@ def _load_document(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Ref
     if query.document is Document.NOTICE:
         return _load_notice(tx, query)
     if query.document is Document.PAPER:
-        return _load_upload(tx, query)
+        return _load_vote_upload(tx, query) if len(query.about.split()) == 2 else _load_upload(tx, query)  # noqa: PLR2004
     return _load_for_meeting(tx, query) if query.document in OF_A_MEETING else _load_for_body(tx, query)
 
 
@@ -138,6 +142,19 @@ def _load_upload(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refus
     day = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
     result = DocumentBrief(document=query.document, body=brief.body, day=day, about=brief, readers=query.readers)
     return replace(result, uploads=papers) if papers else GONE
+
+
+def _load_vote_upload(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
+    subject, wanted = query.about.split()
+    vote = read_vote_papers(tx, VotePapersQuery(act=query.act, subject=subject))
+    papers = tuple(paper for paper in vote.papers if paper.upload.id == wanted) if vote else ()
+    if vote is None or not papers:
+        return GONE
+    asked = _build_context(tx, query, vote.body)
+    day = vote.ref.removeprefix(f"{vote.body.key}-") or asked.today.isoformat()
+    return DocumentBrief(
+        document=query.document, body=vote.body, day=day, about=asked, readers=query.readers, uploads=papers
+    )
 
 
 def _load_for_body(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:

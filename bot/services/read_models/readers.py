@@ -83,6 +83,7 @@ class ReaderBrief:
     corrects: bool = False
     """The reader may correct a mistake in the proposal, because no one else has responded yet."""
     edits_title: bool = False
+    adds_papers: bool = False
     extends: bool = False
     """The reader may extend the deadline now."""
     voted_at: datetime | None = None

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.pack_contents import LeftOut, find_left_out
-from bot.services.agenda.upload_readers import can_read_upload
+from bot.services.agenda.upload_readers import can_read_upload, list_item_uploads
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ItemPaper:
-    """An uploaded paper under one item. `is_open` means that it is not confidential."""
+    """An uploaded paper under one item, vote or proposal. `is_open` means that it is not confidential."""
 
     item: str
     upload: Upload
@@ -39,12 +39,14 @@ class UploadQuery:
 
 def list_uploads(tx: Transaction, brief: MeetingBrief, person: str) -> tuple[ItemPaper, ...]:
     """Return the papers that `person` may read, of the items in a brief that was made for them."""
-    papers, left_out = [], find_left_out(tx, brief.meeting.id)
+    papers, left_out = list[ItemPaper](), find_left_out(tx, brief.meeting.id)
     for entry in brief.items:
-        is_listed = entry.item.uploads and entry.item.state != "not-taken" and not entry.is_withheld
+        listed = {paper.upload.id for paper in papers}  # Two versions of a vote can share a paper.
+        idents = [ident for ident in list_item_uploads(entry.item, entry.about) if ident not in listed]
+        is_listed = idents and entry.item.state != "not-taken" and not entry.is_withheld
         if not is_listed or item_told(tx, entry.item, person) is not entry.item:
             continue
-        for upload in filter(None, map(tx.upload, entry.item.uploads.split())):
+        for upload in filter(None, map(tx.upload, idents)):
             is_open = entry.confidential is None and can_read_upload(tx, upload, "")
             if can_read_upload(tx, upload, person):
                 papers.append(

@@ -44,6 +44,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("quorum-warning",),
     ),
     Told(
+        what="An open vote gains or loses a paper, or there is a note about it",
+        who="those who have voted, deputies and proxy holders; for a note, every member",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("vote-changed",),
+    ),
+    Told(
         what="A confidential decision",
         who="each member, in full; the channel gets only its reference and status",
         when=AT_ONCE,

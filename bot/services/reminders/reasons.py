@@ -24,6 +24,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     **dict.fromkeys(("refusal", "private-answer", "welcome", "body-live", "body-moved", "nudge"), (ACTED, "")),
     **dict.fromkeys(("terms-coming", "activation-request", "activation-answered"), (ACTED, "")),
     "terms-in-force": (TIME, ""),
+    "vote-changed": (ACTED, ""),
     **dict.fromkeys(("terms-offer", "balances-changed"), (TIME, "")),
     "rules-left": (ACTED, ""),
     **dict.fromkeys(("appointed", "body-joined", "members-changed", "seat-follows"), (ACTED, "membership")),

@@ -90,11 +90,6 @@ card-recused-sent = { $count ->
  }
 card-extended-by = Mae { $who } wedi ymestyn y dyddiad cau.
 title-extend = Ymestyn dyddiad cau
-submit-extend = Ymestyn
-extend-intro = Gallwch ei hymestyn unwaith, hyd at { $latest } fan bellaf.
-extend-date = Dyddiad cau newydd
-    .hint = Mae’r bleidlais yn cau ar hyn o bryd: { $moment }. Cedwir y pleidleisiau.
-extend-time = Amser cau newydd
 extend-done = Mae’r bleidlais bellach yn cau: { $moment }. Caiff y rhai sydd heb bleidleisio wybod.
 extend-passes-meeting = Mae hynny ar ôl y cyfarfod ar { $date }, felly cyfarfod diweddarach fydd yn ei gadarnhau.
 event-extended = Ymestynnwyd y dyddiad cau gan { $who } ar { $date }

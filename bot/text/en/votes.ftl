@@ -111,11 +111,6 @@ card-recused-sent = { $count ->
  }
 card-extended-by = { $who } extended the deadline.
 title-extend = Extend deadline
-submit-extend = Extend
-extend-intro = You can extend it once, to { $latest } at the latest.
-extend-date = New closing date
-    .hint = The current deadline is { $moment }. Votes are kept.
-extend-time = New closing time
 extend-done = Voting now closes { $moment }. Those who have yet to vote will be told.
 extend-passes-meeting = That is after the meeting on { $date }, so a later meeting will ratify it.
 event-extended = Deadline extended by { $who } on { $date }

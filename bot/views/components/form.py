@@ -159,10 +159,10 @@ def picked(field: Field, choices: Iterable[tuple[str, str, str]], *, entered: st
     return _build_input(field, element)
 
 
-def file(field: Field, *endings: str) -> Block:
-    """Render an upload field for one file with one of these extensions. It needs the `files:read` scope."""
+def file(field: Field, *endings: str, most: int = 1) -> Block:
+    """Render an upload field for up to `most` files with these extensions. It needs the `files:read` scope."""
     return _build_input(
-        field, {"type": "file_input", "action_id": _get_action_id(field), "filetypes": [*endings], "max_files": 1}
+        field, {"type": "file_input", "action_id": _get_action_id(field), "filetypes": [*endings], "max_files": most}
     )
 
 

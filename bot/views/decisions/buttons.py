@@ -69,6 +69,20 @@ def extend(brief: DecisionBrief, words: Words) -> Block:
     return about(brief, "decision.extend", words.say("title-extend"), words)
 
 
+def offer_papers(brief: DecisionBrief, words: Words) -> list[Block]:
+    """Render a row with the button for a decision's uploaded papers, if it has any. Titles stay out of messages."""
+    if not brief.upload_count:
+        return []
+    label = words.say("button-vote-papers", count=brief.upload_count)
+    return [actions(f"papers.{brief.id}", about(brief, "decision.papers", label, words))]
+
+
+def offer_restart(brief: DecisionBrief, words: Words) -> list[Block]:
+    """Render a row with the button that starts a withdrawn vote again, unless that has been done."""
+    restart = about(brief, "decision.again", words.say("button-restart"), words)
+    return [actions("restart", restart)] if brief.can_restart else []
+
+
 def needed(brief: DecisionBrief, words: Words) -> Block:
     """Return the Details button for an open decision."""
     return about(brief, "decision.needed", words.say("button-details"), words)

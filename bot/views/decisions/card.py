@@ -85,7 +85,7 @@ def _render_ended(brief: DecisionBrief, words: Words, status: str, result: str) 
     blocks = [
         *_render_heading(brief, words, join_facts(strong(status), result)),
         *render_proposal(brief, words, "cut-here-closed"),
-        *([buttons.explain(brief, words)] if result else []),
+        *([buttons.explain(brief, words)] if result else buttons.offer_restart(brief, words)),
     ]
     text = summarise(brief, words, result or status, status if result else "", kept(brief, words))
     return message([text], blocks, footer=join_facts(*_list_small_print(brief, words), brief.ref))

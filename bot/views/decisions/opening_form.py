@@ -25,6 +25,7 @@ from bot.views.components.form import MAX_FIELDS, MORE, Field, question
 from bot.views.decisions import consulted, funding, translation
 from bot.views.decisions.money import MONEY, commits
 from bot.views.decisions.new_decision import URGENT_VOTE
+from bot.views.decisions.paper_fields import FILE, KEPT, NO_PAPERS, PaperOptions, ask_files, ask_which_to_keep
 from bot.views.decisions.rescinding import RELATION, SEPARATE, ask_relation
 from bot.views.decisions.rule import label_class
 
@@ -38,6 +39,7 @@ FORMS = {
     "again": ("decision.again", Channel.REMOTE),
     "urgent": ("decision.urgent", Channel.URGENT),
     "mistake": ("decision.correct", Channel.REMOTE),
+    "restart": ("decision.restart", Channel.REMOTE),
 }
 """Each form's callback ID, and the channel in which its decision is taken."""
 TIME_TO_FILL_IN = timedelta(minutes=30)
@@ -55,6 +57,7 @@ def opening(
     after: str = "",
     proposal: str = "",
     followed: FollowedBrief | None = None,
+    papers: PaperOptions = NO_PAPERS,
 ) -> Block:
     """Render the form with the values `entered` so far, and each error below its field.
 
@@ -71,17 +74,22 @@ def opening(
     blocks = [render_committee([(item.body.id, item.body.name) for item in bodies], brief.body.id, "open.body", words)]
     if not brief.may_open.met:
         blocks.append(context(words.why(brief.may_open, brief.terms)))
+    if form_of == "urgent" and not rule.alone:
+        form_of = "opening"
+    elif form_of == "mistake" and rule.amended is not None:
+        form_of = "amend"
     if rule.alone:
         blocks += [section(words.say("urgent-intro")), *([] if after else _offer_urgent_vote(brief, words))]
-    elif form_of == "urgent":
-        form_of = "opening"
-    if form_of == "mistake" and rule.amended is not None:
-        form_of = "amend"
-        blocks.append(section(words.say("amend-intro")))
+    blocks += [section(words.say(f"{form_of}-intro"))] if form_of in ("amend", "restart") else []
     blocks += ask_relation(followed if form_of == "again" else None, values.get(RELATION, REPLACES), words)
     blocks += _render_main_fields(brief, channel, values, errors, words, followed=followed)
-    room = MAX_FIELDS - sum(block["type"] == "input" for block in blocks)
-    blocks += _render_further_fields(brief, channel, values, errors, words, room=room)
+    blocks += (
+        []
+        if values.get(RELATION) in (RESCINDS, SEPARATE) and form_of == "again"
+        else ask_which_to_keep(papers, values, words)
+    )
+    room = MAX_FIELDS - sum(block["type"] == "input" and block["block_id"] != KEPT for block in blocks)
+    blocks += _render_further_fields(brief, channel, values, errors, words, room=room, papers=papers)
     return form.modal(
         callback,
         _choose_title(brief, form_of, values, words),
@@ -110,13 +118,14 @@ def _render_further_fields(
     words: Words,
     *,
     room: int,
+    papers: PaperOptions,
 ) -> list[Block]:
     """Render the deadline and the optional fields. Those beyond `room` fields wait behind More options."""
     is_alone = brief.terms.channels[channel].alone
-    extras = _render_extra_fields(brief, channel, values, words)
+    extras = [*ask_files(papers, words), *_render_extra_fields(brief, channel, values, words)]
     if not is_alone:
         room, extras = room - 1, [_render_time(brief, values, words), *extras]
-    shown = [block for block in extras if block["block_id"] in {"time", "papers"}][: max(room, 0)]
+    shown = [block for block in extras if block["block_id"] in {"time", FILE, "papers"}][: max(room, 0)]
     hidden = extras[len(shown) :]
     is_open = bool(values.get(MORE)) or any(
         _needs_showing(extra["block_id"], brief, values, errors) for extra in hidden

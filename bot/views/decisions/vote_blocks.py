@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, own, own_lines, strong
 from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, section
+from bot.views.decisions.buttons import offer_papers
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.details import by_when, kept, to_read
 from bot.views.decisions.layout import join_facts
@@ -40,7 +41,8 @@ def render_proposal(brief: DecisionBrief, words: Words, ending: str = "card-cut"
     """Quote the start of the proposal, with links to its papers. `ending` is the key that says where the rest is."""
     text = own_lines(words.called(brief.text), MAX_PROPOSAL_LENGTH, words.say(ending))
     papers = to_read(brief, words)
-    return [rich(quote(text) if text else None, paragraph(papers) if papers else None)] if text or papers else []
+    blocks = [rich(quote(text) if text else None, paragraph(papers) if papers else None)] if text or papers else []
+    return [*blocks, *offer_papers(brief, words)]
 
 
 def render_title(brief: DecisionBrief, words: Words) -> list[Block]:
@@ -75,7 +77,8 @@ def summarise_proposal(brief: DecisionBrief, words: Words) -> list[str]:
     """Return the proposal and its papers for a notification, or only a notice if they are confidential."""
     if brief.confidential is not None:
         return [kept(brief, words)]
-    return [own(brief.text, MAX_PROPOSAL_LENGTH), to_read(brief, words)]
+    uploaded = words.say("uploads-count", count=brief.upload_count) if brief.upload_count else ""
+    return [own(brief.text, MAX_PROPOSAL_LENGTH), to_read(brief, words), uploaded]
 
 
 def format_title(brief: DecisionBrief, words: Words) -> str:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import LINK_LIMIT
 from bot.services.agenda.paper_dates import list_links, list_withdrawals
+from bot.services.agenda.upload_readers import list_item_uploads
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, asking_first, button
 from bot.views.components.form import Field, question
@@ -68,13 +69,13 @@ def papers_buttons(brief: MeetingBrief, words: Words) -> list[Block]:
 
 def count_uploads(entry: ItemBrief, words: Words) -> list[str]:
     """Return a line that counts an item's uploaded papers, if it has any. Their titles stay out of messages."""
-    count = 0 if entry.is_withheld else len(entry.item.uploads.split())
+    count = 0 if entry.is_withheld else len(list_item_uploads(entry.item, entry.about))
     return [words.say("uploads-count", count=count)] if count else []
 
 
 def offer_uploads(brief: MeetingBrief, words: Words) -> list[Block]:
     """Return the button that opens the Papers page, if the meeting has any uploaded papers."""
-    has_uploads = any(entry.item.uploads for entry in brief.items)
+    has_uploads = any(list_item_uploads(entry.item, entry.about) for entry in brief.items)
     return [button("papers.show", words.say("paper-papers"), brief.meeting.id)] if has_uploads else []
 
 

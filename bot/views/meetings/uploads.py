@@ -45,17 +45,17 @@ def _render_paper(brief: MeetingBrief, paper: ItemPaper, words: Words) -> list[B
     title, value = own(paper.upload.title, TITLE), f"{brief.meeting.id} {paper.item} {paper.upload.id}"
     apart = "upload-not-in-pack.no-room" if paper.left_out == "no-room" else "upload-not-in-pack"
     apart = "" if paper.is_in_pack else words.say(apart)
-    facts = join_facts(_describe_file(paper.upload, words), describe_added(paper.upload.added_at, brief, words), apart)
+    facts = join_facts(describe_file(paper.upload, words), describe_added(paper.upload.added_at, brief, words), apart)
     lines = [title, facts, "" if paper.is_open else words.say("upload-confidential")]
     download = row_button("papers.get", "button-file", value, title, words)
-    if paper.item not in brief.around.papers.mine:
+    if paper.item not in brief.around.papers.mine or not paper.upload.item:
         return [section(*lines, accessory=download)]
     remove, label = row_button("papers.remove", "button-remove-paper", value, title, words), "button-remove-paper"
     remove = asking_first(remove, *map(words.say, (label, "upload-remove-sure", label, "close-form")))
     return [section(*lines), actions(f"paper.{paper.item}.{paper.upload.id}", download, remove)]
 
 
-def _describe_file(upload: Upload, words: Words) -> str:
+def describe_file(upload: Upload, words: Words) -> str:
     megabytes = max(round(upload.size / 2**20, 1), 0.1)
     return words.say("upload-file-facts", type=words.say(f"upload-type-{upload.ending}"), size=f"{megabytes:g}")
 
@@ -79,7 +79,7 @@ def preview_paper_erasure(upload: Upload, words: Words) -> Block:
     """Render what erasing a paper removes and what it leaves, and ask for the reason."""
     added = words.say("upload-added", day=_format_day(upload, words))
     blocks = [
-        section(strong(own(upload.title, TITLE)), _describe_file(upload, words), added),
+        section(strong(own(upload.title, TITLE)), describe_file(upload, words), added),
         form.typed(question("reason", "upload-erase-reason", words), most=REASON_LIMIT),
         section(words.say("upload-erase-preview"), words.say("upload-erase-stays")),
     ]

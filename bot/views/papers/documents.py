@@ -14,6 +14,7 @@ from bot.services.read_models.documents import OF_REGISTERS, Document
 from bot.services.read_models.meeting import MeetingBrief
 from bot.services.registers.financial_log import FinancialLog
 from bot.services.registers.registers import Registers
+from bot.text import own
 from bot.views.papers import agenda, minutes
 from bot.views.papers.corrected import list_redrafts
 from bot.views.papers.earlier import earlier_workbook
@@ -23,6 +24,7 @@ from bot.views.papers.head import paper_of
 from bot.views.papers.notice import notice
 from bot.views.papers.registers import registers
 from bot.views.papers.report import report
+from bot.views.papers.runs import NAME
 from bot.views.papers.stored_minutes import current_minutes
 from bot.views.papers.verification import add_verification_code
 from storage.facts import MinutesState
@@ -32,6 +34,7 @@ if TYPE_CHECKING:
 
     from bot.papers import Book
     from bot.services.read_models.documents import DocumentBrief
+    from bot.services.registers.asked import Asked
     from bot.text import Words
 
 Form = Literal["word", "pdf", "workbook", "csv", "json", "zip"]
@@ -90,9 +93,12 @@ def drawn(brief: DocumentBrief, words: Words, joined: Collection[str] = (), link
     )
 
 
-def _describe_upload(meeting: MeetingBrief, words: Words) -> Paper:
+def _describe_upload(about: MeetingBrief | Asked, words: Words) -> Paper:
     """Return the text that is stored when a paper is issued. It omits the title, so that erasure leaves no trace."""
-    return paper_of(meeting, "paper", "", [], words)
+    if isinstance(about, MeetingBrief):
+        return paper_of(about, "paper", "", [], words)
+    title, body, lang = words.say("document-paper"), own(about.body.name, NAME), f"{words.language}-GB"
+    return Paper(title=title, subtitle="", body=body, status="", lang=lang, foot="", page_of="", at=about.now, parts=())
 
 
 def file_name(brief: DocumentBrief, words: Words, ending: str) -> str:

@@ -12,6 +12,7 @@ from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section
 from bot.views.components.cover import back_button, end_button, end_label, proxy_choices, remove_button, span
 from bot.views.components.message_data import text_of
+from bot.views.decisions.buttons import offer_papers
 from bot.views.decisions.wording import running
 from bot.views.people.cover_requests import (
     Subject,
@@ -221,6 +222,7 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
         render_heading(lead),
         subject.block,
         *([rich(quote(own_lines(brief.text, MAX_PROPOSAL)))] if brief.text else []),
+        *offer_papers(brief, words),
         section(*status, words.say("proxy-vote-note", first=first)),
         actions("proxyvote", *proxy_choices(proxy.id, brief.ref, words, brief.names.get(proxy.lodged_by, ""))),
         actions("besides", button("decision.needed", words.say("button-details"), brief.id)),

@@ -25,6 +25,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.clauses import GAP, clause_text
 from bot.views.components.form import modal
+from bot.views.decisions.buttons import offer_papers
 from bot.views.decisions.comments import render_comments
 from bot.views.decisions.conflicts import after_close
 from bot.views.decisions.consensus import all_said
@@ -77,6 +78,7 @@ def render_modal(brief: DecisionBrief, words: Words) -> Block:
         *sections,
         *_offer_readings(brief, words),
         *render_proposal(brief, words),
+        *offer_papers(brief, words),
         *render_comments(brief, words),
         *acts_after(brief, words),
         context(join_facts(brief.ref, code)),

@@ -3,15 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import datetime
 from typing import TYPE_CHECKING
-from zoneinfo import ZoneInfo
 
-from bot.rules.days.dates import DAY, is_working
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_proxy_votes
-from bot.services.common.fields import TITLE_LIMIT
 from bot.services.record.ratification_votes import EVERYBODY, list_free_proxies, needs_secret_vote
 from bot.text import Words, body_words, holder_of, own, plainly, strong, title_of
 from bot.views.components import fields, form, pages
@@ -137,29 +133,6 @@ def withdraw(brief: DecisionBrief, words: Words) -> Block:
     intro = words.say("withdraw-intro", decision=in_short(brief, words))
     fields = [form.typed(question("reason", "stand-down-reason", words), lines=True, most=REASON)]
     return about_decision(brief, words, ("decision.withdraw", "withdraw"), intro, fields)
-
-
-def edit_title(brief: DecisionBrief, words: Words) -> Block:
-    field = form.typed(question("title", "edit-title", words), entered=brief.title, most=TITLE_LIMIT)
-    return form.sheet("decision.title", "edit-title", [field, context(brief.ref)], words, about=brief.id)
-
-
-def extend(brief: DecisionBrief, latest: datetime, words: Words) -> Block:
-    """Ask for a new deadline. The preset is the same time on the next weekday, or the latest time allowed."""
-    zone = ZoneInfo(brief.zone)
-    current = (brief.closes_at or latest).astimezone(zone)
-    preset = current + DAY
-    while not is_working(preset.date(), ()):
-        preset += DAY
-    preset = min(preset, latest.astimezone(zone))
-    limits = {"moment": words.deadline(current, brief.zone), "latest": words.deadline(latest, brief.zone)}
-    blocks = [
-        section(strong(get_title(brief, words)), words.say("extend-intro", **limits)),
-        form.day(question("date", "extend-date", words, own=limits), entered=f"{preset:%Y-%m-%d}"),
-        form.clock_time(question("time", "extend-time", words), entered=f"{preset:%H:%M}", at_once=False),
-        context(brief.ref),
-    ]
-    return form.sheet("decision.extend", "extend", blocks, words, about=brief.id)
 
 
 def disclose(brief: DecisionBrief, words: Words) -> Block:

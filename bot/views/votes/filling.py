@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
@@ -11,6 +12,7 @@ from bot.views.components import pages
 from bot.views.components.blocks import Block, actions
 from bot.views.decisions import buttons, translation
 from bot.views.decisions.funding import NO_BUDGET
+from bot.views.decisions.opening_form import preset_earliest_close
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
@@ -41,11 +43,17 @@ def to_correct(about: DecisionBrief, opening: OpeningBrief) -> dict[str, str]:
         "budget": (funding.budget if funding else "") or (NO_BUDGET if about.amount_pence else ""),
         "project": funding.project if funding else "",
     }
-    closes = about.closes_at
-    if closes is not None and closes >= opening.earliest_of.get(about.decision_class, opening.earliest):
+    return entered | keep_deadline(about, opening)
+
+
+def keep_deadline(about: DecisionBrief, opening: OpeningBrief) -> dict[str, str]:
+    """Return the deadline if the terms still allow it. If not, an urgent vote gets the earliest that they do."""
+    closes, earliest = about.closes_at, opening.earliest_of.get(about.decision_class, opening.earliest)
+    if closes is not None and closes >= earliest:
         local = closes.astimezone(ZoneInfo(opening.zone))
-        entered |= {"date": local.date().isoformat(), "time": f"{local:%H:%M}"}
-    return entered
+        return {"date": local.date().isoformat(), "time": f"{local:%H:%M}"}
+    is_urgent = about.periods.is_urgent or about.was_urgent
+    return preset_earliest_close(replace(opening, earliest=earliest, earliest_of={})) if is_urgent else {}
 
 
 def too_late(finding: Finding, about: DecisionBrief | None, words: Words) -> Block:

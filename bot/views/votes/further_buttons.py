@@ -47,11 +47,8 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
     options = main[MAX_TOOL_BUTTONS:]
     if has_begun and reader.is_secretariat and not brief.consenting:
         options.append(_make_button(brief, "vote.record", "title-record", words))
-    options += [buttons.extend(brief, words)] if reader.extends else []
-    if reader.corrects:
-        amends = brief.terms.channels[brief.channel].amended is not None
-        options.append(_make_button(brief, "decision.correct", "title-amend" if amends else "title-mistake", words))
-    options += _offer_title(brief, reader, words)
+    if reader.extends or reader.corrects or reader.edits_title or reader.adds_papers:
+        options.append(_make_button(brief, "decision.change", "title-change", words))
     is_unruled = any(entry.declared_by == reader.person.id and entry.ruling is None for entry in brief.conflicts)
     if presides and not is_unruled and not brief.consenting and not brief.terms.conflicts.members_decide:
         options.append(_make_button(brief, "abstain.ask", "title-abstain", words))

@@ -31,7 +31,9 @@ from bot.views.components.message_data import text_of
 from bot.views.decisions import consulted, funding
 from bot.views.decisions.new_decision import URGENT_SUFFIX
 from bot.views.decisions.opening_form import preset_budget
+from bot.views.decisions.paper_fields import NO_PAPERS, PaperOptions, ask_files
 from bot.views.decisions.rule import label_class
+from bot.views.votes.papers import offer_proposal_papers
 
 if TYPE_CHECKING:
     from bot.services.decisions.proposal import OpeningBrief
@@ -47,6 +49,7 @@ def proposing(
     *,
     is_urgent: bool = False,
     needed: Collection[str] = (),
+    papers: PaperOptions = NO_PAPERS,
 ) -> Block:
     """Render the form that proposes a vote for someone else to start. `needed` names further questions to ask."""
     values = entered or {}
@@ -63,6 +66,7 @@ def proposing(
         *funding.asked(about.budgets, words, values, optional=True, preset=preset_budget(about, {})),
         *_render_questions(about, values, {*needed, *values}, words),
         *_render_deadline(about, values, words, is_urgent=is_urgent),
+        *ask_files(papers, words),
     ]
     name, suffix = ("propose-urgent", URGENT_SUFFIX) if is_urgent else ("propose", "")
     return form.sheet("decision.propose", name, blocks, words, about=about.body.id + suffix)
@@ -130,7 +134,7 @@ def made(_brief: object, data: Data, words: Words) -> Message:
     amount = words.money(pence) if typed and isinstance(pence, int) else own(typed, AMOUNT)
     cost = words.say("proposal-amount", amount=amount) if amount else ""
     source = words.say("proposal-made.footer", **facts)  # Small print cannot show a mention.
-    proposal = [section(strong(facts["title"]), cost, source), rich(quote(text))]
+    proposal = [section(strong(facts["title"]), cost, source), rich(quote(text)), *offer_proposal_papers(data, words)]
     if text_of(data, "by") or data.get("moved"):
         outcome = words.say("handover-moved" if data.get("moved") else _choose_outcome(data), **facts)
         return message([outcome, facts["title"], source], [section(outcome), *proposal])
@@ -156,7 +160,7 @@ def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     if data.get("withdrawn"):
         outcome = words.say("proposal-withdrawn", **facts)
     withdraw = button("proposal.withdraw", words.say("submit-withdraw"), text_of(data, "proposal") or "-")
-    blocks = [section(strong(facts["title"]), outcome), rich(quote(text))]
+    blocks = [section(strong(facts["title"]), outcome), rich(quote(text)), *offer_proposal_papers(data, words)]
     blocks += [] if text_of(data, "by") else [actions("proposal", withdraw)]
     return message([outcome, facts["title"]], blocks, footer=facts["body"])
 

@@ -51,6 +51,7 @@ def render_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
         Heading(words.say("ratification-ahead", date=words.due(held_at, brief.zone))),
         words.say("ratification-item", number=data["item"]) if data.get("item") else "",
         objections(brief, words),
+        *buttons.offer_papers(brief, words),
         actions("ratification", agenda, buttons.how_decided(brief, words)),
         facts=[get_cost(brief, words), history],
     )

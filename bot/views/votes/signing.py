@@ -54,6 +54,7 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
         words,
         Heading(_describe_deadline(brief, text_of(_data, "asked_at"), words)),
         Quote(own_lines(brief.text, NATURE, words.say("cut-here-closed"))),
+        *buttons.offer_papers(brief, words),
         *_list_warnings(brief, words),
         words.say("veto-why" if brief.periods.veto_until else "signature-why", money=money),
         actions(

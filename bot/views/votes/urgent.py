@@ -78,7 +78,9 @@ def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Me
             words.say("colon", label=heading.lstrip("⏳❌ "), said=brief.ref),
             _describe_confidentiality(brief, words),
         ]
-    return message(lines, [*blocks, buttons.explain(brief, words)], footer=brief.ref)
+    return message(
+        lines, [*blocks, *buttons.offer_papers(brief, words), buttons.explain(brief, words)], footer=brief.ref
+    )
 
 
 def _name_action(brief: DecisionBrief, words: Words) -> str:

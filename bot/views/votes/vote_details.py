@@ -71,6 +71,7 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         *(block for label, text in rows(brief, words) for block in _render_long(label, text.split("\n"))),
         *_render_long(words.say("details-background"), list_background(brief, words)),
         *_render_proposal(brief, words),
+        *buttons.offer_papers(brief, words),
         *render_comments(brief, words),
         context(join_facts(words.say("proxy-vote-receipt", receipt=ballot[1]) if ballot else "", brief.ref)),
     ]

@@ -27,6 +27,7 @@ from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.titles import EditTitle, edit_title
 from bot.services.meetings.ratification import Ratify, ratify
+from bot.services.vote_changes import ChangeVote, change_vote
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, RevokeProxy, answer_proxy, give_proxy, revoke_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
@@ -60,6 +61,7 @@ ALLOWED = {
         "disclosure": {PEOPLE["lead"]},
         "title": {PEOPLE["lead"]},
         "extension": {PEOPLE["lead"]},
+        "vote-paper": {PEOPLE["lead"], SECRETARY},
         "ballot": MEMBERS,
         "conflict": MEMBERS,
         "ruling": {PEOPLE["lead"]},
@@ -117,6 +119,7 @@ async def matter(world, state):
         "withdrawal": (withdraw_decision, WithdrawDecision, {"decision": decision, "reason": "Not needed"}),
         "disclosure": (disclose, Disclose, {"decision": decision}),
         "title": (edit_title, EditTitle, {"decision": decision, "title": "Wound clinics"}),
+        "vote-paper": (change_vote, ChangeVote, {"decision": decision, "note": "See the quote."}),
         "extension": (extend_vote, ExtendVote, {"decision": decision, "date": "2026-12-02", "time": "17:00"}),
         "agenda-after-vote": (bring_to_meeting, BringToMeeting, {"decision": decision}),
         "ballot": (cast_ballot, CastBallot, {"decision": decision, "choice": Choice.FOR}),

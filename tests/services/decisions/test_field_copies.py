@@ -28,6 +28,7 @@ SAMPLE = {name: f"Sample {name}" for name in (*TEXT_FIELDS, "project")}
 OTHER_FIELDS = {
     OpenDecision: """
         withdraws withdrawal_reason
+        files uploads papers_from dropped
         act body decision_class channel amount date time which zone budget project money under agreed after proposal
         elsewhere title_there text_there matter same_matter can_ask confirmed rescinds replaces
     """,
@@ -36,7 +37,7 @@ OTHER_FIELDS = {
         replaced_pence cost_confirmed_by named_pence
     """,
     Decision: """
-        agreed correction hold rescinds
+        agreed correction hold rescinds uploads
         withdrawn_at withdrawn_by withdrawn_reason
         team id ref body decision_class channel opened_by opened_at terms text_sha electorate_sha amount_pence attempt
         again_of closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts money_class

@@ -81,9 +81,9 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         Step(who=SECRETARY, types="/quorate record", fills=taken, sees=("The member has a receipt",)),
         Step(who=DENTIST, types="/quorate object", fills={"words": "I did not call."}, sees=("Objection recorded",)),
         Step(who=DENTIST, types="/quorate votes", sees=("Your votes", "you said it is incorrect")),
-        Step(who=LEAD, types=f"/quorate extend {REF}", shows=("Extend deadline",)),
+        Step(who=LEAD, types=f"/quorate extend {REF}", shows=("Change this vote",)),
         Step(who=LEAD, on=(REF, "in favour to carry"), taps="decision.needed", keeps=True, shows=("Vote details",)),
-        Step(who=LEAD, at=OPEN, taps="decision.extend", fills={"time": "16:00"}, sees=("Voting now closes",)),
+        Step(who=LEAD, at=OPEN, taps="decision.change", fills={"time": "16:00"}, sees=("Voting now closes",)),
         Step(who=LEAD, types="/quorate withdraw", fills={"reason": "Not yet."}, sees=("Proposal withdrawn",)),
         Step(who=GP, sees=("has withdrawn", "Not yet.")),
         Step(who=LEAD, types=f"/quorate explain {REF}", keeps=True, shows=("Withdrawn. No votes count.",)),
@@ -121,6 +121,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
             who=LEAD, types="/quorate open", fills=CLINIC | {"class": "Ordinary", "date": day}, sees=("Vote started",)
         ),
         Step(who=LEAD, on=(f"cluster-{YEAR}-4", "in favour to carry"), taps="decision.needed", keeps=True),
+        Step(who=LEAD, at=OPEN, taps="decision.change", keeps=True, shows=("Votes are kept.",)),
         Step(
             who=LEAD,
             at=OPEN,

@@ -74,7 +74,7 @@ def confided(day):
         Step(who=LEAD, at=OPEN, taps="decision.disclose", sends=True, sees=("no longer confidential",)),
         Step(who=GP, sees=("The rota", "That it changes.")),
         Step(who=LEAD, on=("The rota", "That it changes."), taps="decision.needed", keeps=True),
-        Step(who=LEAD, at=OPEN, taps="decision.title", fills={"title": "The new rota"}, sees=("The new rota",)),
+        Step(who=LEAD, at=OPEN, taps="decision.change", fills={"title": "The new rota"}, sees=("The new rota",)),
     )
 
 
@@ -93,7 +93,7 @@ async def test_the_chooser_leads_to_an_urgent_vote_and_an_extraordinary_meeting(
         Step(who=LEAD, types="/quorate new", taps="decision.open", shows=("Start a vote",)),
         Step(who=LEAD, at=HOME, taps="decision.new", keeps=True, shows=("Chair’s action",)),
         Step(who=LEAD, at=OPEN, taps="new.body", picks="Planning", shows=("allow decisions only at meetings",)),
-        Step(who=LEAD, types="/quorate new", taps="decision.urgent-vote", keeps=True, shows=("Links to papers",)),
+        Step(who=LEAD, types="/quorate new", taps="decision.urgent-vote", keeps=True, shows=("Closing time",)),
         Step(who=LEAD, at=OPEN, fills=FRIDGE, sees=("Vote started.",)),
         Step(
             who=GP, types="/quorate new", taps="meeting.request", fills={"title": "Flooding"}, sees=("has been sent",)

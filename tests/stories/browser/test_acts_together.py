@@ -101,6 +101,7 @@ async def test_a_policy_is_discussed_reworded_carried_and_vetoed(demo, visit):
     steps = (
         Step(who=CHAIR, at="general", types="/quorate open", fills=policy),
         Step(who=CHAIR, at="general", on=("Reviews", "Voting opens"), taps="decision.needed", keeps=True),
+        Step(who=CHAIR, at=OPEN, taps="decision.change", keeps=True),
         Step(who=CHAIR, at=OPEN, taps="decision.correct", shows=("Voting starts again",), keeps=True),
         Step(who=CHAIR, at=OPEN, fills={"title": "Second readers"}, sees=("Corrected.", "replaces")),
     )

@@ -58,7 +58,7 @@ async def opens(workspace, channel, **more):
     """Start a vote as the Lead, closing in three days."""
     now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
     await workspace.slack.command("U0LEAD", channel, "/quorate open")
-    if "confidential" in more:
+    if more.keys() & {"confidential", "papers"}:
         await workspace.slack.press_view("U0LEAD", "open.more")
     day = (now + timedelta(days=3)).date().isoformat()
     outcome = await workspace.fill_in("U0LEAD", **MATTER, date=day, time="17:00", **more)

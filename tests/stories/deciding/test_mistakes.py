@@ -23,6 +23,7 @@ async def card_of(workspace, number):
 
 async def starts_correcting(workspace, card):
     await workspace.slack.press("U0LEAD", CHANNEL, card["ts"], "decision.needed")
+    await workspace.slack.press_view("U0LEAD", "decision.change")
     await workspace.slack.press_view("U0LEAD", "decision.correct")
     assert "That we open a second clinic." in page(workspace, "U0LEAD")
 
@@ -85,6 +86,7 @@ async def test_of_a_confidential_decision_each_members_own_card_is_the_one_that_
     asked = await workspace.told("U0GP", "That we open a second clinic.")
     before = len(workspace.slack.dms("U0GP"))
     await workspace.slack.press("U0LEAD", CHANNEL, (await card_of(workspace, 2))["ts"], "decision.needed")
+    await workspace.slack.press_view("U0LEAD", "decision.change")
     await workspace.slack.press_view("U0LEAD", "decision.correct")
     await workspace.fill_in("U0LEAD", text="That we open a clinic in May.")
     assert (await workspace.told("U0GP", "That we open a clinic in May."))["ts"] == asked["ts"]

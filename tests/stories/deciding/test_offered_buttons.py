@@ -18,7 +18,7 @@ async def test_a_new_vote_or_an_agenda_item_is_offered_only_to_those_who_may_sta
     slack, store = demo.slack, demo.demo.bot.store
     for person, is_offered in ((LEAD, True), ("U0SIGNATORY", False)):
         await slack.command(person, CHANNEL, "/quorate extend")
-        assert (slack.view(person)["callback_id"] == "decision.extend") is is_offered
+        assert (slack.view(person)["callback_id"] == "decision.change") is is_offered
     await demo.advance(timedelta(days=6))
     body = next(body for body in await store.bodies() if body.key == "cluster")
     act = Act(team=body.team, person="U0SECRETARY", request="", via="story")
