@@ -31,7 +31,7 @@ _UNDONE = {
     "open_decision > withdraw_decision": "duties/test_decisions_owed.py::test_a_withdrawn_decision_is_owed_nothing",
     "take_action > withdraw_decision": "tests/stories/deciding/test_mistaken_action.py::test_a_second_action_replaces_the_first_and_is_then_withdrawn_by_command",
     "correct_decision > correct_decision": "running/test_correcting.py::test_the_chairs_own_vote_does_not_stop_her_and_is_not_carried_over",
-    "edit_title > edit_title": "decisions/test_titles.py::test_the_votes_and_the_frozen_text_stay_and_both_verifiers_agree",
+    "change_vote > change_vote": "decisions/test_titles.py::test_the_votes_and_the_frozen_text_stay_and_both_verifiers_agree",
     "ask_to_stop join > open_decision": "test_undoing.py::test_a_vote_that_members_stopped_is_started_again",
     "cast_ballot > cast_ballot": "votes/test_voting.py::test_a_changed_mind_is_a_new_ballot_and_the_old_one_stays_on_record",
     "cast_for_proxy > cast_for_proxy": "votes/test_proxy_votes.py::test_a_changed_mind_replaces_the_choice_and_both_stay_on_record",
@@ -211,8 +211,8 @@ OTHERS = {
         add_action finish_action take_back_duty mark_matter close_matter send_up ask_file remind_now remind_owners nudge
         notify_unseen_refusal
     """,
-    "More time for a vote, or a change to its papers, which keeps every ballot": """
-        change_vote remove_vote_paper
+    "Taking a paper off a vote, which keeps every ballot": """
+        remove_vote_paper
     """,
     "Settings, and following what Slack reports": """
         choose_language set_channel_language choose_notices make_feed stop_feed keep_letterhead enter_guidance

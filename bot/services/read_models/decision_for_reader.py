@@ -336,8 +336,7 @@ def _describe_opening(tx: Transaction, decision: Decision, terms: Terms) -> dict
         "confidential": decision.confidential,
         "consulted": decision.consulted,
         "papers": decision.papers,
-        "upload_count": len((decision.uploads or "").split()),
-        **({} if decision.state is DecisionState.OPEN else _describe_restart(tx, decision, terms)),
+        **_describe_uploads_and_restart(tx, decision, terms),
         "corrected_as": decision.corrected_as,
         "approvals": approvals_missing(tx, decision),
         "opened_by": decision.opened_by,
@@ -363,10 +362,13 @@ def _find_corrected(tx: Transaction, decision: Decision) -> str:
     return earlier.ref if earlier is not None and earlier.corrected_as == decision.ref else ""
 
 
-def _describe_restart(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, bool]:
+def _describe_uploads_and_restart(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, Any]:
     is_withdrawn = decision.state is DecisionState.WITHDRAWN and decision.channel is Channel.REMOTE
-    can_restart = is_withdrawn and not decision.corrected_as and not tx.opened_again(decision.id)
-    return {"can_restart": can_restart, "was_urgent": is_urgent(terms, decision)}
+    return {
+        "upload_count": len((decision.uploads or "").split()),
+        "can_restart": is_withdrawn and not decision.corrected_as and not tx.opened_again(decision.id),
+        "was_urgent": decision.state is not DecisionState.OPEN and is_urgent(terms, decision),
+    }
 
 
 def _describe_reader(

@@ -25,7 +25,7 @@ from bot.views.components.form import MAX_FIELDS, MORE, Field, question
 from bot.views.decisions import consulted, funding, translation
 from bot.views.decisions.money import MONEY, commits
 from bot.views.decisions.new_decision import URGENT_VOTE
-from bot.views.decisions.paper_fields import FILE, KEPT, NO_PAPERS, PaperOptions, ask_files, ask_which_to_keep
+from bot.views.decisions.paper_fields import FILE, NO_PAPERS, PaperOptions, ask_files, ask_which_to_keep
 from bot.views.decisions.rescinding import RELATION, SEPARATE, ask_relation
 from bot.views.decisions.rule import label_class
 
@@ -71,24 +71,17 @@ def opening(
         return {**page, "blocks": [*page["blocks"], *_offer_urgent_vote(brief, words)]}
     callback, channel = FORMS[form_of]
     rule = brief.terms.channels[channel]
-    blocks = [render_committee([(item.body.id, item.body.name) for item in bodies], brief.body.id, "open.body", words)]
-    if not brief.may_open.met:
-        blocks.append(context(words.why(brief.may_open, brief.terms)))
     if form_of == "urgent" and not rule.alone:
         form_of = "opening"
     elif form_of == "mistake" and rule.amended is not None:
         form_of = "amend"
-    if rule.alone:
-        blocks += [section(words.say("urgent-intro")), *([] if after else _offer_urgent_vote(brief, words))]
-    blocks += [section(words.say(f"{form_of}-intro"))] if form_of in ("amend", "restart") else []
+    blocks = [render_committee([(item.body.id, item.body.name) for item in bodies], brief.body.id, "open.body", words)]
+    blocks += _render_intro(brief, form_of, words, is_new=not after)
     blocks += ask_relation(followed if form_of == "again" else None, values.get(RELATION, REPLACES), words)
     blocks += _render_main_fields(brief, channel, values, errors, words, followed=followed)
-    blocks += (
-        []
-        if values.get(RELATION) in (RESCINDS, SEPARATE) and form_of == "again"
-        else ask_which_to_keep(papers, values, words)
-    )
-    room = MAX_FIELDS - sum(block["type"] == "input" and block["block_id"] != KEPT for block in blocks)
+    room = MAX_FIELDS - sum(block["type"] == "input" for block in blocks)
+    is_other_matter = form_of == "again" and values.get(RELATION) in (RESCINDS, SEPARATE)
+    blocks += [] if is_other_matter else ask_which_to_keep(papers, values, words)
     blocks += _render_further_fields(brief, channel, values, errors, words, room=room, papers=papers)
     return form.modal(
         callback,
@@ -98,6 +91,13 @@ def opening(
         close=words.say("close-form"),
         about=f"{brief.body.id} {after} {proposal}".strip(),
     )
+
+
+def _render_intro(brief: OpeningBrief, form_of: str, words: Words, *, is_new: bool) -> list[Block]:
+    blocks = [] if brief.may_open.met else [context(words.why(brief.may_open, brief.terms))]
+    if form_of in ("urgent", "amend", "restart"):
+        blocks.append(section(words.say(f"{form_of}-intro")))
+    return [*blocks, *(_offer_urgent_vote(brief, words) if form_of == "urgent" and is_new else [])]
 
 
 def _choose_title(brief: OpeningBrief, form_of: str, values: Values, words: Words) -> str:

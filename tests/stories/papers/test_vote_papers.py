@@ -57,7 +57,7 @@ async def test_a_proposals_quote_reaches_members_in_slack_and_on_the_web_and_the
     decision = next(b for b in card["blocks"] if b["block_id"].startswith("papers."))["elements"][0]["value"]
     await huw.open(f"decision/{decision}")
     assert "Quote" in (await huw.press("Papers (1)")).text
-    assert "Your file is ready" in (await huw.press("Download")).text
+    assert (await huw.press("Download")).body == WORD
 
     for voter in ("LEAD", "GP", "PHARMACY", "DENTAL", "AHP", "THIRDSECTOR", "OPTOMETRY", "MEDICINES", "MENTALHEALTH"):
         await slack.press(f"U0{voter}", CHANNEL, card["ts"], "vote.for")
