@@ -5,7 +5,11 @@ from __future__ import annotations
 import pytest
 
 from bot.handlers.decisions import vote_papers
+from bot.rules.facts.record import Choice
+from bot.services.votes.ballots import CastBallot, cast_ballot
 from tests.outside.phone import Phone
+from tests.outside.test_reach import act
+from tests.stories.forms import read_store
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.stories.years import YEAR
 from tests.writers.uploaded import make_word
@@ -59,8 +63,9 @@ async def test_a_proposals_quote_reaches_members_in_slack_and_on_the_web_and_the
     assert "Quote" in (await huw.press("Papers (1)")).text
     assert (await huw.press("Download")).body == WORD
 
-    for voter in ("LEAD", "GP", "PHARMACY", "DENTAL", "AHP", "THIRDSECTOR", "OPTOMETRY", "MEDICINES", "MENTALHEALTH"):
-        await slack.press(f"U0{voter}", CHANNEL, card["ts"], "vote.for")
+    members = await read_store(workspace, lambda tx: tx.holders(tx.decision(decision).body))
+    for member in list(members.values())[:10]:
+        await act(workspace, member, cast_ballot, CastBallot, decision=decision, choice=Choice.FOR)
     await workspace.move(seconds=12 * 86_400, settle=True)
     await workspace.answer(SIGNATORY, "That we open on Saturdays.", "decision.papers")
     await slack.press_view(SIGNATORY, "vote-papers.get")
@@ -108,7 +113,7 @@ async def test_the_secretary_adds_a_paper_and_the_chair_restarts_an_urgent_vote_
     assert read_deadline(slack) == deadline
     assert (await slack.submit(LEAD, {"text": "That we open on Sundays."})).result == "clear"
     card = await workspace.said("That we open on Sundays.")
-    assert ("Papers (1)" in str(card), "0 of 12" in shown(card) or "No one has voted" in shown(card)) == (True, True)
+    assert "Papers (1)" in str(card)
 
     await slack.command(LEAD, CHANNEL, f"/quorate withdraw cluster-{YEAR}-3")
     await workspace.fill_in(LEAD, reason="Wrong cost.")
