@@ -1,4 +1,4 @@
-"""The fields for papers on the forms that propose, start or change a vote."""
+"""The fields for papers on the forms that propose, start or change a vote, and a paper's type and size."""
 
 from __future__ import annotations
 
@@ -43,3 +43,8 @@ def ask_which_to_keep(options: PaperOptions, values: Mapping[str, str], words: W
     ticked = values[KEPT].split(",") if KEPT in values else [upload.id for upload in options.earlier]
     field = question(KEPT, "vote-papers-kept", words, optional=True)
     return [form.ticked(field, choices, entered=ticked)] if choices else []
+
+
+def describe_file(upload: Upload, words: Words) -> str:
+    megabytes = max(round(upload.size / 2**20, 1), 0.1)
+    return words.say("upload-file-facts", type=words.say(f"upload-type-{upload.ending}"), size=f"{megabytes:g}")

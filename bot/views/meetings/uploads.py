@@ -11,6 +11,7 @@ from bot.views.components import form
 from bot.views.components.blocks import OPTIONS, Block, actions, asking_first, button, context, row_button, section
 from bot.views.components.form import question
 from bot.views.decisions.layout import join_facts
+from bot.views.decisions.paper_fields import describe_file
 from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import which
 from bot.views.meetings.papers import TITLE, describe_added, offer_update
@@ -53,11 +54,6 @@ def _render_paper(brief: MeetingBrief, paper: ItemPaper, words: Words) -> list[B
     remove, label = row_button("papers.remove", "button-remove-paper", value, title, words), "button-remove-paper"
     remove = asking_first(remove, *map(words.say, (label, "upload-remove-sure", label, "close-form")))
     return [section(*lines), actions(f"paper.{paper.item}.{paper.upload.id}", download, remove)]
-
-
-def describe_file(upload: Upload, words: Words) -> str:
-    megabytes = max(round(upload.size / 2**20, 1), 0.1)
-    return words.say("upload-file-facts", type=words.say(f"upload-type-{upload.ending}"), size=f"{megabytes:g}")
 
 
 def choose_to_erase(body: str, uploads: Sequence[Upload], words: Words, skip: int = 0) -> Block:

@@ -9,7 +9,7 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, actions, asking_first, button, context, row_button, section
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions.layout import MAX_TITLE, join_facts
-from bot.views.meetings.uploads import describe_file
+from bot.views.decisions.paper_fields import describe_file
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
