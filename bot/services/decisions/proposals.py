@@ -127,6 +127,7 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
         proposal = _add_answers(tx, body, proposal, command, recipients[0])
     if isinstance(proposal, FieldErrors):
         return proposal
+    proposal = replace(proposal, uploads=" ".join(store_files(tx, body.id, command.files)) or None)
     title, text = proposal.title, proposal.text
     tx.add_proposal(proposal)
     tx.log(body.id, "slack:decision:proposed", {"proposal": proposal.id, "text": tx.text(f"{title}\n{text}")})
@@ -156,7 +157,6 @@ def _read_proposal(tx: Transaction, body: Body, command: Propose) -> Proposal | 
         amount=clean_text(command.amount),
         proposed_by=command.act.person,
         proposed_at=tx.now(),
-        uploads=" ".join(store_files(tx, body.id, command.files)) or None,
         route=BY_URGENT_VOTE if command.is_urgent else None,
         budget=command.budget if amount and command.budget in offered else None,
     )

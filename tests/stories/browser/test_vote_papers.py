@@ -58,7 +58,7 @@ async def test_a_quote_goes_from_a_proposal_to_its_vote_which_is_then_changed(de
     await window.page.locator("[data-role=confirm]").click()
     await expect(window.dialog).to_contain_text("Paper removed")
     await window.close()
-    await press("proposal.take", "Papers to keep", request)
+    await press("proposal.edit", "Papers to keep", request)
     await window.send()
     await window.go("cluster")
     await press("decision.papers", "Quote", window.card(SECOND))

@@ -44,15 +44,14 @@ async def open_change_form(workspace, person, card):
     await workspace.slack.press_view(person, "decision.change")
 
 
-async def test_a_proposals_quote_reaches_members_in_slack_and_on_the_web_and_the_signatory(workspace):
+async def test_a_drafts_quote_reaches_members_in_slack_and_on_the_web_and_the_signatory(workspace):
     slack = workspace.slack
-    await slack.command(GP, CHANNEL, "/quorate open")
-    await slack.submit(GP, {**CLINIC, "amount": "900", "file": [slack.hand_in("Quote.docx", WORD)]})
+    await slack.command(SECRETARY, CHANNEL, "/quorate open")
+    await slack.submit(SECRETARY, {**CLINIC, "amount": "900", "file": [slack.hand_in("Quote.docx", WORD)]})
     await workspace.answer(LEAD, "Flu clinics", "proposal.papers")
     await wait_for(workspace, LEAD, "Quote")
     await slack.close(LEAD)
     await workspace.answer(LEAD, "Flu clinics", "proposal.take")
-    assert (await workspace.fill_in(LEAD)).result == "clear"
     card = await workspace.said("That we open on Saturdays.")
     assert ("Papers (1)" in str(card), "Quote" in str(card)) == (True, False)
 
