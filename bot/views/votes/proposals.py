@@ -147,7 +147,8 @@ def made(_brief: object, data: Data, words: Words) -> Message:
         button("proposal.decline", words.say("submit-proposal-decline"), proposal_id),
     )
     details = _describe_terms(data, words)
-    blocks = [header(question), section(strong(facts["title"]), cost, *details, source), rich(quote(text)), row]
+    blocks = [header(question), section(strong(facts["title"]), cost, *details, source), rich(quote(text))]
+    blocks += [*offer_proposal_papers(data, words), row]
     return message([question, facts["title"], cost, *details, source, text], blocks)
 
 

@@ -102,7 +102,7 @@ async def test_the_ratifying_meeting_has_the_papers_and_both_verifiers_agree(eit
 
 async def test_papers_follow_a_proposal_into_its_vote_and_take_its_confidentiality(world):
     facts = {"body": world.body, "title": "Clinic", "text": "That we fund it.", "files": (QUOTE, PLAN)}
-    assert "date" in (await world.do(propose, Propose, GP, **facts, date="2020-01-01", time="17:00")).errors
+    assert "date" in (await world.do(propose, Propose, GP, **facts, answers={}, date="2020-01-01", time="17:00")).errors
     assert await world.look(lambda tx: tx.uploads(world.body)) == ()
     proposal = (await world.do(propose, Propose, GP, **facts)).proposal
     assert await list_readers(world, proposal, {GP, LEAD, SECRETARY, DENTIST, ATTENDEE}) == {GP, LEAD, SECRETARY}
