@@ -169,3 +169,14 @@ async def test_a_denied_nomination_leaves_the_meeting_without_a_quorum(story):
     assert "did not nominate" in (await story.type(SECRETARY, "/quorate minutes")).text + "".join(
         map(shown, story.slack.messages(CHANNEL, SECRETARY))
     )
+
+
+@with_story
+async def test_a_confidential_draft_stays_confidential_when_one_tap_starts_it(story):
+    await draft_vote(story, confidential="It names a member of staff")
+    (request,) = find_messages(story, LEAD, "Will you start this vote?")
+    assert "Confidential: It names a member of staff" in shown(request)
+    await story.press(LEAD, "proposal.take")
+    assert not find_messages(story, GP, "fridge", CHANNEL)
+    assert find_messages(story, GP, FRIDGE["text"])
+    assert not [sent for person in (LEAD, SECRETARY) for sent in story.slack.dms(person) if "fridge" in sent["text"]]

@@ -20,11 +20,13 @@ NEVER_AWAY = {
     " finding-decision-elsewhere* finding-no-decision-here.next finding-none-closed-here.next"
     " finding-practice-elsewhere* language-channel link-how link-done",
     "posted only in the channel": "body-live body-moved channel-back",
+    "a link that only messages in Slack have": "link-to-card",
     "in a form that the page does not offer": "earlier-file.hint setup-channel* finding-channel-* invite-access*",
 }
 ABOUT_SLACK = {
     "tells officers about the channel itself": "channel-alert-* message-alert-channel guest-by-hand-*"
     " channel-language* button-channel-* setup-language review-channel review-public review-shared",
+    "says who can read a comment, wherever it is written": "comment-readers",
     "tells someone who is moving to Slack what to type there": "link-code-how",
 }
 EXEMPT = [name for names in (NEVER_AWAY | ABOUT_SLACK).values() for name in names.split()]

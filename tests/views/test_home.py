@@ -46,7 +46,7 @@ def test_a_member_sees_the_first_vote_in_full_and_the_next_as_a_row():
         *("Flu posters", "Voting closes Wed 16 Dec, 5pm", "Coming up", "Mon 18 Jan, 2pm"),
         *(f"{CLUSTER} meeting", f"{CLUSTER}: Dental Collaborative Lead"),
     ]
-    assert labels(blocks) == ["For", "Against", "Abstain", "Declare an interest", "I’m away", "Vote", "Agenda"]
+    assert labels(blocks) == ["For", "Against", "Abstain", "Declare an interest", "Details", "Vote", "Agenda"]
     assert highlighted(blocks) == []
 
 

@@ -43,8 +43,8 @@ if TYPE_CHECKING:
     from storage.facts import Body, Decision
     from storage.transaction import Transaction
 
-ANSWERS = ("class", "money", "plan_line", "reason", "consulted")
-"""The further questions that a vote may need, which a proposer is asked only if it does."""
+ANSWERS = ("class", "money", "plan_line", "reason", "consulted", "confidential")
+"""The further questions about a vote. Most are asked only if it needs them."""
 _SHOWN_ANSWERS = ("closes_at", "zone", "money", "type", "plan_line", "consulted")
 ASKED_LATER = "-"
 """A placeholder for a required reason that the form has not asked for yet."""
@@ -202,6 +202,7 @@ def build_opening(terms: Terms, proposal: Proposal, act: Act) -> OpenDecision:
         plan_line=proposal.get_answer("plan_line"),
         reason=proposal.get_answer("reason"),
         consulted=proposal.get_answer("consulted"),
+        confidential=proposal.get_answer("confidential"),
         proposal=proposal.id,
         can_ask=True,
     )
@@ -305,7 +306,7 @@ def store_answer(tx: Transaction, answered: Proposal, *, by: str, **logged: str)
 
 def _answer(tx: Transaction, body: Body, answered: Proposal, *, by: str, vote: Decision | None = None) -> None:
     proposal, ref = store_answer(tx, answered, by=by), vote.ref if vote else ""
-    is_confidential = vote is not None and vote.confidential is not None
+    is_confidential = bool(proposal.get_answer("confidential")) if vote is None else vote.confidential is not None
     _notify_openers(tx, body, proposal, ref)
     data = describe_proposal(body, proposal, ref) | {"confidential": is_confidential}
     if not proposal.is_withdrawn:
@@ -358,6 +359,7 @@ def describe_proposal(body: Body, one: Proposal, ref: str = "") -> dict[str, obj
         "urgent": one.route == BY_URGENT_VOTE,
         **({"withdrawn": True} if one.is_withdrawn else {}),
         **{name: one.get_answer(name) for name in _SHOWN_ANSWERS if one.get_answer(name)},
+        **({"confidential": True, "secrecy": secrecy} if (secrecy := one.get_answer("confidential")) else {}),
         **({"why": why} if (why := one.get_answer("reason")) else {}),
     }
 

@@ -98,7 +98,7 @@ def _list_proposal_duties(here: BodyThatDay) -> Iterator[Duty]:
         fields: DutyFields = {
             "since": proposal.proposed_at,
             "subject": proposal.id,
-            "title": proposal.title,
+            "title": WITHHELD if proposal.get_answer("confidential") else proposal.title,
             "clause": clause,
         }
         due = here.within(proposal.proposed_at)

@@ -7,6 +7,7 @@ comment-readers-confidential = Dim ond y rhai a gaiff ddarllen y bleidlais gyfri
 comment-words = Eich sylw
     .hint = Nid pleidlais yw hyn, ac nid yw Quorate yn ychwanegu sut y gwnaethoch bleidleisio.
 comment-posted = Sylw wedi’i bostio. Mae yn edefyn y bleidlais, ac yn Manylion.
+    .away = Sylw wedi’i bostio. Mae yn Manylion.
 comment-sent = Sylw wedi’i anfon yn breifat at yr aelodau a gaiff ddarllen y bleidlais hon. Mae hefyd yn Manylion.
 comment-made = Gwnaeth { $who } sylw
 comment-new = Sylw newydd

@@ -11,6 +11,7 @@ proposal-closes = Yn cau: { $moment }
 proposal-no-spending = Cost: dim, er ei fod yn sôn am arian
 proposal-type = Math: { $answer }
 proposal-plan_line = Cytunwyd yn y cynllun: { $answer }
+proposal-secrecy = Cyfrinachol: { $answer }
 proposal-why = Rheswm: { $answer }
 proposal-consulted = Ymgynghorwyd â: { $answer }
 proposal-withdrawn = Mae { $by } wedi tynnu’r cynnig hwn yn ôl.

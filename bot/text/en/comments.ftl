@@ -7,6 +7,7 @@ comment-readers-confidential = Only those who may read this confidential vote wi
 comment-words = Your comment
     .hint = It is not a vote, and Quorate doesn’t add how you voted.
 comment-posted = Comment posted. It is in the vote’s thread, and in Details.
+    .away = Comment posted. It is in Details.
 comment-sent = Comment sent privately to the members who may read this vote. It is also in Details.
 comment-made = { $who } commented
 comment-new = New comment

@@ -11,6 +11,7 @@ proposal-closes = Closes: { $moment }
 proposal-no-spending = Cost: none, although it mentions money
 proposal-type = Type: { $answer }
 proposal-plan_line = Agreed in the plan: { $answer }
+proposal-secrecy = Confidential: { $answer }
 proposal-why = Reason: { $answer }
 proposal-consulted = Consulted: { $answer }
 proposal-withdrawn = { $by } withdrew this proposal.

@@ -52,7 +52,7 @@ def proposing(
     papers: PaperOptions = NO_PAPERS,
 ) -> Block:
     """Render the form that proposes a vote for someone else to start. `needed` names further questions to ask."""
-    values = entered or {}
+    values, secrecy = entered or {}, question("confidential", "open-confidential", words, optional=True)
     blocks = [
         context(own(about.body.name, 100)),
         section(words.why(about.may_open, about.terms)),
@@ -67,6 +67,7 @@ def proposing(
         *_render_questions(about, values, {*needed, *values}, words),
         *_render_deadline(about, values, words, is_urgent=is_urgent),
         *ask_files(papers, words),
+        form.typed(secrecy, entered=values.get("confidential", ""), most=REASON),
     ]
     name, suffix = ("propose-urgent", URGENT_SUFFIX) if is_urgent else ("propose", "")
     return form.sheet("decision.propose", name, blocks, words, about=about.body.id + suffix)
@@ -113,12 +114,19 @@ def _describe_terms(data: Data, words: Words) -> list[str]:
     lines = (
         [words.say("proposal-no-spending")] if text_of(data, "money") == NONE and not text_of(data, "amount") else []
     )
-    answers = ((name, own(text_of(data, name), REASON)) for name in ("type", "plan_line", "why", "consulted"))
+    answers = (
+        (name, own(text_of(data, name), REASON)) for name in ("secrecy", "type", "plan_line", "why", "consulted")
+    )
     lines += [words.say(f"proposal-{name}", answer=answer) for name, answer in answers if answer]
     if closes_at := text_of(data, "closes_at"):
         moment = words.deadline(datetime.fromisoformat(closes_at), text_of(data, "zone") or HOME_ZONE)
         return [*lines, words.say("proposal-closes", moment=moment)]
     return [*lines, words.say("proposal-closes.urgent")] if data.get("urgent") else lines
+
+
+def _list_public(data: Data, *lines: str) -> tuple[str, ...]:
+    """Return these lines for a notification, unless the proposal is confidential."""
+    return () if data.get("confidential") else lines
 
 
 def _choose_outcome(data: Data) -> str:
@@ -137,7 +145,7 @@ def made(_brief: object, data: Data, words: Words) -> Message:
     proposal = [section(strong(facts["title"]), cost, source), rich(quote(text)), *offer_proposal_papers(data, words)]
     if text_of(data, "by") or data.get("moved"):
         outcome = words.say("handover-moved" if data.get("moved") else _choose_outcome(data), **facts)
-        return message([outcome, facts["title"], source], [section(outcome), *proposal])
+        return message([outcome, *_list_public(data, facts["title"]), source], [section(outcome), *proposal])
     question = words.say("proposal-made.urgent" if data.get("urgent") else "proposal-made")
     proposal_id = text_of(data, "proposal") or "-"
     row = actions(
@@ -149,7 +157,9 @@ def made(_brief: object, data: Data, words: Words) -> Message:
     details = _describe_terms(data, words)
     blocks = [header(question), section(strong(facts["title"]), cost, *details, source), rich(quote(text))]
     blocks += [*offer_proposal_papers(data, words), row]
-    return message([question, facts["title"], cost, *details, source, text], blocks)
+    return message(
+        [question, *_list_public(data, facts["title"], cost, *details), source, *_list_public(data, text)], blocks
+    )
 
 
 def render_receipt(_brief: object, data: Data, words: Words) -> Message:
@@ -163,14 +173,14 @@ def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     withdraw = button("proposal.withdraw", words.say("submit-withdraw"), text_of(data, "proposal") or "-")
     blocks = [section(strong(facts["title"]), outcome), rich(quote(text)), *offer_proposal_papers(data, words)]
     blocks += [] if text_of(data, "by") else [actions("proposal", withdraw)]
-    return message([outcome, facts["title"]], blocks, footer=facts["body"])
+    return message([outcome, *_list_public(data, facts["title"])], blocks, footer=facts["body"])
 
 
 def answered(_brief: object, data: Data, words: Words) -> Message:
     """Tell the proposer whether the vote has started."""
     facts = _read_facts(data, words)
     outcome = words.say(_choose_outcome(data), **facts)
-    return message([outcome, facts["title"]], [section(strong(facts["title"]), outcome)])
+    return message([outcome, *_list_public(data, facts["title"])], [section(strong(facts["title"]), outcome)])
 
 
 def declining(ident: str, words: Words) -> Block:

@@ -12,7 +12,7 @@ IN_FAVOUR = ("LEAD", "GP", "DENTAL", "NURSING", "AHP", "PHARMACY", "OPTOMETRY")
 
 
 async def test_an_urgent_vote_is_decided_within_a_day(demo):
-    """It closes 90 minutes later, rounded up to the hour. Seven of twelve are a quorum and a majority."""
+    """It starts at 9am and closes at 5pm. Seven of twelve are a quorum and a majority."""
     room = Room(demo, CHANNEL, datetime.fromisoformat((await demo.move(seconds=1))["now"]))
     started = room.now
     await room.types("LEAD", "/quorate new")
@@ -22,12 +22,12 @@ async def test_an_urgent_vote_is_decided_within_a_day(demo):
         await room.taps(member, "vote.for", on=TITLE)
     await room.taps("MEDICINES", "vote.against", on=TITLE)
 
-    await room.goes_to(started + timedelta(minutes=85))
+    await room.goes_to(started + timedelta(hours=7, minutes=55))
     card = await room.said("8 of 12 have voted")
     assert TITLE in card
     assert "7 for" not in card
 
-    await room.goes_to(started + timedelta(hours=3))
+    await room.goes_to(started + timedelta(hours=8, minutes=5))
     result = await room.said("7 for, 1 against")
     assert TITLE in result
     assert "Carried" in result

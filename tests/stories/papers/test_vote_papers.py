@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
+
 import pytest
 
 from bot.handlers.decisions import vote_papers
@@ -70,6 +72,31 @@ async def test_a_drafts_quote_reaches_members_in_slack_and_on_the_web_and_the_si
     await slack.press_view(SIGNATORY, "vote-papers.get")
     sent = await workspace.until(lambda: next((m for m in slack.dms(SIGNATORY) if m.get("files")), None), "the paper")
     assert slack.stage.files[sent["files"][0]["id"]].data == WORD
+
+
+async def test_a_vote_that_is_drafted_at_nine_is_carried_and_signed_by_ten_with_two_taps_from_the_chair(workspace):
+    slack = workspace.slack
+    drafted = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
+    assert drafted.hour == 9
+    await slack.command(SECRETARY, CHANNEL, "/quorate open")
+    await slack.submit(SECRETARY, {**CLINIC, "amount": "900", "file": [slack.hand_in("Quote.docx", WORD)]})
+    await workspace.answer(LEAD, "Flu clinics", "proposal.take")
+    card = await workspace.said("That we open on Saturdays.")
+    decision = next(b for b in card["blocks"] if b["block_id"].startswith("papers."))["elements"][0]["value"]
+    members = await read_store(workspace, lambda tx: tx.holders(tx.decision(decision).body))
+    await workspace.move(seconds=40 * 60, settle=True)
+    for member in members.values():
+        if member == LEAD:
+            await slack.press(LEAD, CHANNEL, card["ts"], "vote.for")
+        else:
+            await act(workspace, member, cast_ballot, CastBallot, decision=decision, choice=Choice.FOR)
+    await workspace.said("All 12 have voted")
+    await workspace.move(seconds=6 * 60, settle=True)
+    await workspace.answer(SIGNATORY, "That we open on Saturdays.", "signature.sign")
+    await workspace.said("Spending can start")
+    signature = await read_store(workspace, lambda tx: tx.signature(decision))
+    assert signature.signed
+    assert signature.at < drafted + timedelta(hours=1)
 
 
 async def test_an_unfit_file_keeps_the_form_whether_it_is_checked_quickly_or_slowly(workspace, monkeypatch):
