@@ -95,7 +95,9 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     tx.log(decision.body, "slack:decision:withdrawn", data, decision=decision.id)
 
     if amended:
-        notice = {"by": command.act.person, "amended": opened.ref}
+        notice: dict[str, object] = {"by": command.act.person, "amended": opened.ref}
+        if (new := tx.decision(opened.decision)) is not None and new.confidential is None:
+            notice["cost"] = new.amount_pence or 0
         announce(tx, "withdrawn", decision, notice)
         tell_those_who_acted(tx, "withdrawn", decision, notice)
     send_confidential_copies(tx, decision, but=_reuse_requests(tx, old_keys, opened.decision))

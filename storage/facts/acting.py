@@ -147,7 +147,7 @@ class ProxyInstruction:
     person: str
     """The member who gives the proxy."""
     answer: str
-    """A `Choice` or `FREE`. It is empty to take back the same author's earlier answer."""
+    """A `Choice`, `FREE` or `NO_VOTE`. It is empty to take back the same author's earlier answer."""
     at: datetime
     recorded_by: str | None = None
     """The officer who lodged it for the member."""

@@ -89,6 +89,10 @@ async def test_the_secretary_lodges_an_emailed_vote_in_her_write_up_and_the_memb
         read_last(story, PHARMACIST, "Confirm this")
     )
 
+    await story.do(screen.close_meeting(confirmed="yes"))
+    minutes = (await story.type(SECRETARY, "/quorate minutes")).text
+    assert all(part in minutes for part in (f"@{PHARMACIST} was received by email on", f"lodged by @{SECRETARY}"))
+
     await story.press(PHARMACIST, "proxyvotes.disown")
     assert read_last(story, SECRETARY, "says that the proxy votes you lodged are incorrect")
     assert "Do not spend" in await story.read_result(MOTION)
@@ -104,3 +108,5 @@ async def test_a_typed_choice_is_never_dropped_or_spread_over_several_items(stor
 
     form = await story.type(SECRETARY, f"/quorate proxy <@{PHARMACIST}>")
     assert form.field("member")["element"]["initial_option"]["value"] == PHARMACIST
+    assert (await story.type(SECRETARY, "/quorate proxy")).field("received_on")
+    assert (await story.type(SECRETARY, "/quorate apologies")).field("people")

@@ -11,7 +11,7 @@ from bot.handlers.core.naming import make_decision_command
 from bot.handlers.core.typed_people import describe_typed_address, run_for_person
 from bot.handlers.personal.acting import refresh_list
 from bot.handlers.personal.officer_cover import open_for_typed_member
-from bot.handlers.personal.proxy_votes import open_for_typed_giver
+from bot.handlers.personal.proxy_votes import open_for_officer
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
@@ -38,6 +38,8 @@ from bot.services.meetings.coming_back import (
     end_uncovered_absence,
 )
 from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
+from bot.services.meetings.recorded_apologies import list_possible_absentees
+from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.services.read_models.typed_cover import TypedCover, TypedCoverQuery, read_typed_cover
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy
@@ -46,6 +48,7 @@ from bot.views.components import pages
 from bot.views.components.blocks import Block, Message, note
 from bot.views.components.fields import AUTHORITY, FREE
 from bot.views.components.person_field import EMAIL
+from bot.views.meetings.apologies import render_apologies_form
 from bot.views.people.away import (
     UNTIL_BACK,
     VIEWS_ONLY,
@@ -75,7 +78,7 @@ def _make_opener(kind: str = "", cover: str = "", *, names_target: bool = False)
         typed = await read_typed(desk, tap, cover)
         if typed.is_member and cover in ("", NO_ONE) and await open_for_typed_member(desk, tap, typed):
             return None
-        if typed.is_member and cover == PROXY and await open_for_typed_giver(desk, tap, typed):
+        if cover == PROXY and not typed.vote and await open_for_officer(desk, tap, typed):
             return None
         target = f"{VOTE}:{typed.vote}" if typed.vote else PERIOD if typed.is_period else target
         wanted = cover or (PROXY if typed.is_member or typed.instruction else "")
@@ -83,10 +86,20 @@ def _make_opener(kind: str = "", cover: str = "", *, names_target: bool = False)
         presets = {"holder" if wanted == PROXY else "person": typed.person, "instruction": typed.instruction}
         presets |= {"first": typed.first, "last": typed.last}
         entered = {name: preset for name, preset in presets.items() if preset}
-        await desk.open_modal(tap, await _render(desk, tap, query, wanted, entered))
+        apologies = await _render_others_apologies(desk, tap, query) if wanted in ("", NO_ONE) else None
+        await desk.open_modal(tap, apologies or await _render(desk, tap, query, wanted, entered))
         return None
 
     return open_form
+
+
+async def _render_others_apologies(desk: HandlerContext, tap: Interaction, query: AwayQuery) -> Block | None:
+    """Ask a secretary who is not a member whose apologies she is sending. Return None for anyone else."""
+    away = await desk.read(read_away_options, query) if query.target.startswith(MEETING) else None
+    if away is None or away.seats or away.chosen.kind != MEETING:
+        return None
+    members = await desk.read(list_possible_absentees, MeetingQuery(act=tap.act, meeting=away.chosen.id))
+    return render_apologies_form(away.chosen.id, tap.act.person, members, await desk.words(tap)) if members else None
 
 
 async def read_typed(desk: HandlerContext, tap: Interaction, cover: str) -> TypedCover:

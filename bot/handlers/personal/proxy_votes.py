@@ -6,6 +6,7 @@ from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import respond_to_meeting_form
 from bot.rules.facts.findings import Refusal
+from bot.services.meetings.proxy_votes import ProxyVotesLodged
 from bot.services.meetings.recorded_proxy_votes import (
     DisownProxyVotes,
     RecordProxyVotes,
@@ -13,8 +14,8 @@ from bot.services.meetings.recorded_proxy_votes import (
     record_proxy_votes,
 )
 from bot.services.read_models.proxy_votes import (
+    CommitteeQuery,
     ProxyVotesQuery,
-    TypedGiverQuery,
     find_meeting_to_lodge_for,
     read_proxy_votes_form,
 )
@@ -36,10 +37,10 @@ async def open_form(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-async def open_for_typed_giver(desk: HandlerContext, tap: Interaction, typed: TypedCover) -> bool:
-    """Open the form if an officer with no vote to give away has named a member. Return whether it opened."""
+async def open_for_officer(desk: HandlerContext, tap: Interaction, typed: TypedCover) -> bool:
+    """Open the form for an officer who has no vote to give away. Return whether it opened."""
     meeting = await desk.read(
-        find_meeting_to_lodge_for, TypedGiverQuery(act=tap.act, channel=tap.channel, key=typed.key)
+        find_meeting_to_lodge_for, CommitteeQuery(act=tap.act, channel=tap.channel, key=typed.key)
     )
     if meeting:
         await desk.open_modal(tap, await _render(desk, tap, meeting, typed.person))
@@ -69,7 +70,9 @@ async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(record_proxy_votes, command)
     if isinstance(result, Refusal) and result.finding.code == "step-changed":
         return {"response_action": "update", "view": await _render(desk, tap, meeting, member)}
-    return await respond_to_meeting_form(desk, tap, result, "proxy-votes-recorded-done", meeting)
+    is_removed = isinstance(result, ProxyVotesLodged) and result.is_removed
+    done = "proxy-votes-removed-done" if is_removed else "proxy-votes-recorded-done"
+    return await respond_to_meeting_form(desk, tap, result, done, meeting)
 
 
 async def disown(desk: HandlerContext, tap: Interaction) -> Answer:

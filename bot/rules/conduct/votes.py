@@ -6,7 +6,7 @@ Each check returns a finding, which is `IN_ORDER` if the act is allowed. Other m
 from __future__ import annotations
 
 from collections.abc import Collection, Container, Iterable, Mapping
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from bot.rules.conduct.actors import IN_ORDER, is_one_of, named, not_met, outsider
 from bot.rules.conduct.periods import discussion, earliest_close, latest_close, open_for, voting_begins
@@ -109,11 +109,12 @@ def check_voting_period(
     clause = section.clause or channel_rules.clause
     if closes_at < earliest:
         clause = section.clause  # A minimum that has only a reading is a default, which no clause requires.
+    first_minute = (earliest + timedelta(microseconds=59_999_999)).replace(second=0, microsecond=0).isoformat()
     if closes_at < earliest and period.at_least_hours:
-        facts |= {"hours": period.at_least_hours, "earliest": earliest.isoformat()}
+        facts |= {"hours": period.at_least_hours, "earliest": first_minute}
         return Finding(code="open-few-hours", clause=clause, met=False, facts=facts, reading=section.reading)
     if closes_at < earliest:
-        facts |= {"days": period.at_least_days, "earliest": earliest.isoformat()}
+        facts |= {"days": period.at_least_days, "earliest": first_minute}
         return Finding(code="open-too-short", clause=clause, met=False, facts=facts, reading=section.reading)
     if latest is not None and closes_at > latest and period.at_most_hours:
         facts |= {"hours": period.at_most_hours, "latest": latest.isoformat()}

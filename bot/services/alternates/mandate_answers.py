@@ -205,6 +205,8 @@ def end_for_later(
     data = {"mandate": mandate.id, "of_seat": mandate.seat, "why": why}
     tx.log(body.id, f"slack:{_get_log_subject(mandate)}:ended", data)
     recipients = {mandate.person, mandate.given_by, tx.act.person} - {""}
+    if mandate.recorded_by and mandate.kind is MandateKind.PROXY and tx.act.person == mandate.person:
+        recipients.add(mandate.recorded_by)  # They would otherwise expect its votes to be cast.
     if mandate.state is OfferState.OFFERED:  # The request itself, and the member's copy, will say that it has ended.
         has_copy = tx.posted_at(f"cover-requested:{mandate.id}:{tx.act.person}") is not None
         recipients -= {mandate.person, tx.act.person if has_copy else ""}

@@ -69,6 +69,7 @@ AT_MEETINGS: Mapping[str, str] = {
     "agenda-still-empty": "An empty agenda cannot be agreed.",
     "not-your-papers": "Only the secretary or the person who added the item can add papers. Facts: title.",
     "link-unreadable": "A paper's link must start with https://.",
+    "not-editing-title": "Only the Chair, the secretary or the person who started it may edit a title.",
     "not-adding-papers": "Only the Chair, a secretary or the person who proposed or started a vote changes its papers.",
     "papers-of-motion": "A motion's papers are those of its agenda item.",
     "papers-with-interest": "Someone who is excluded from a confidential vote can't change its papers.",

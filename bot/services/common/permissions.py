@@ -66,7 +66,7 @@ _PARTICIPANTS = (*_MEETING_RUNNERS, Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE)
 PERMISSIONS: Mapping[str, Authority] = {
     "withdrawal": _permit(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
     "mistake": _permit(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
-    "title": _permit(When.NOT_WITHDRAWN, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
+    "title": _permit(When.NOT_WITHDRAWN, "not-editing-title", "opening", Role.OPENER, Role.CHAIR, Role.SECRETARIAT),
     "vote-paper": _permit(When.RUNNING, "not-adding-papers", "opening", Role.OPENER, Role.CHAIR, Role.SECRETARIAT),
     "reminding": _permit(When.RUNNING, "not-reminding", "opening", Role.PRESIDING, Role.OPENER, Role.SECRETARIAT),
     "extension": _permit(When.RUNNING, "not-extending", "opening", Role.PRESIDING),

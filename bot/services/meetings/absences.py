@@ -76,7 +76,7 @@ class ReportAbsence:
     item: str = ""
     until_back: bool = False
     answers: Mapping[str, str] = field(default_factory=dict)
-    """For a proxy at a meeting, a `Choice` for each agenda item on the form, or "" to leave it to the holder."""
+    """For a proxy at a meeting, a `Choice` or `NO_VOTE` for each item on the form, or "" to leave it open."""
 
 
 @service_result

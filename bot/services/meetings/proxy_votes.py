@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import may_be_free
 from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import presume_accepted
 from bot.services.alternates.mandate_messages import list_cut_short
 from bot.services.common.cover import list_meeting_cover
@@ -15,7 +16,7 @@ from bot.services.conflicts.items_ahead import DECIDED
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_hours import was_observed
-from bot.services.people.proxy_instructions import REST, Instructions, load_instructions, read_choice
+from bot.services.people.proxy_instructions import REST, Instructions, load_instructions
 from bot.services.people.proxy_vote_receipts import send_receipt
 from bot.services.record.outcomes import list_motions
 from storage.facts import (
@@ -26,7 +27,7 @@ from storage.facts import (
     OfferState,
     SittingState,
 )
-from storage.facts.acting import FREE, ProxyInstruction
+from storage.facts.acting import FREE, NO_VOTE, ProxyInstruction
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -46,6 +47,8 @@ class ProxyVotesLodged:
     """`count` is how many items now have a vote."""
 
     count: int
+    is_removed: bool = False
+    """An officer took back all that they had lodged, so the proxy has ended."""
 
 
 def find_proxy(tx: Transaction, meeting: MeetingFacts, member: str) -> Mandate | None:
@@ -84,8 +87,9 @@ def check_items(
 ) -> FieldErrors | None:
     """Return an error for each answer that would change a vote on an item that is no longer open to it."""
     allowed = {item.id for item in list_open_items(tx, meeting, member)}
+    valid = {"", *Choice, *([NO_VOTE] if member == tx.act.person else [])}
     changed = (item for item, answer in answers.items() if answer != current.get(item, ""))
-    closed = (item for item in changed if item not in allowed or (answers[item] and not read_choice(answers[item])))
+    closed = (item for item in changed if item not in allowed or answers[item] not in valid)
     errors = {f"{ITEM_FIELD}{item}": Finding(code="proxy-item-taken", met=False, reading="entry") for item in closed}
     return FieldErrors(errors=errors) if errors else None
 

@@ -124,12 +124,26 @@ def _lodge(  # noqa: PLR0917 - the parts of one checked form
         build_instruction(tx, meeting, mandate, REST, ""), received=command.received.value, received_on=day
     )
     stored = _store_recorded(tx, meeting, mandate, answers, template)
+    if mandate.recorded_by and not stored.answers:
+        _remove_proxy(tx, meeting, mandate)
+        return ProxyVotesLodged(count=0, is_removed=True)
     if not sent_apologies(tx, meeting, command.member):
         meeting = meeting if meeting.stored else change(tx, meeting, called_at=tx.now())
         note(tx, meeting, mandate.seat, command.member, PresenceState.APOLOGIES, tx.now())
     noted(tx, meeting)
     send_receipt(tx, meeting, stored)
     return ProxyVotesLodged(count=len(stored.answers.keys() - {REST}))
+
+
+def _remove_proxy(tx: Transaction, meeting: MeetingFacts, mandate: Mandate) -> None:
+    """End a proxy that an officer lodged and that has no vote left, with any apologies that came with it."""
+    end(tx, meeting.body, mandate, ENDED_ON_REQUEST)
+    replies = [entry for entry in tx.comings(meeting.meeting.id) if entry.person == mandate.given_by]
+    last = replies[-1] if replies else None
+    is_with_proxy = last is not None and last.recorded_by == mandate.recorded_by and last.at >= mandate.given_at
+    if is_with_proxy and sent_apologies(tx, meeting, mandate.given_by):
+        note(tx, meeting, mandate.seat, mandate.given_by, PresenceState.EXPECTED, tx.now())
+        noted(tx, meeting)
 
 
 def check_may_record(tx: Transaction, meeting: MeetingFacts, person: str) -> Finding | None:
@@ -254,7 +268,7 @@ def disown_proxy_votes(tx: Transaction, command: DisownProxyVotes) -> ProxyVotes
     for officer in sorted({row.recorded_by or "" for row in before.recorded.values()}):
         tell_at(tx, "proxy-votes-disowned", meeting, officer, tx.new_id(), member=member)
     if mandate.recorded_by and not after.answers:
-        end(tx, meeting.body, mandate, ENDED_ON_REQUEST)
+        _remove_proxy(tx, meeting, mandate)
     end_receipt(tx, command.meeting, mandate, "disowned")
     return ProxyVotesLodged(count=len(after.own.keys() - {REST}))
 

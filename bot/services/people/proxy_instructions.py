@@ -11,6 +11,7 @@ from storage.facts.acting import FREE, NO_VOTE
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
+    from datetime import date
 
     from storage.facts import LodgedProxy, Mandate
     from storage.facts.acting import ProxyInstruction
@@ -18,6 +19,16 @@ if TYPE_CHECKING:
 
 REST = ""
 """In place of an item's ID, all the business that has no instruction of its own."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Lodging:
+    """Who lodged a seat's proxy vote for its member, and how and when it reached them. It has no choice."""
+
+    seat: str
+    by: str
+    received: str
+    day: date
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,3 +93,14 @@ def apply_instructions(tx: Transaction, mandates: Iterable[Mandate], meeting: st
 def list_set_aside(proxies: Iterable[LodgedProxy]) -> tuple[str, ...]:
     """Return the seats whose proxy vote was set aside on a motion."""
     return tuple(seat for seat, proxy in {proxy.grantor: proxy for proxy in proxies}.items() if proxy.set_aside_by)
+
+
+def list_lodgings(tx: Transaction, proxies: Iterable[Mandate], meeting: str) -> tuple[Lodging, ...]:
+    """Say how the votes on these proxies reached the officers who lodged them."""
+    lodgings = (
+        Lodging(seat=proxy.seat, by=row.recorded_by, received=row.received, day=row.received_on)
+        for proxy in proxies
+        for row in load_instructions(tx, proxy, meeting).recorded.values()
+        if row.recorded_by and row.received and row.received_on
+    )
+    return tuple(dict.fromkeys(lodgings))

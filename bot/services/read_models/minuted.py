@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 
 from bot.services.meetings.quorum import quorum_at
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.proxy_instructions import Lodging, list_lodgings
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
 from bot.services.read_models.chairs import find_chairs
 from bot.services.record.presence_denials import find_latest_denials
@@ -50,6 +51,8 @@ class Minuted:
     """Who took the minutes: a secretary who was there, or else the person who kept the attendance list."""
     proxies: Mapping[str, str] = field(default_factory=dict)
     """Who held a proxy, by the seat of each member who was away for any of the meeting."""
+    lodgings: tuple[Lodging, ...] = ()
+    """The proxy votes that an officer lodged for those members."""
     action_numbers: Mapping[str, str] = field(default_factory=dict)
     """Like `numbers`, which the first layout uses, but confidential actions have a series of their own: 27/C1."""
     confidential_actions: frozenset[str] = frozenset()
@@ -69,7 +72,8 @@ class Minuted:
     @property
     def people(self) -> set[str]:
         stays, apologies = (self.attendance.stays, self.attendance.apologies) if self.attendance else ((), ())
-        return {*(stay.person for stay in stays), *apologies, self.taken_by, *self.proxies.values()} - {""}
+        officers = (self.taken_by, *(lodging.by for lodging in self.lodgings))
+        return {*(stay.person for stay in stays), *apologies, *officers, *self.proxies.values()} - {""}
 
 
 def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
@@ -162,17 +166,15 @@ def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
         if denial.said is Denies.ABSENT
     }
     denying = {stay.person: absent[stay.person] for stay in stays if stay.person in absent}
+    proxies = [mandate for mandate in list_mandates(tx, meeting) if mandate.holder and mandate.seat not in stayed]
     return Minuted(
         denying=denying,
         is_quorum_disputed=bool(denying) and _depends_on(tx, meeting, denying.keys()),
         attendance=Attendance(stays=stays, apologies=apologies),
         secretaries=secretaries,
         taken_by=next((who for who in candidates if who in present), ""),
-        proxies={
-            mandate.seat: mandate.person
-            for mandate in list_mandates(tx, meeting)
-            if mandate.holder and mandate.seat not in stayed and mandate.person in present
-        },
+        proxies={mandate.seat: mandate.person for mandate in proxies if mandate.person in present},
+        lodgings=list_lodgings(tx, proxies, meeting.meeting.id),
     )
 
 

@@ -34,7 +34,7 @@ class ProxyVotesQuery:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TypedGiverQuery:
+class CommitteeQuery:
     """The committee is the one with the short name `key`, or else the channel's."""
 
     act: Act
@@ -95,7 +95,7 @@ def read_proxy_votes_form(tx: Transaction, query: ProxyVotesQuery) -> ProxyVotes
     )
 
 
-def find_meeting_to_lodge_for(tx: Transaction, query: TypedGiverQuery) -> str:
+def find_meeting_to_lodge_for(tx: Transaction, query: CommitteeQuery) -> str:
     """Return the meeting in progress, or else the next, if the actor is an officer who has no proxy of their own."""
     cover = read_cover_list(tx, ActingQuery(act=query.act, channel=query.channel, key=query.key))
     if cover is None or cover.seats or not cover.can_record or cover.terms.proxies is None:

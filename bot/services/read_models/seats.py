@@ -62,9 +62,10 @@ def seat_briefs(
     if outcome is not None:
         plain = [replace(b, not_counted=ALTERNATE_OVER_LIMIT) if b.seat in displaced else b for b in plain]
         chosen_by = {vote.proxy: vote.cast_by for vote in facts.proxy_votes}
-        proxies = {
+        proxies = {  # A member who came after all is in a count without names, so their proxy was not used.
             proxy.grantor: replace(proxy, lodged_by=chosen_by.get(proxy.id, proxy.lodged_by))
             for proxy in reversed(facts.proxies_in_force)
+            if not (proxy.grantor in facts.count_voters and facts.room and proxy.grantor in facts.room.there)
         }
         strangers = {
             seat for seat, person in not_sent(facts.sendings) if seat in answered and answered[seat].cast_by == person

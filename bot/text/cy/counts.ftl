@@ -31,7 +31,7 @@ finding-count-too-large = Mae mwy o bleidleisiau yn y cyfrif ({ $votes }) nag y 
     .next = Cofnodwch y cyfrif eto.
 finding-names-needed = Heb enwau mae’r canlyniad yn ansicr, oherwydd { $why ->
     [ruling] bod dyfarniad ar fuddiant heb ei roi eto
-    [member] nad yw presenoldeb rhywun wedi’i gadarnhau
+    [member] ei fod yn dibynnu ar aelod sydd wedi’i dicio’n bresennol ond a roddodd brocsi, neu ar ddirprwy heb ei gadarnhau
     [set-aside] nad yw pleidlais rhywun yn cyfrif mwyach
     [proxies] bod pleidleisiau procsi yn effeithio arno
     [weights] bod gan bleidleisiau bwysau gwahanol

@@ -77,3 +77,7 @@ finding-absent-needs-proxy = Nid yw’r aelod hwnnw wedi’i gofnodi’n bresenn
     .next = Dewiswch Cofnodi procsi yn lle hynny, neu cywirwch y presenoldeb.
 finding-absent-without-vote = Nid yw’r aelod hwnnw wedi’i gofnodi’n bresennol, ac nid oes pleidleisiau procsi yn eich rheolau
     .next = Os ydynt yn y cyfarfod, cywirwch y presenoldeb.
+proxy-votes-removing = Os cofnodwyd hwn drwy gamgymeriad, cliriwch bob pleidlais i’w ddileu.
+proxy-votes-removed-done = Procsi wedi’i ddileu. Mae’r aelod a’i brocsi wedi cael gwybod.
+proxy-votes-blank = Dim wedi dod i law
+minute-proxy-lodged = Daeth pleidlais brocsi { $member } i law { $how } ar { $day }, ac fe’i cofnodwyd gan { $who }.

@@ -54,3 +54,6 @@ finding-stand-in-needed = Nid yw { Y($chair) } wedi cadarnhau enwebu { $seats } 
 finding-stand-in-unconfirmed = Nid yw { Y($chair) } wedi cadarnhau enwebu { $seats } i gadeirio. Nid yw hyn yn newid y canlyniad
 finding-nomination-not-possible = Ni ellir cofnodi bod { Y($chair) } wedi enwebu’r aelod hwnnw
     .next = Gwiriwch pwy sydd yn y gadair, ac a yw { Y($chair) } wedi ateb eisoes.
+finding-not-editing-title = Dim ond { Y($chair) }, yr ysgrifennydd neu’r person a ddechreuodd y bleidlais all olygu ei theitl
+    .next = Dywedwch wrth yr ysgrifennydd beth sydd o’i le.
+amended-cost = Mae’r gost yn newid o { $old } i { $new }.

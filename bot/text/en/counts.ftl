@@ -35,7 +35,7 @@ finding-count-too-large = The count has more votes ({ $votes }) than could be ca
     .next = Enter the count again.
 finding-names-needed = Without names the result is uncertain, because { $why ->
     [ruling] a ruling on an interest is awaited
-    [member] someone’s attendance has not been confirmed
+    [member] it depends on a member who is ticked as present but gave a proxy, or on an unconfirmed deputy
     [set-aside] someone’s vote no longer counts
     [proxies] proxy votes affect it
     [weights] votes have different weights

@@ -77,3 +77,7 @@ finding-absent-needs-proxy = That member is not recorded as present at the meeti
     .next = Choose Lodge proxy vote instead, or correct the attendance.
 finding-absent-without-vote = That member is not recorded as present, and your rules have no proxy votes
     .next = If they are at the meeting, correct the attendance.
+proxy-votes-removing = If this was lodged by mistake, clear every vote to remove it.
+proxy-votes-removed-done = Proxy removed. The member and their proxy have been told.
+proxy-votes-blank = Nothing received
+minute-proxy-lodged = The proxy vote of { $member } was received { $how } on { $day }, and lodged by { $who }.

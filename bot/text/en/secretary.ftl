@@ -54,3 +54,6 @@ finding-stand-in-needed = The { $chair } has not confirmed nominating { $seats }
 finding-stand-in-unconfirmed = The { $chair } has not confirmed nominating { $seats } to chair. This does not change the result
 finding-nomination-not-possible = That member can’t be recorded as the { $chair }’s nominee
     .next = Check who is in the chair, and whether the { $chair } has already answered.
+finding-not-editing-title = Only the { $chair }, the secretary or the person who started the vote can edit its title
+    .next = Tell the secretary what is wrong.
+amended-cost = The cost changes from { $old } to { $new }.

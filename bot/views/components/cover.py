@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import Terms
     from bot.services.meetings.apologies import Absent
+    from bot.services.people.proxy_instructions import Lodging
     from bot.services.read_models.away import VoteCover
     from bot.text import Words
     from bot.views.components.blocks import Block
@@ -132,3 +133,8 @@ def proxy_choices(proxy: str, ref: str, words: Words, seat: str = "") -> list[Bl
         button(f"proxyvote.{choice}", label, proxy, words.say("button-about", label=label, ref=about))
         for choice, label in labels.items()
     ]
+
+
+def describe_lodging(lodging: Lodging, member: str, officer: str, words: Words) -> str:
+    how, day = words.say(f"received-{lodging.received}"), words.plain_day(lodging.day)
+    return words.say("minute-proxy-lodged", member=member, how=how, day=day, who=officer)

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Para
 from bot.services.people.meeting_times import was_during
 from bot.text import body_words, person, title_of
+from bot.views.components.cover import describe_lodging
 from bot.views.meetings.who_is_there import add_unmet_conditions, counts_partners, doubts, quorum_line
 from bot.views.papers.minute_names import (
     find_meeting_chair,
@@ -51,6 +52,10 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
         if names
     ]
     sentences = (*doubts(brief, words), _describe_quorum(brief, words), *describe_disputed_attendance(brief, words))
+    sentences += tuple(
+        describe_lodging(lodging, name_member(lodging.seat, brief, words), name_person(lodging.by, brief, words), words)
+        for lodging in brief.minuted.lodgings
+    )
     return [*lines, *(Para(runs=runs(sentence, words)) for sentence in sentences)]
 
 

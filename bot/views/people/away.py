@@ -19,7 +19,8 @@ from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
 from bot.views.meetings.items import item_title
 from bot.views.people.names import name_both_ways
-from bot.views.people.proxy_votes import ask_votes
+from bot.views.people.proxy_votes import BLANK, ask_votes
+from storage.facts.acting import NO_VOTE
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -235,7 +236,8 @@ def _ask_item_votes(away: AwayBrief, words: Words, entered: Mapping[str, str]) -
         answers = {item: answer for item, answer in answers.items() if answer}
         intro = words.say("proxy-votes-typed", choice=words.say(f"choice-{typed}"))
     blank = words.say("proxy-votes-as-above" if has_default else "proxy-votes-free")
-    return [context(intro), *ask_votes(away.votable, answers, blank, away.chosen.id, words)]
+    others = {NO_VOTE: words.say("proxy-votes-none"), BLANK: blank}
+    return [context(intro), *ask_votes(away.votable, answers, others, away.chosen.id, words)]
 
 
 def _ask_chair(away: AwayBrief, words: Words) -> list[Block]:

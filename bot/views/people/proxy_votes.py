@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Choice
 from bot.services.meetings.proxy_votes import ITEM_FIELD
-from bot.services.people.proxy_instructions import REST, read_choice
+from bot.services.people.proxy_instructions import REST
 from bot.text import holder_of, own, person, plainly
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, actions, asking_first, bullets, button, context, rich
@@ -37,10 +37,13 @@ MAX_ITEMS, MAX_TITLE = 80, 120
 
 
 def ask_votes(
-    items: Sequence[ItemBrief], answers: Mapping[str, str], blank: str, scope: str, words: Words
+    items: Sequence[ItemBrief], answers: Mapping[str, str], others: Mapping[str, str], scope: str, words: Words
 ) -> list[Block]:
-    """Render a field for each item. One that `answers` lacks has no preset. Slack keeps a choice within a `scope`."""
-    choices = [*((choice.value, words.say(f"choice-{choice}")) for choice in Choice), (BLANK, blank)]
+    """Render a field for each item, with `others` after the votes. One that `answers` lacks has no preset.
+
+    Slack keeps a choice within one `scope`.
+    """
+    choices = [*((choice.value, words.say(f"choice-{choice}")) for choice in Choice), *others.items()]
     blocks = []
     for entry in items[:MAX_ITEMS]:
         ident, cost = entry.item.id, entry.about.amount_pence if entry.about else None
@@ -56,9 +59,9 @@ def ask_votes(
 
 
 def read_votes(entered: Mapping[str, str]) -> dict[str, str]:
-    """Return the answer for each item on a form: a `Choice`, or "" for none."""
+    """Return the answer for each item on a form: a `Choice`, `NO_VOTE`, or "" if it is left blank."""
     fields = ((name, value) for name, value in entered.items() if name.startswith(ITEM_FIELD))
-    return {name.removeprefix(ITEM_FIELD): read_choice(value) or "" for name, value in fields}
+    return {name.removeprefix(ITEM_FIELD): "" if value == BLANK else value for name, value in fields}
 
 
 def render_recording_form(options: ProxyVotesForm, words: Words) -> Block:
@@ -75,6 +78,8 @@ def render_recording_form(options: ProxyVotesForm, words: Words) -> Block:
         Field(name="member", label=words.say("column-member"), action=MEMBER), absent, entered=options.member
     )
     blocks = [context(heading(brief, words)), {**member, "dispatch_action": True}]
+    if proxy is not None and proxy.recorded_by:
+        blocks.append(context(words.say("proxy-votes-removing")))
     if proxy is not None and proxy.recorded_by is None:
         blocks.append(context(words.say("proxy-votes-held-by", who=_name(brief, proxy.person))))
     else:
@@ -95,9 +100,9 @@ def _ask_recorded_votes(options: ProxyVotesForm, words: Words) -> list[Block]:
     proxy, rule = options.proxy, options.meeting.terms.proxies
     answers = {entry.item.id: options.recorded.get(entry.item.id, "") for entry in options.items}
     is_own = proxy is not None and proxy.recorded_by is None
-    blank = words.say("proxy-votes-unchanged" if is_own or options.answered else "proxy-votes-none")
+    blank = words.say("proxy-votes-unchanged" if is_own or options.answered else "proxy-votes-blank")
     scope = proxy.id if proxy else ""
-    blocks = ask_votes(options.items, answers, blank, scope, words)
+    blocks = ask_votes(options.items, answers, {BLANK: blank}, scope, words)
     if rule is not None and not rule.must_be_instructed and not is_own:
         field = Field(name="rest", label=words.say("proxy-votes-rest"), optional=True, action=f"rest~{scope}")
         ticked = [FREE] if options.recorded.get(REST) else []
@@ -129,7 +134,7 @@ def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
     holder, recorder, answers = _name(brief, text_of(data, "holder")), text_of(data, "by"), data.get("answers")
     votes = [
         words.say(
-            "colon", label=own(item_title(entry, words), MAX_TITLE), said=words.say(f"choice-{answers[entry.item.id]}")
+            "colon", label=own(item_title(entry, words), MAX_TITLE), said=_name_answer(answers[entry.item.id], words)
         )
         for entry in brief.items
         if isinstance(answers, dict) and entry.item.id in answers
@@ -146,6 +151,10 @@ def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
     row = _list_receipt_buttons(brief, is_recorded=bool(recorder), words=words)
     blocks = [*([rich(bullets(votes))] if votes else []), *([actions("proxyvotes", *row)] if row else [])]
     return render_about_meeting(brief, words, lead, notes, *blocks)
+
+
+def _name_answer(answer: str, words: Words) -> str:
+    return words.say("proxy-votes-none" if answer == NO_VOTE else f"choice-{answer}")
 
 
 def _list_receipt_buttons(brief: MeetingBrief, *, is_recorded: bool, words: Words) -> list[Block]:

@@ -196,7 +196,11 @@ def withdrawn(brief: DecisionBrief, data: Data, words: Words) -> Message:
     by = text_of(data, "by") or text_of(data, "person")
     who = by_names(brief, [by], words) if by else ""
     if ref := text_of(data, "amended"):
-        return render_notice(brief, words, [words.say("amended", ref=ref, who=who), words.say("amended-lapses")])
+        lines = [words.say("amended", ref=ref, who=who), words.say("amended-lapses")]
+        old, new = brief.amount_pence or 0, data.get("cost")
+        if isinstance(new, int) and new != old and brief.confidential is None:
+            lines.insert(1, words.say("amended-cost", old=words.money(old), new=words.money(new)))
+        return render_notice(brief, words, lines)
     lines = [words.say("withdrawn-by", who=who), words.say("withdrawn-votes")] if who else [words.say("withdrawn")]
     reason = own_lines(text_of(data, "reason"), 1000)
     summary = [*lines, reason if brief.confidential is None else ""]

@@ -27,11 +27,11 @@ def render_warning(brief: DecisionBrief, data: Data, words: Words) -> Message | 
     if data.get("expired") or brief.withheld or brief.outlook is None:
         return None
     is_inquorate = brief.outlook.quorate is False
-    if is_inquorate:
-        risks = list_quorum_risks(brief, words, in_full=True) or [words.say("card-quorum-other")]
-    elif _has_too_few_votes(brief):
-        risks = [words.say("warning-needed", needed=brief.outlook.needed)]
-    else:
+    risks = (list_quorum_risks(brief, words, in_full=True) or [words.say("card-quorum-other")]) if is_inquorate else []
+    # A quorum may be all that the majority needs, and then there is nothing to add.
+    if _has_too_few_votes(brief) and (not is_inquorate or (brief.outlook.needed or 0) > (brief.outlook.quorum or 0)):
+        risks = [*risks, words.say("warning-needed", needed=brief.outlook.needed)]
+    if not risks:
         return None
     moment = closing_time(brief, words)
     if brief.reader is None:

@@ -74,6 +74,10 @@ class TestOpening:
             assert finding.facts["earliest"] == (NOW + timedelta(hours=1)).isoformat()
             assert (finding.clause, finding.reading) == ("", "open-for-an-hour")
 
+    def test_the_earliest_deadline_is_given_as_a_minute_that_is_allowed(self):
+        finding = self.open(closes_at=NOW + timedelta(hours=1), now=NOW + timedelta(seconds=20))
+        assert finding.facts["earliest"] == (NOW + timedelta(hours=1, minutes=1)).isoformat()
+
     def test_an_unknown_class_is_a_fault_of_whoever_asks(self):
         with pytest.raises(ValueError, match="financial"):
             self.open(decision_class="financiel")

@@ -59,7 +59,7 @@ ALLOWED = {
     "open": {
         "withdrawal": {PEOPLE["lead"]},
         "disclosure": {PEOPLE["lead"]},
-        "title": {PEOPLE["lead"]},
+        "title": {PEOPLE["lead"], SECRETARY},
         "extension": {PEOPLE["lead"]},
         "vote-paper": {PEOPLE["lead"], SECRETARY},
         "ballot": MEMBERS,
@@ -74,7 +74,7 @@ ALLOWED = {
     },
     "closed": {
         "disclosure": {PEOPLE["lead"]},
-        "title": {PEOPLE["lead"]},
+        "title": {PEOPLE["lead"], SECRETARY},
         "signature": {SIGNATORY},
         "ratification": {PEOPLE["lead"], SECRETARY},
         "agenda-after-vote": {*MEMBERS, *ATTENDING.values(), SECRETARY},

@@ -54,7 +54,7 @@ async def test_members_the_channel_and_the_chair_hear_three_working_hours_before
     assert sorted(message["to"] for message in await world.reminders()) == [PEOPLE[seat] for seat in SEATS[5:]]
     (channel,), (chair,) = await inbox.texts(CHANNEL), await inbox.texts(LEAD)
     assert "Voting closes Wed 25 Nov, 2pm" in channel
-    assert "5 of 12 have voted. Not quorate until 1 more votes." in channel
+    assert "5 of 12 have voted. Not quorate until 1 more votes. It needs 9 in favour." in channel
     assert "This vote may close without a quorum" in chair
     assert "Yet to vote: Person U06, Person U07 and 5 others" in chair
     assert await inbox.actions(LEAD) == ["vote.remind", "decision.extend", "decision.needed"]

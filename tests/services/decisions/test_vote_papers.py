@@ -27,6 +27,7 @@ from bot.services.read_models.vote_papers import VotePapersQuery, read_vote_pape
 from bot.services.vote_changes import ChangeQuery, ChangeVote, change_vote, read_change_options
 from tests.services.agenda.test_uploads import download, list_titles, read_pages
 from tests.services.decisions.test_titles import audit, list_problems
+from tests.services.inbox import Inbox
 from tests.services.running.test_missed_quorums import all_of, due, where_missed
 from tests.services.secrecy.months import accepted
 from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY, refused
@@ -165,11 +166,13 @@ async def test_one_wrong_field_changes_nothing_and_an_unchanged_deadline_is_no_e
     assert (await world.brief(decision, LEAD)).reader.extends
 
 
-async def test_the_secretary_cannot_change_the_title_and_an_interested_chair_cannot_send_a_note(world):
+async def test_the_secretary_can_change_the_title_but_not_the_wording_and_an_interested_chair_cannot_send_a_note(world):
     decision = await world.opened()
     options = await world.ask(read_change_options, ChangeQuery, SECRETARY, decision=decision)
     assert (options.adds_papers, options.sends_note, options.corrects, options.restarts) == (True, True, False, False)
-    refused(await world.do(change_vote, ChangeVote, SECRETARY, decision=decision, title="Other"), "not-the-opener")
+    refused(await world.do(change_vote, ChangeVote, GP, decision=decision, title="Other"), "not-editing-title")
+    await world.do(change_vote, ChangeVote, SECRETARY, decision=decision, title="Other")
+    assert (await world.brief(decision)).title == "Other"
     await declare(world, decision, LEAD)
     refused(await world.do(change_vote, ChangeVote, LEAD, decision=decision, note="Vote for"), "note-with-interest")
 
@@ -178,13 +181,15 @@ async def test_a_restart_after_votes_must_be_meant_and_keeps_the_ticked_papers_b
     decision = await world.opened(files=(QUOTE, PLAN))
     await world.votes(decision, ("gp",))
     facts = fill_in(world, date="2026-12-01", time="17:00", dropped=((await list_papers(world, decision))["Plan"],))
+    facts["amount"] = "£13,000"
     correction = {"decision": decision, "form": OpenDecision(act=world.act(LEAD), **facts)}
     refused(await world.do(correct_decision, CorrectDecision, LEAD, **correction), "answers-are-in")
     refused(await world.do(correct_decision, CorrectDecision, GP, **correction, restarts=True), "not-the-opener")
     restarted = (await world.do(correct_decision, CorrectDecision, LEAD, **correction, restarts=True)).decision
     assert list(await list_papers(world, restarted)) == ["Quote"]
     assert (await world.brief(restarted)).votes_received == 0
-    assert GP in [message["to"] for message in await world.parcels("withdrawn")]
+    (notice,) = await Inbox(world, "withdrawn").texts(GP)
+    assert "The cost changes from £12,500 to £13,000." in notice
     assert (await list_problems(world), await audit(world, tmp_path)) == ((), "")
 
 

@@ -27,11 +27,14 @@ from bot.services.meetings.recorded_proxy_votes import (
     disown_proxy_votes,
     record_proxy_votes,
 )
+from bot.services.meetings.show_of_hands import record_count
 from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
 from bot.services.record.entries import list_confirmers
 from bot.services.record.rules_input import load_facts
+from bot.services.votes.counts import RecordCount, find_count_form
 from bot.services.votes.recorded_votes import RecordVote, record_vote
+from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.text import words
 from bot.views.people.proxy_votes import render_recording_form
 from storage.facts import ItemKind, ReceivedBy
@@ -314,6 +317,39 @@ async def test_an_officer_cannot_remove_a_vote_once_the_meeting_has_begun(world)
     (mandate,) = await world.look(lambda tx: tx.mandates(world.body))
     ending = await world.do(end_cover_as_officer, EndCoverAsOfficer, SECRETARY, cover=mandate.id, reason="Not needed")
     refused(ending, "proxy-vote-stays")
+
+
+async def test_a_proxy_that_was_lodged_for_the_wrong_member_is_removed_with_its_apologies(world):
+    meeting, first, _ = await plan(world)
+    accepted(await lodge(world, meeting, {first: "for"}))
+    assert accepted(await lodge(world, meeting, {first: ""})).is_removed
+    assert {row["to"] for row in await world.parcels("mandate-ended")} >= {DENTIST, GP}
+    assert not (await look(world, meeting)).around.absent
+    accepted(await lodge(world, meeting, {first: "for"}, member=NURSE))
+
+
+async def test_a_member_can_give_their_proxy_no_vote_on_an_item(world):
+    meeting, first, _ = await plan(world)
+    accepted(await instruct(world, meeting, {first: "none"}))
+    await start(world, meeting, 8)
+    decision = accepted(await put(world, meeting, SECRETARY, first)).decision
+    assert not await world.look(lambda tx: tx.proxies(decision))
+
+
+async def test_an_unused_proxy_vote_is_not_shown_beside_a_count_without_names(world):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "for"})
+    await start(world, meeting, 9)
+    await here(world, meeting, "dental")
+    decision = accepted(await put(world, meeting, SECRETARY, first)).decision
+    listed = await world.ask(find_show_of_hands, HandsQuery, SECRETARY, decision=decision)
+    form = await world.look(lambda tx: find_count_form(tx, listed))
+    entered = {form.name_field(choice): figure for choice, figure in zip(Choice, ("8", "2", ""), strict=True)}
+    accepted(
+        await world.do(record_count, RecordCount, SECRETARY, decision=decision, entered=entered, closes_for_chair=True)
+    )
+    brief = await world.brief(decision)
+    assert (brief.outcome.votes_for, [seat.seat for seat in brief.seats if seat.voted]) == (8, [])
 
 
 async def test_disowning_before_the_meeting_ends_the_proxy(world):
