@@ -144,6 +144,16 @@ class OrderChange:
     after: str
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProxyChange:
+    """The proxy votes that are now lodged for `person` apply to what was already decided under these items."""
+
+    kind: Literal["proxy"] = "proxy"
+    person: str
+    mandate: str
+    items: tuple[str, ...]
+
+
 Change = (
     AttendanceChange
     | ChairChange
@@ -154,6 +164,7 @@ Change = (
     | SupportChange
     | ItemChange
     | OrderChange
+    | ProxyChange
 )
 
 
@@ -207,6 +218,8 @@ class Preview:
     """The items whose motions would have no one in the chair."""
     set_aside: tuple[str, ...] = ()
     """The people whose own votes would no longer count. Each of them has to agree."""
+    givers: tuple[str, ...] = ()
+    """Those of them who are asked because a result would rest on someone else's account of their proxy vote."""
     later: tuple[str, ...] = ()
     """The later decisions that followed from a result that would change."""
     needs_second_person: bool = False

@@ -8,7 +8,7 @@ from typing import Any
 
 from slack_sdk.errors import SlackApiError
 
-from bot.handlers.core.answers import render_refusal_page
+from bot.handlers.core.answers import read_refusal_context, render_refusal_page
 from bot.handlers.core.console_answers import render_current
 from bot.handlers.core.context import RUN_MEETING, Answer, Handler, HandlerContext, get_meeting_below
 from bot.handlers.core.interactions import Interaction
@@ -125,7 +125,7 @@ async def respond_to_meeting_form(
     """
     words = await desk.words(tap)
     if isinstance(result, FieldErrors):
-        brief = await read_meeting_brief(desk, tap, meeting)
+        brief = await read_meeting_brief(desk, tap, meeting) or await read_refusal_context(desk, tap)
         words_with_names, terms = knowing(words, brief), brief.terms if brief else None
         errors = decision_forms.field_errors(result.errors, tap.view, words_with_names, terms)
         return {"response_action": "errors", "errors": errors}

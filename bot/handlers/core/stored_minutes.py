@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 import structlog
 
 from bot.services.corrections.drafts import save_corrections
+from bot.services.corrections.late_proxies import disown_and_withdraw, lodge_and_recount
 from bot.services.corrections.settling import count_doubts, settle_doubt
 from bot.services.corrections.waiting import answer_corrections, drop_correction
 from bot.services.minutes.corrections import amend_notes, answer_correction
@@ -41,6 +42,8 @@ confirm_and_store = partial(answer_write_up, store_copies=_store_copies)
 save_corrections_and_store = partial(save_corrections, store_copies=_store_copies)
 answer_corrections_and_store = partial(answer_corrections, store_copies=_store_copies)
 drop_correction_and_store = partial(drop_correction, store_copies=_store_copies)
+lodge_and_store = partial(lodge_and_recount, store_copies=_store_copies)
+disown_and_store = partial(disown_and_withdraw, store_copies=_store_copies)
 settle_and_store = partial(settle_doubt, store_copies=_store_copies)
 approve_and_store = partial(approve_minutes, store_copies=_store_copies, count_doubts=count_doubts)
 

@@ -125,7 +125,7 @@ async def call(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, MeetingCalled) and result.is_past:
         view = await render_editor(desk, tap, await read_meeting_brief(desk, tap, result.meeting))
         return {"response_action": "update", "view": view}
-    return await respond_to_meeting_form(desk, tap, result, "meeting-called-done")
+    return await respond_to_meeting_form(desk, replace(tap, value=body), result, "meeting-called-done")
 
 
 async def _is_draft(desk: HandlerContext, tap: Interaction, body: str) -> bool:

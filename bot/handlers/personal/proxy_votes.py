@@ -5,14 +5,10 @@ from __future__ import annotations
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import respond_to_meeting_form
+from bot.handlers.core.stored_minutes import disown_and_store, lodge_and_store
 from bot.rules.facts.findings import Refusal
 from bot.services.meetings.proxy_votes import ProxyVotesLodged
-from bot.services.meetings.recorded_proxy_votes import (
-    DisownProxyVotes,
-    RecordProxyVotes,
-    disown_proxy_votes,
-    record_proxy_votes,
-)
+from bot.services.meetings.recorded_proxy_votes import DisownProxyVotes, RecordProxyVotes
 from bot.services.read_models.proxy_votes import (
     CommitteeQuery,
     ProxyVotesQuery,
@@ -66,17 +62,23 @@ async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
         answers=read_votes(tap.all_entered),
         shown=shown,
         is_rest_free=bool(tap.entered("rest")),
+        reason=(await desk.words(tap)).say("proxy-votes-reason"),
     )
-    result = await desk.run(record_proxy_votes, command)
+    result = await desk.run(lodge_and_store, command)
     if isinstance(result, Refusal) and result.finding.code == "step-changed":
         return {"response_action": "update", "view": await _render(desk, tap, meeting, member)}
-    is_removed = isinstance(result, ProxyVotesLodged) and result.is_removed
-    done = "proxy-votes-removed-done" if is_removed else "proxy-votes-recorded-done"
+    done = _name_outcome(result) if isinstance(result, ProxyVotesLodged) else ""
     return await respond_to_meeting_form(desk, tap, result, done, meeting)
 
 
+def _name_outcome(lodged: ProxyVotesLodged) -> str:
+    if lodged.is_recounted:
+        return "proxy-votes-waiting-done" if lodged.is_waiting else "proxy-votes-recounted-done"
+    return "proxy-votes-removed-done" if lodged.is_removed else "proxy-votes-recorded-done"
+
+
 async def disown(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(disown_proxy_votes, DisownProxyVotes(act=tap.act, meeting=tap.value))
+    await desk.run(disown_and_store, DisownProxyVotes(act=tap.act, meeting=tap.value))
     return None
 
 

@@ -68,7 +68,7 @@ def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None, 
 
 
 def renew_proxy(tx: Transaction, motion: Decision, mandate: Mandate) -> None:
-    """Apply a proxy to an open motion again, after its instruction on that item has changed."""
+    """Apply a proxy to a motion again, after its instruction on that item has changed."""
     end_proxies(tx, motion, mandate.seat, "replaced")
     holders = {elector.seat: elector.person for elector in tx.electorate(motion.id)}
     earlier = frozenset(proxy.id for proxy in tx.proxies(motion.id) if proxy.mandate == mandate.id)

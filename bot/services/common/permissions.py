@@ -177,7 +177,7 @@ PERMISSIONS: Mapping[str, Authority] = {
         Phase.OPEN, "no-seat-to-declare-for", Role.HOLDER, Role.ALTERNATE, rule="declaring"
     ),
     "view-shared": _permit_at_meeting(Phase.OPEN, "no-seat-here", Role.HOLDER, rule="alternates"),
-    "proxy-recording": _permit_at_meeting(Phase.OPEN, "not-running-it", *_MEETING_RUNNERS),
+    "proxy-recording": _permit_at_meeting(Phase.WHENEVER, "not-running-it", *_MEETING_RUNNERS),
     "short-notice": _permit_at_meeting(Phase.AHEAD, "no-seat-here", Role.HOLDER),
     "venue": _permit_at_meeting(Phase.AHEAD, "not-running-it", *_MEETING_RUNNERS),
     "standing-in": _permit_at_meeting(Phase.OPEN, "not-naming-a-stand-in", Role.CHAIR, rule="stand-in"),

@@ -14,6 +14,7 @@ from bot.services.corrections.business import Edits, Recount, find_standing, lis
 from bot.services.corrections.interests import correct_interest
 from bot.services.corrections.motions import is_reworded, recount_motion, take_poll
 from bot.services.corrections.objections import list_objections, list_overridden
+from bot.services.corrections.proxies import add_proxy_edits
 from bot.services.corrections.ratifications import list_questions, recount_ratification
 from bot.services.corrections.timeline import correct_attendance, correct_chair, find_chair, load_timeline
 from bot.services.decisions.amounts import money_named
@@ -36,13 +37,14 @@ from storage.facts.record_corrections import (
     ItemChange,
     OrderChange,
     Preview,
+    ProxyChange,
     ResultChange,
     VotesChange,
     WordingChange,
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+    from collections.abc import Collection, Mapping, Sequence
 
     from bot.services.corrections.timeline import Timeline
     from bot.services.people.meeting_facts import MeetingFacts
@@ -92,15 +94,27 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
         recount = recounts[objection.decision]
         recounts[objection.decision] = replace(recount, set_aside=recount.set_aside | {objection.person})
     effects = tuple(_describe_effect(tx, old, before[old.id], recounts[old.id], corrections) for old in changed)
+    givers = _list_givers(effects, recounts, edits)
     has_new_confirmer = not _list_usual_confirmers(tx, held, authors) <= confirmers
     return Preview(
         effects=effects,
         missing=tuple(vote for recount in recounts.values() for vote in recount.missing),
         unchaired=_list_unchaired(tx, held.id, changed),
-        set_aside=tuple(sorted({person for recount in recounts.values() for person in recount.set_aside})),
+        set_aside=tuple(sorted(givers.union(*(recount.set_aside for recount in recounts.values())))),
+        givers=tuple(sorted(givers)),
         later=_list_later(tx, changed, effects, before.keys()),
         needs_second_person=has_new_confirmer or any(_needs_second_person(tx, effect, authors) for effect in effects),
     )
+
+
+def _list_givers(effects: Sequence[Effect], recounts: Mapping[str, Recount], edits: Mapping[str, Edits]) -> set[str]:
+    """Return the absent members whose proxy a changed result rests on, or whose own proxy an officer has changed."""
+    givers: set[str] = set()
+    for effect in effects:
+        changed = edits[effect.decision].proxies
+        givers |= {mandate.given_by for mandate in changed if effect.changes_result or not mandate.recorded_by}
+        givers |= recounts[effect.decision].givers if effect.changes_result else set()
+    return givers
 
 
 def _list_usual_confirmers(tx: Transaction, meeting: Meeting, authors: set[str]) -> set[str]:
@@ -127,6 +141,8 @@ def _apply_change(
             order = [item for item in list_taken_order(tx, meeting) if item != change.item]
             order.insert(order.index(change.after) + 1 if change.after in order else 0, change.item)
             tx.update_sitting(meeting.meeting.id, taken_order=" ".join(order))
+        case ProxyChange():
+            add_proxy_edits(tx, meeting, change, edits)
         case WordingChange():
             edits[change.decision].wording = change
         case ResultChange():

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.record.facts import DecisionFacts
     from bot.services.votes.show_of_hands import Hand
-    from storage.facts import Decision
+    from storage.facts import Decision, Mandate
     from storage.facts.record_corrections import HowDecided, MissingVote, WordingChange
     from storage.transaction import Transaction
 
@@ -33,6 +33,8 @@ class Edits:
     numbers: tuple[int, int, int] | None = None
     wording: WordingChange | None = None
     author: str = ""
+    proxies: list[Mandate] = field(default_factory=list)
+    """The proxies whose votes were lodged or changed after it was decided."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,6 +46,8 @@ class Recount:
     set_aside: frozenset[str] = frozenset()
     """The people whose own votes no longer count."""
     revoted: frozenset[str] = frozenset()
+    givers: frozenset[str] = frozenset()
+    """The absent members whose word the new result needs, if it differs from the old."""
 
 
 def list_closed_motions(tx: Transaction, meeting: str) -> list[Decision]:

@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.engine.decide import decide
-from bot.rules.facts.record import Choice, UnnamedCount
-from bot.services.alternates.applied_mandates import list_ended_by_rulings
+from bot.rules.facts.record import Choice, Entry, UnnamedCount
+from bot.services.alternates.applied_mandates import list_ended_by_rulings, renew_proxy
 from bot.services.alternates.at_meetings import let_act
 from bot.services.corrections.business import Recount, can_restore, list_hands, list_own_votes, list_voters, map_choices
 from bot.services.decisions.closing import RECOUNTED, STRUCK_OUT, describe_result
@@ -17,6 +17,7 @@ from bot.services.people.recusals import recusals_on
 from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
 from bot.services.record.facts import is_casting_vote_disowned
 from bot.services.record.frozen import describe_cost, text_digest
+from bot.services.record.proxy_doubts import list_awaited_on_motion
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from bot.services.record.unnamed_counts import store_count
 from bot.services.votes.show_of_hands import store_hand
@@ -75,6 +76,8 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
         add_entry_step(tx, motion, StepKind.ENTRY_CONFIRMED)
         tx.log(motion.body, ENTRY_EVENTS[StepKind.ENTRY_CONFIRMED], {"seat": ""}, decision=motion.id)
     _restore_proxies(tx, motion, moved)
+    for mandate in edits.proxies:
+        renew_proxy(tx, motion, mandate)
     after = take_poll(tx, motion, correction)
     if _admit_deputies(tx, before, after):
         after = take_poll(tx, motion, correction)
@@ -89,7 +92,11 @@ def recount_motion(tx: Transaction, stored: Decision, before: Poll, edits: Edits
         _store_result(tx, stored, facts, edits)
     was, now = _map_answers(before.facts), _map_answers(facts)
     revoted = frozenset(voter[1] for voter in was.keys() & now.keys() if was[voter] is not now[voter])
-    return Recount(is_changed=is_changed, missing=missing, set_aside=frozenset(set_aside), revoted=revoted)
+    recount = Recount(is_changed=is_changed, missing=missing, set_aside=frozenset(set_aside), revoted=revoted)
+    # A result that is still to be confirmed asks these members itself.
+    if not is_changed or facts.entry is Entry.UNCONFIRMED:
+        return recount
+    return replace(recount, givers=frozenset(list_awaited_on_motion(tx, facts).values()))
 
 
 def _map_answers(facts: DecisionFacts) -> dict[_Voter, Choice | None]:

@@ -11,6 +11,7 @@ from bot.services.decisions.ratification import hold_answer, release_answer
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.entries import request_confirmations
 from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
+from bot.services.record.proxy_doubts import list_awaited_on_answer
 from bot.services.record.ratification_roll import asked_at, cast_free_proxies, load_as_held
 from bot.services.record.ratification_votes import judged_there, on_record
 from bot.services.record.rules_input import load_facts
@@ -106,7 +107,11 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
         for voter in hand.voters
         if (voter.seat, voter.person) not in listed and voter.seat not in edits.votes
     )
-    if earlier is not None and not edits.how and not edits.votes and before.asked.vote == after.asked.vote:
+    if (
+        earlier is not None
+        and not (edits.how or edits.votes or edits.proxies)
+        and before.asked.vote == after.asked.vote
+    ):
         return Recount()
     answers = (True, False) if how is HowDecided.COUNTED else (how is HowDecided.AGREED,)
     ratified = next((given for given in answers if judged_there(tx, after.decision, vote, ratified=given).met), None)
@@ -124,7 +129,8 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
         answer = replace(earlier or blank, ratified=ratified, vote=vote)
         if before.waiting is not None and answer != earlier:
             answer = replace(answer, recorded_by=edits.author)
-    return replace(_store_answer(tx, before, answer, correction), missing=missing)
+    givers = list_awaited_on_answer(tx, after.decision, answer) if answer and before.waiting is None else {}
+    return replace(_store_answer(tx, before, answer, correction), missing=missing, givers=frozenset(givers.values()))
 
 
 def find_how(answer: Ratification | None) -> HowDecided:

@@ -22,6 +22,7 @@ from storage.facts.record_corrections import (
     ItemChange,
     OrderChange,
     Preview,
+    ProxyChange,
     VotesChange,
 )
 from storage.queries.inbox import service_result
@@ -82,6 +83,8 @@ def get_subject(change: Change) -> Hashable:
             return change.kind, change.item, change.person
         case ItemChange() | OrderChange():
             return change.kind, change.item
+        case ProxyChange():
+            return change.kind, change.person
         case VotesChange():
             return change.kind, frozenset((vote.decision, vote.seat) for vote in change.votes)
     return change.kind, change.decision

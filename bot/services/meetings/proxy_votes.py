@@ -21,6 +21,7 @@ from bot.services.people.proxy_vote_receipts import send_receipt
 from bot.services.record.outcomes import list_motions
 from storage.facts import (
     DecisionState,
+    ItemKind,
     ItemState,
     Mandate,
     MandateKind,
@@ -49,6 +50,11 @@ class ProxyVotesLodged:
     count: int
     is_removed: bool = False
     """An officer took back all that they had lodged, so the proxy has ended."""
+    mandate: str = ""
+    is_recounted: bool = False
+    """Something had been decided without these votes."""
+    is_waiting: bool = False
+    """They would change its result, so the new count waits to be confirmed."""
 
 
 def find_proxy(tx: Transaction, meeting: MeetingFacts, member: str) -> Mandate | None:
@@ -69,17 +75,24 @@ def can_instruct(tx: Transaction, meeting: MeetingFacts) -> bool:
 
 
 def list_open_items(tx: Transaction, meeting: MeetingFacts, member: str) -> list[AgendaItem]:
-    """Return the items on which the actor can lodge the member's vote. An officer can still do so after a motion."""
+    """Return the items on which the actor can lodge the member's vote. An officer can, even once it is decided."""
     is_own = member == tx.act.person
     if is_own and not can_instruct(tx, meeting):
         return []
     return [
         item
         for item in tx.items(meeting.meeting.id)
-        if item.kind in DECIDED and not item.standing and item.state in (ItemState.PROPOSED, ItemState.ACCEPTED)
+        if item.kind in DECIDED and not item.standing
+        if item.state in (ItemState.PROPOSED, ItemState.ACCEPTED) or (not is_own and _was_put(tx, item))
         if not is_item_hidden(tx, item.id, tx.act.person) and member not in list_ruled_out(tx, item.matter)
         if not is_own or all(motion.state is DecisionState.WITHDRAWN for motion in list_motions(tx, item))
     ]
+
+
+def _was_put(tx: Transaction, item: AgendaItem) -> bool:
+    if item.kind is ItemKind.RATIFICATION:
+        return item.state is ItemState.DONE
+    return any(motion.state is DecisionState.CLOSED for motion in list_motions(tx, item))
 
 
 def check_items(

@@ -32,8 +32,10 @@ from bot.services.meetings.proxy_votes import (
     store_instruction,
 )
 from bot.services.people.at_meeting import change, load_meeting, open_at, refuse_at, tell_at, unfit_at
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.proxy_instructions import REST, Instructions, load_instructions
 from bot.services.people.proxy_vote_receipts import end_receipt, send_receipt
+from bot.services.record.meeting_entries import is_approval_waiting
 from bot.services.record.rules_input import load_facts
 from storage.facts import (
     Act,
@@ -72,6 +74,8 @@ class RecordProxyVotes:
     is_rest_free: bool = False
     shown: str | None = None
     """The ID of the proxy whose votes the form showed, or "" for none. It must still be the member's."""
+    reason: str = ""
+    """The reason for the correction, if an item is already decided."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -126,20 +130,19 @@ def _lodge(  # noqa: PLR0917 - the parts of one checked form
     stored = _store_recorded(tx, meeting, mandate, answers, template)
     if mandate.recorded_by and not stored.answers:
         _remove_proxy(tx, meeting, mandate)
-        return ProxyVotesLodged(count=0, is_removed=True)
+        return ProxyVotesLodged(count=0, is_removed=True, mandate=mandate.id)
     if not sent_apologies(tx, meeting, command.member):
         meeting = meeting if meeting.stored else change(tx, meeting, called_at=tx.now())
         note(tx, meeting, mandate.seat, command.member, PresenceState.APOLOGIES, tx.now())
     noted(tx, meeting)
     send_receipt(tx, meeting, stored)
-    return ProxyVotesLodged(count=len(stored.answers.keys() - {REST}))
+    return ProxyVotesLodged(count=len(stored.answers.keys() - {REST}), mandate=mandate.id)
 
 
 def _remove_proxy(tx: Transaction, meeting: MeetingFacts, mandate: Mandate) -> None:
     """End a proxy that an officer lodged and that has no vote left, with any apologies that came with it."""
     end(tx, meeting.body, mandate, ENDED_ON_REQUEST)
-    replies = [entry for entry in tx.comings(meeting.meeting.id) if entry.person == mandate.given_by]
-    last = replies[-1] if replies else None
+    last = load_attendance_list(tx, meeting.meeting.id).get_entry(mandate.seat)
     is_with_proxy = last is not None and last.recorded_by == mandate.recorded_by and last.at >= mandate.given_at
     if is_with_proxy and sent_apologies(tx, meeting, mandate.given_by):
         note(tx, meeting, mandate.seat, mandate.given_by, PresenceState.EXPECTED, tx.now())
@@ -150,7 +153,10 @@ def check_may_record(tx: Transaction, meeting: MeetingFacts, person: str) -> Fin
     """Return why a person can't lodge proxy votes for others at this meeting, or None if they can."""
     if meeting.terms.proxies is None:
         return not_met(meeting.terms, "no-proxies", "membership")
-    return unfit_at(tx, "proxy-recording", meeting, person)
+    finding = unfit_at(tx, "proxy-recording", meeting, person)
+    if finding is None and (meeting.sitting.has_approved_minutes or is_approval_waiting(tx, meeting.meeting)):
+        return _build_error("proxy-in-minutes")
+    return finding
 
 
 def _find_absent_seat(meeting: MeetingFacts, command: RecordProxyVotes) -> str | Finding:

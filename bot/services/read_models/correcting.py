@@ -27,6 +27,7 @@ from storage.facts.record_corrections import (
     CorrectionState,
     InterestChange,
     ItemChange,
+    ProxyChange,
     ResultChange,
     SupportChange,
     VotesChange,
@@ -141,6 +142,8 @@ def _show(correction: RecordCorrection, hidden: frozenset[str]) -> ShownCorrecti
 def _list_subjects(change: Change) -> Collection[str]:
     if isinstance(change, InterestChange | ItemChange):
         return (change.item,)
+    if isinstance(change, ProxyChange):
+        return change.items
     if isinstance(change, VotesChange):
         return {vote.decision for vote in change.votes}
     return (change.decision,) if isinstance(change, ResultChange | WordingChange | SupportChange) else ()

@@ -12,7 +12,7 @@ proxy-votes-unchanged = Fel y gadawodd yr aelod hi
 proxy-votes-no-agenda = Eich procsi sy’n penderfynu sut i bleidleisio. Pan fydd eitemau ar yr agenda, gallwch roi eich pleidlais ar bob un yma.
 proxy-votes-too-late = Mae’r cyfarfod wedi dechrau, felly eich procsi sy’n penderfynu. I bleidleisio ar eitem, gofynnwch i’r ysgrifennydd ei chofnodi.
 proxy-votes-too-many = Dim ond y { $count } eitem nesaf a ddangosir.
-proxy-votes-later-motions = Nid yw hyn yn newid cynnig sydd eisoes wedi’i benderfynu.
+proxy-votes-decided = Mae’r eitem hon wedi’i phenderfynu eisoes. Os byddwch yn newid y bleidlais, caiff ei chyfrif eto.
 proxy-votes-no-items = Nid oes eitem ar ôl ar yr agenda i bleidleisio arni. Ychwanegwch yr eitem yn gyntaf.
 proxy-votes-no-one = Mae pob aelod wedi’i gofnodi’n bresennol.
 proxy-votes-holder = Pwy sy’n dal y procsi?
@@ -81,3 +81,14 @@ proxy-votes-removing = Os cofnodwyd hwn drwy gamgymeriad, cliriwch bob pleidlais
 proxy-votes-removed-done = Procsi wedi’i ddileu. Mae’r aelod a’i brocsi wedi cael gwybod.
 proxy-votes-blank = Dim wedi dod i law
 minute-proxy-lodged = Daeth pleidlais brocsi { $member } i law { $how } ar { $day }, ac fe’i cofnodwyd gan { $who }.
+proxy-votes-reason = Cofnodwyd pleidlais brocsi ar ôl i’r eitem gael ei phenderfynu.
+proxy-votes-recounted-done = Cadwyd a chyfrifwyd y bleidlais brocsi. Nid oes canlyniad yn newid. Mae’r aelod wedi cael gwybod.
+proxy-votes-waiting-done = Cadwyd y bleidlais brocsi. Mae’r cyfrif newydd yn aros i’w gadarnhau, a gofynnwyd i’r aelod.
+correct-what-proxy = Pleidlais brocsi a hepgorwyd neu sy’n anghywir
+correct-proxy = { $count ->
+    [0] Cyfrifir pleidlais brocsi { $who } fel y mae wedi’i chofnodi nawr.
+    [one] Cyfrifir pleidlais brocsi { $who } ar eitem { $numbers } fel y mae wedi’i chofnodi nawr.
+   *[other] Cyfrifir pleidleisiau procsi { $who } ar eitemau { $numbers } fel y maent wedi’u cofnodi nawr.
+}
+correct-needs-giver = Mae hyn yn dibynnu ar bleidlais brocsi { $who }, a rhaid iddynt gytuno. Fel arall, y cyfarfod nesaf fydd yn penderfynu.
+correct-your-proxy = Mae hyn yn dibynnu ar sut y cofnodwyd eich pleidlais brocsi. Gwiriwch eich derbynneb, a chytunwch dim ond os dyna oedd eich dymuniad. Fel arall, y cyfarfod nesaf fydd yn penderfynu.

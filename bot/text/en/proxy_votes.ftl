@@ -12,7 +12,7 @@ proxy-votes-unchanged = As the member left it
 proxy-votes-no-agenda = Your proxy decides how to vote. Once the agenda has items, you can give your vote on each here.
 proxy-votes-too-late = The meeting has started, so your proxy decides. To vote on an item, ask the secretary to lodge it.
 proxy-votes-too-many = Only the next { $count } items are shown.
-proxy-votes-later-motions = This does not change a motion that is already decided.
+proxy-votes-decided = This item is already decided. If you change the vote, it is counted again.
 proxy-votes-no-items = The agenda has no item left to vote on. Add the item first.
 proxy-votes-no-one = Every member is recorded as present.
 proxy-votes-holder = Who holds the proxy?
@@ -46,7 +46,7 @@ proxy-votes-apply = { $count ->
 }
 proxy-votes-different = This motion asks a different question from the item
     .gloss = Those proxy votes are not cast, and the members are told
-cover-presumed-proxy = You don’t need to accept. Any votes that { $first } has given are cast automatically, and you’ll be asked about others.
+cover-presumed-proxy = You don’t need to accept. Any votes that { $first } has given are cast automatically. You’ll be asked if anything is left to you.
 ratify-proxy-secret = A vote is needed, because voting is secret and a member is voting by proxy.
 record-by-proxy = A member who is not at the meeting votes by proxy.
 record-only-present = Only members who are at the meeting can vote.
@@ -81,3 +81,14 @@ proxy-votes-removing = If this was lodged by mistake, clear every vote to remove
 proxy-votes-removed-done = Proxy removed. The member and their proxy have been told.
 proxy-votes-blank = Nothing received
 minute-proxy-lodged = The proxy vote of { $member } was received { $how } on { $day }, and lodged by { $who }.
+proxy-votes-reason = A proxy vote was lodged after its item had been decided.
+proxy-votes-recounted-done = Proxy vote saved and counted. No result changes. The member has been told.
+proxy-votes-waiting-done = Proxy vote saved. The new count waits to be confirmed, and the member has been asked.
+correct-what-proxy = A proxy vote that was left out or wrong
+correct-proxy = { $count ->
+    [0] The proxy vote of { $who } is counted as it is now lodged.
+    [one] The proxy vote of { $who } on item { $numbers } is counted as it is now lodged.
+   *[other] The proxy votes of { $who } on items { $numbers } are counted as they are now lodged.
+}
+correct-needs-giver = This depends on the proxy vote of { $who }, who must agree. Otherwise the next meeting decides.
+correct-your-proxy = This depends on how your proxy vote was recorded. Check your receipt, and agree only if that is what you wanted. Otherwise the next meeting decides.

@@ -20,6 +20,7 @@ from bot.views.corrections.wording import (
     name_item,
 )
 from bot.views.meetings.meeting import which
+from bot.views.people.proxy_votes import offer_recording
 
 if TYPE_CHECKING:
     from bot.services.corrections.objections import Objection
@@ -81,7 +82,8 @@ def _render_choices(brief: MeetingBrief, options: Options, words: Words) -> list
         )
         control = button("correct.form", label, f"{meeting} {kind}", words.say("colon", label=label, said=what))
         rows.append(section(what, accessory=control))
-    return rows
+    proxies = [section(words.say("correct-what-proxy"), accessory=lodge) for lodge in offer_recording(brief, words)]
+    return [*rows[:2], *proxies, *rows[2:]]
 
 
 def _render_objections(brief: MeetingBrief, options: Options, words: Words) -> list[Block]:
@@ -152,7 +154,8 @@ def render_waiting(brief: MeetingBrief, words: Words, *, can_answer: bool = True
         awaited = describe_awaited(brief, waiting, words)
         return [*blocks, section(*awaited)] if awaited else blocks
     value, is_own_vote = f"{brief.meeting.id} {waiting.fingerprint}", reader in waiting.preview.set_aside
-    blocks += [section(words.say("correct-your-vote"))] if is_own_vote else []
+    warning = "correct-your-proxy" if reader in waiting.preview.givers else "correct-your-vote"
+    blocks += [section(words.say(warning))] if is_own_vote else []
     agree = primary(
         button("correct.confirm", words.say(f"button-correct-{'agree' if is_own_vote else 'confirm'}"), value)
     )

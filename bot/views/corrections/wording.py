@@ -19,6 +19,7 @@ from storage.facts.record_corrections import (
     InterestChange,
     ItemChange,
     OrderChange,
+    ProxyChange,
     ResultChange,
     SupportChange,
     VotesChange,
@@ -97,6 +98,9 @@ def describe_change(brief: MeetingBrief, change: Change | None, words: Words) ->
             return [strong(name_decision(brief, change.decision, words)), said]
         case ItemChange() | OrderChange():
             return [strong(name_item(brief, change.item, words)), _describe_item(brief, change, words)]
+        case ProxyChange():
+            who = name_person(brief, change.person)
+            return [words.say("correct-proxy", who=who, **_list_numbers(brief, change.items, words))]
     return [words.say("correct-hidden")]
 
 
@@ -219,7 +223,8 @@ def describe_awaited(brief: MeetingBrief, corrections: CorrectionSet, words: Wor
         key = "correct-needs-meeting" if not names else "correct-needs-any" if len(names) > 1 else "correct-needs"
         lines.append(words.say(key, who=names[0] if names else ""))
     waiting = (who for who in preview.set_aside if who not in done)
-    return [*lines, *(words.say("correct-needs-member", who=name_person(brief, who)) for who in waiting)]
+    keys = {who: "correct-needs-giver" if who in preview.givers else "correct-needs-member" for who in waiting}
+    return [*lines, *(words.say(key, who=name_person(brief, who)) for who, key in keys.items())]
 
 
 def describe_objection(brief: MeetingBrief, objection: Objection, words: Words) -> list[str]:

@@ -48,10 +48,9 @@ def ask_votes(
     for entry in items[:MAX_ITEMS]:
         ident, cost = entry.item.id, entry.about.amount_pence if entry.about else None
         label = plainly(own(item_title(entry, words), MAX_TITLE))
-        hint = words.say("proxy-votes-later-motions") if any(not put.is_open for put in entry.put) else ""
-        field = Field(
-            name=f"{ITEM_FIELD}{ident}", label=label, hint=words.money(cost) if cost else hint, action=f"vote~{scope}"
-        )
+        is_decided = entry.item.state == "done" or any(not put.is_open for put in entry.put)
+        hint = words.say("proxy-votes-decided") if is_decided else words.money(cost) if cost else ""
+        field = Field(name=f"{ITEM_FIELD}{ident}", label=label, hint=hint, action=f"vote~{scope}")
         blocks.append(form.chosen(field, choices, entered=(answers[ident] or BLANK) if ident in answers else ""))
     if len(items) > MAX_ITEMS:
         blocks.append(context(words.say("proxy-votes-too-many", count=MAX_ITEMS)))
@@ -113,7 +112,8 @@ def _ask_recorded_votes(options: ProxyVotesForm, words: Words) -> list[Block]:
 def offer_recording(brief: MeetingBrief, words: Words) -> list[Block]:
     """Return Lodge proxy vote, for those who can use it."""
     is_officer = brief.reader is not None and brief.reader.may_run
-    is_open = brief.terms.proxies is not None and brief.sitting.state in ("called", "sitting")
+    is_open = brief.terms.proxies is not None and brief.sitting.state != "stood-down"
+    is_open = is_open and not brief.sitting.has_approved_minutes
     return [button(RECORD, words.say("title-proxy-votes"), brief.meeting.id)] if is_officer and is_open else []
 
 

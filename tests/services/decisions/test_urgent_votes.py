@@ -125,7 +125,8 @@ async def test_a_warning_depends_on_the_turnout_and_not_on_the_votes(world):
     for recipient in (CHANNEL, LEAD):
         texts, numbers = zip(*(text.rsplit("cluster-2026-", 1) for text in await inbox.texts(recipient)), strict=True)
         assert (len(set(texts)), sorted(numbers)) == (2, ["1", "10", "2", "5", "6", "9"])
-        assert sum("It needs 9 in favour." in text for text in texts) == 3
+        assert all("It needs 9 in favour." in text for text in texts)
+        assert sum("Not quorate" in text for text in texts) == 3
 
 
 async def test_the_warning_of_too_few_votes_ends_with_the_ninth(world):
@@ -154,7 +155,7 @@ async def test_the_deputy_of_a_chair_who_is_away_is_warned_and_can_remind(world)
     assert "vote.remind" in await inbox.actions(COLLEAGUE)
     assert LAST in (await world.do(remind_now, RemindNow, COLLEAGUE, decision=decision)).people
     await goes_to(world, world.now)
-    assert await inbox.actions(LEAD) == ["decision.extend", "decision.needed"]
+    assert await inbox.actions(LEAD) == ["vote.remind", "decision.extend", "decision.needed"]
 
 
 async def test_the_warning_passes_on_when_the_chair_is_ruled_out(world):

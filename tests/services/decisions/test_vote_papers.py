@@ -211,3 +211,11 @@ async def test_erasure_takes_a_paper_off_every_version_of_the_vote(world):
     assert [(await world.brief(decision)).upload_count for decision in (first, second)] == [0, 0]
     assert await world.look(lambda tx: tx.upload_data(paper)) is None
     assert await list_problems(world) == ()
+
+
+async def test_a_title_that_was_changed_by_mistake_is_changed_back(world):
+    decision = await world.opened(title="Wound clinic")
+    for title in ("Parking", "Wound clinic"):
+        accepted(await world.do(change_vote, ChangeVote, SECRETARY, decision=decision, title=title))
+    brief = await world.brief(decision)
+    assert (brief.title, brief.earlier_titles[-1]) == ("Wound clinic", "Parking")

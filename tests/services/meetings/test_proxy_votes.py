@@ -14,87 +14,49 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.common.fields import FieldErrors
+from bot.services.corrections.late_proxies import disown_and_withdraw
 from bot.services.decisions.entry_answers import AnswerEntries
 from bot.services.decisions.presence_denied import Deny, deny
-from bot.services.meetings.absences import ReportAbsence, report_absence
-from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, end_cover_as_officer
-from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.recorded_proxy_votes import (
     DisownProxyVotes,
-    RecordProxyVotes,
-    disown_proxy_votes,
-    record_proxy_votes,
 )
 from bot.services.meetings.show_of_hands import record_count
 from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
-from bot.services.record.entries import list_confirmers
-from bot.services.record.rules_input import load_facts
 from bot.services.votes.counts import RecordCount, find_count_form
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.text import words
 from bot.views.people.proxy_votes import render_recording_form
-from storage.facts import ItemKind, ReceivedBy
+from storage.facts import ReceivedBy
 from storage.facts.around_meetings import Denies
 from tests.services.alternates.naming import answer as accept
 from tests.services.alternates.naming import lodge as give_for_period
 from tests.services.deciding import adopt
-from tests.services.meeting_world import HELD, LEAD, called, close, here, look, matters, put
+from tests.services.meeting_world import HELD, LEAD, close, here, look, put
+from tests.services.meetings.proxy_world import (
+    DENTIST,
+    GP,
+    NURSE,
+    OTHERS,
+    SIGNATURE,
+    SPENDING,
+    WAITING,
+    agree,
+    ask_to_ratify,
+    count_hands,
+    get_confirmers,
+    instruct,
+    list_errors,
+    lodge,
+    plan,
+    plan_ratification,
+    start,
+)
 from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, SECRETARY, refused, terms_data
-from tests.services.write_up_world import answer, audit, get_result, record_hands
-
-DENTIST, NURSE, GP = PEOPLE["dental"], PEOPLE["nursing"], PEOPLE["gp"]
-OTHERS = [seat for seat in SEATS if seat not in ("lead", "dental", "nursing")]
-SPENDING = {"decision_class": "financial", "amount": "£6,000"}
-WAITING, SIGNATURE = ("undetermined", "confirmation"), ("carried", "signature")
-
-
-async def plan(world):
-    meeting = await called(world)
-    return meeting, *(item.id for item in await matters(world, meeting))
-
-
-async def instruct(world, meeting, answers, member=DENTIST, holder=GP):
-    facts = {"body": world.body, "target": f"meeting:{meeting}", "cover": "proxy", "person": holder}
-    return await world.do(report_absence, ReportAbsence, member, answers=answers, **facts)
-
-
-async def lodge(world, meeting, answers, by=SECRETARY, **changes):
-    facts = {"member": DENTIST, "holder": GP, "received": ReceivedBy.EMAIL, "received_on": "2026-11-24", **changes}
-    return await world.do(record_proxy_votes, RecordProxyVotes, by, meeting=meeting, answers=answers, **facts)
-
-
-async def start(world, meeting, present, *, late=timedelta()):
-    """Start the meeting with this many members present, counting the Lead."""
-    world.now = HELD + late
-    accepted(await world.do(begin, Begin, SECRETARY, meeting=meeting))
-    seats = dict.fromkeys(("lead", *OTHERS[: present - 1]), "present")
-    accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=seats))
-    await world.do(preside, Preside, SECRETARY, meeting=meeting, seat="lead")
-
-
-async def count_hands(world, meeting, item, **motion):
-    """Put spending to the vote, with everyone present in favour."""
-    decision = accepted(await put(world, meeting, SECRETARY, item, **{**SPENDING, **motion})).decision
-    await record_hands(world, decision)
-    return decision
-
-
-async def agree(world, meeting, item, **motion):
-    return await put(world, meeting, SECRETARY, item, consensus="agreed", **{**SPENDING, **motion})
-
-
-async def get_confirmers(world, decision):
-    return await world.look(lambda tx: list_confirmers(tx, load_facts(tx, tx.decision(decision))))
-
-
-def list_errors(result):
-    assert isinstance(result, FieldErrors), result
-    return {name.partition(".")[0]: finding.code for name, finding in result.errors.items()}
+from tests.services.world import PEOPLE, SECRETARY, refused, terms_data
+from tests.services.write_up_world import answer, audit, get_result
 
 
 async def test_a_proxy_against_prevents_a_consensus_on_its_own_item_even_if_the_holder_never_answers(either, tmp_path):
@@ -355,7 +317,7 @@ async def test_an_unused_proxy_vote_is_not_shown_beside_a_count_without_names(wo
 async def test_disowning_before_the_meeting_ends_the_proxy(world):
     meeting, first, _ = await plan(world)
     accepted(await lodge(world, meeting, {first: "against"}, is_rest_free=True))
-    accepted(await world.do(disown_proxy_votes, DisownProxyVotes, DENTIST, meeting=meeting))
+    accepted(await world.do(disown_and_withdraw, DisownProxyVotes, DENTIST, meeting=meeting))
     assert not await world.look(lambda tx: tx.mandates(world.body))
     assert [row["to"] for row in await world.parcels("proxy-votes-disowned")] == [SECRETARY]
 
@@ -366,7 +328,7 @@ async def test_disowning_afterwards_disputes_a_result_that_depends_on_it(world, 
     accepted(await lodge(world, meeting, {first: "for"}))
     await start(world, meeting, present)
     decision = await count_hands(world, meeting, first)
-    accepted(await world.do(disown_proxy_votes, DisownProxyVotes, DENTIST, meeting=meeting))
+    accepted(await world.do(disown_and_withdraw, DisownProxyVotes, DENTIST, meeting=meeting))
     assert (await world.brief(decision)).status.is_disputed is is_disputed
     accepted(await world.do(deny, Deny, DENTIST, decision=decision, said=Denies.NOTHING))
     assert not (await world.brief(decision)).status.is_disputed
@@ -382,19 +344,6 @@ async def test_with_secret_ballots_every_proxy_vote_gets_the_same_answer(world, 
     await instruct(world, meeting, {first: choice})
     await start(world, meeting, 7)
     assert list_errors(await agree(world, meeting, first)) == {"consensus": "proxy-needs-vote"}
-
-
-async def plan_ratification(world, **proposal):
-    meeting = await called(world, kind="ordinary")
-    decision = await world.opened(**{"decision_class": "ordinary", "amount": "", **proposal})
-    await world.votes(decision, ("lead", *OTHERS[:8]))
-    await world.close(decision)
-    items = (entry.item for entry in (await look(world, meeting)).items)
-    return decision, meeting, next(item.id for item in items if item.kind is ItemKind.RATIFICATION)
-
-
-async def ask_to_ratify(world, decision, **facts):
-    return await world.do(ratify, Ratify, SECRETARY, decision=decision, ratified=True, declared="All asked.", **facts)
 
 
 @pytest.mark.parametrize(("choice", "is_agreed"), [("for", True), ("abstain", True), ("against", False)])

@@ -129,7 +129,7 @@ async def test_there_is_no_vote_until_the_chair_moves_on_and_then_agreement_is_n
 async def test_the_vote_is_not_opened_when_less_time_is_left_than_the_terms_give_it(world):
     world = await seeking_agreement(world)
     decision = await world.opened()
-    world.now = DEADLINE - timedelta(hours=20)
+    world.now = DEADLINE - timedelta(minutes=59)
     refused(await moves_on(world, decision), "too-late-to-vote", "3.2.6")
 
 

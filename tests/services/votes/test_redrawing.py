@@ -112,7 +112,7 @@ async def test_a_declaration_takes_the_button_from_the_suggestion_to_declare(wor
 async def test_a_vote_redraws_only_the_voters_own_reminders(either):
     world = either
     decision = await reminded(world)
-    await delivered(world, "reminder")
+    await redrawn(world)  # This delivers everything, including the card, to which the reminders link.
     await world.vote(decision, "gp")
     assert [to for kind, to in await redrawn(world) if kind == "reminder"] == [PEOPLE["gp"]] * 2
     await world.vote(decision, "gp", Choice.AGAINST)
