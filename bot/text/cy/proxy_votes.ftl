@@ -46,7 +46,7 @@ proxy-votes-apply = { $count ->
 }
 proxy-votes-different = Mae’r cynnig hwn yn gofyn cwestiwn gwahanol i’r eitem
     .gloss = Ni fwrir y pleidleisiau hynny, a chaiff yr aelodau wybod
-cover-presumed-proxy = Nid oes angen i chi dderbyn. Caiff unrhyw bleidleisiau a roddodd { $first } eu bwrw’n awtomatig, a gofynnir i chi am eraill.
+cover-presumed-proxy = Nid oes angen i chi dderbyn. Caiff unrhyw bleidleisiau a roddodd { $first } eu bwrw’n awtomatig. Gofynnir i chi os bydd unrhyw beth i chi ei benderfynu.
 ratify-proxy-secret = Mae angen pleidlais, am fod pleidleisiau’n gyfrinachol a bod aelod yn pleidleisio drwy brocsi.
 record-by-proxy = Mae aelod nad yw yn y cyfarfod yn pleidleisio drwy brocsi.
 record-only-present = Dim ond aelodau sydd yn y cyfarfod a gaiff bleidleisio.
