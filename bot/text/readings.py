@@ -1,4 +1,4 @@
-"""Works out what a refusal rests on, so that it gives a clause as its reason only if that clause says so.
+"""Works out what a refusal or an explanation rests on, so that a clause is its reason only if that clause says so.
 
 A finding carries the nearest clause, which is not always its reason. A code that is in none of the tables below is a
 plain fact or one of Quorate's own checks, and its refusal cites nothing.
@@ -6,11 +6,15 @@ plain fact or one of Quorate's own checks, and its refusal cites nothing.
 
 from __future__ import annotations
 
+import re
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from bot.rules.facts.findings import Finding
+    from bot.rules.schema.basics import Said
     from bot.rules.schema.blank_slots import Reading
     from bot.rules.terms.parts import Terms
 
@@ -99,6 +103,24 @@ _LIMITS = ("per_holder", "at_least_days", "at_least_hours", "at_most_days", "at_
 _DAY_COUNT = "meetings.clear_days"
 """A reading of how days are counted leaves the period itself to the clause."""
 
+_QUORUM = re.compile("quor|[cg]worwm", re.IGNORECASE)
+_VOTING = re.compile("vot(e|ing)|[pb]h?leidl", re.IGNORECASE)
+_CLEAR = re.compile(r"\b(clear|clir)\b", re.IGNORECASE)
+_ONLY_VOTERS = frozenset({"not-entitled", "not-a-voting-member"})
+
+OWN_REMARKS = frozenset(
+    {
+        *("doubled", "many-recused", "ruling-missing", "ruling-needed", "alternates-unconfirmed"),
+        *("confirmation-needed", "presence-unconfirmed", "presence-needed", "stand-in-unconfirmed", "stand-in-needed"),
+    }
+)
+"""Explanations of Quorate's own checks, or of how it counts where terms are silent. They cite nothing."""
+_READ_IN = frozenset({"quorum-stand-in", "position-noted", "organisation-split", "not-the-lead"})
+"""Explanations, and reasons for not counting a vote, that come from their section's reading if it names one."""
+_INFERRED_EFFECTS = frozenset({"proxies-replaced", "attending", "alternate-acting"})
+"""A clause that allows a proxy or a deputy leaves it to Quorate which of two votes counts."""
+_THRESHOLDS = frozenset({"majority", "share"})
+
 
 def reading_of(finding: Finding, terms: Terms | None) -> Reading | None:
     """Return the reading of the terms that caused this refusal, or None if the clause alone caused it."""
@@ -133,7 +155,69 @@ def find_basis(finding: Finding, terms: Terms | None) -> Basis:
         return Basis.DEFAULT
     if not finding.clause or code in _MISSING_SECTIONS:
         return Basis.FACT
-    if code in INFERRED or (reading is not None and reading.setting != _DAY_COUNT):
+    if code in INFERRED or (terms is not None and goes_beyond_clause(finding, terms)):
+        return Basis.READING
+    if reading is not None and reading.setting != _DAY_COUNT:
         return Basis.READING
     is_known = terms is not None or not finding.reading
     return Basis.CLAUSE if code in STATED or (code in RESTS_ON and is_known) else Basis.FACT
+
+
+def find_explanation_basis(finding: Finding, terms: Terms | None) -> Basis:
+    """Return what a line of an explanation rests on. The rules give it a section's clause, which is usually right."""
+    if not finding.clause or finding.code in OWN_REMARKS:
+        return Basis.FACT
+    if terms is None:
+        return Basis.CLAUSE
+    reading = terms.readings.get(finding.reading)
+    topic = str(finding.facts.get("why")) if finding.code == "not-counted" else finding.code
+    if topic == "proxy-over-limit" and reading is not None and is_default(reading):
+        return Basis.DEFAULT
+    if topic == "notice" and (cause := reading_of(finding, terms)) is not None and cause.setting != _DAY_COUNT:
+        return Basis.DEFAULT if is_default(cause) else Basis.READING
+    is_read_in = reading is not None and (topic in _READ_IN or (topic in _THRESHOLDS and is_default(reading)))
+    is_inferred = topic in _INFERRED_EFFECTS or goes_beyond_clause(finding, terms)
+    return Basis.READING if is_read_in or is_inferred else Basis.CLAUSE
+
+
+def goes_beyond_clause(finding: Finding, terms: Terms) -> bool:
+    """Return whether a finding speaks of something that the quoted words of its clause never mention."""
+    topic = str(finding.facts.get("why")) if finding.code == "not-counted" else finding.code
+    if topic == "recusals":
+        return is_silent_on_quorum(terms.conflicts)
+    if topic == "proxies-counted":
+        return is_silent_on_quorum(terms.proxies)
+    if topic in _ONLY_VOTERS:
+        return is_silent_on_voters(terms, finding.clause)
+    is_in_clear_days = topic == "notice" and finding.facts.get("count") not in ("days", "working-days")
+    return is_in_clear_days and is_silent_on_clear_days(terms, finding.clause)
+
+
+def is_silent_on_quorum(section: Said | None) -> bool:
+    return section is not None and _is_silent([section], section.clause, _QUORUM)
+
+
+def is_silent_on_voters(terms: Terms, clause: str) -> bool:
+    """Return whether a clause lists the members or attendees without saying who votes."""
+    authority = terms.alternates.authority if terms.alternates else None
+    return _is_silent((terms.membership, terms.attendance, authority), clause, _VOTING)
+
+
+def is_silent_on_clear_days(terms: Terms, clause: str) -> bool:
+    return _is_silent((kind.notice_by or kind for kind in terms.meetings.kinds.values()), clause, _CLEAR)
+
+
+def omits_clear_days(section: Said) -> bool:
+    return _is_silent([section], section.clause, _CLEAR)
+
+
+def _is_silent(sections: Iterable[Said | None], clause: str, subject: re.Pattern[str]) -> bool:
+    """A clause whose words are not quoted is taken to say what the committee cited it for."""
+    quotes = [section.words for section in sections if section and section.clause == clause and section.words]
+    return bool(clause and quotes) and not any(subject.search(quote) for quote in quotes)
+
+
+def is_barred_by_default(terms: Terms, channel: Said) -> bool:
+    """Return whether a way of deciding is not allowed only because no clause provides for it."""
+    reading = terms.readings.get(channel.reading)
+    return reading is not None and reading.setting.endswith(".allowed") and is_default(reading)

@@ -45,6 +45,12 @@ class Tongue:
     """Whether the reader is using email or the web page, and so has no Slack commands or channel."""
     reader_zones: frozenset[str] = frozenset()
     """The time zones of the people who will read this, as far as they are known."""
+    cites_every_clause: bool = False
+    """Whether a finding always ends with its section's clause, as in papers whose released wording must not change."""
+
+    def as_released(self) -> Self:
+        """Return the same words for a paper that is rendered afresh each time, and must read as it always did."""
+        return replace(self, cites_every_clause=True)
 
     def for_zones(self, zones: frozenset[str]) -> Self:
         """Return the same words for readers in these time zones."""

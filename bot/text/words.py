@@ -15,7 +15,7 @@ from bot.rules.terms.parts import Terms
 from bot.text.catalogue import ENGLISH, CatalogueError, languages
 from bot.text.marks import own, plainly
 from bot.text.naming import facts_in_words, name_roles
-from bot.text.readings import Basis, find_basis, is_default, reading_of
+from bot.text.readings import Basis, find_basis, find_explanation_basis, is_default, is_silent_on_voters, reading_of
 from bot.text.tongue import ENGLAND, Tongue
 from bot.text.urgent import choose_urgent_key
 
@@ -65,18 +65,24 @@ class Words(Tongue):
     __slots__ = ()
 
     def finding(self, finding: Finding, terms: Terms | None, *, marked: bool = False) -> str:
-        """Say what a rule found, ending with any clause. With `marked`, people stay as mentions. Refusals use `why`."""
-        return self._finish(self.bare(finding, terms), finding.clause, marked=marked)
+        """Say what a rule found, and what that rests on. With `marked`, people stay as mentions. Refusals use `why`."""
+        basis = Basis.CLAUSE if self.cites_every_clause else find_explanation_basis(finding, terms)
+        return self._give_basis(self.bare(finding, terms), basis, finding, terms, marked=marked)
 
     def why(self, finding: Finding, terms: Terms | None, *, marked: bool = False, part: str = "") -> str:
         """Say why something is refused, and what that rests on. The attribute `part` replaces the text if it exists."""
         if finding.met:
             return self.finding(finding, terms, marked=marked)
         text = (part and self.bare(finding, terms, part)) or self.bare(finding, terms)
-        basis, clause = find_basis(finding, terms), finding.clause
+        basis = find_basis(finding, terms)
+        if (finding.code, part, basis) == ("no-seat", "vote", Basis.CLAUSE) and terms is not None:
+            basis = Basis.READING if is_silent_on_voters(terms, finding.clause) else basis
+        return self._give_basis(text, basis, finding, terms, marked=marked)
+
+    def _give_basis(self, text: str, basis: Basis, finding: Finding, terms: Terms | None, *, marked: bool) -> str:
+        clause = finding.clause
         if basis is Basis.READING:
-            kind = "several" if ", " in clause else "named" if clause[:1].isupper() else "one"
-            return self._tidy(self.say("basis-reading", sentence=text, clause=clause, kind=kind), marked=marked)
+            return self._finish(text + self.cited(clause, is_reading=True), "", marked=marked)
         sentence = self._finish(text, clause if basis is Basis.CLAUSE else "", marked=marked)
         if basis is Basis.DEFAULT:
             return f"{sentence} {self.say('basis-default', **self._gather_facts(finding, terms))}"
@@ -108,8 +114,11 @@ class Words(Tongue):
         errors = getattr(answer, "errors", {})
         return " ".join(self.say("colon", label=name, said=self.field_error(f, None)) for name, f in errors.items())
 
-    def cited(self, clause: str) -> str:
+    def cited(self, clause: str, *, is_reading: bool = False) -> str:
         """Return a clause in brackets, to end a sentence, or "" if there is none. An appendix goes by its own name."""
+        if clause and is_reading:
+            kind = "several" if ", " in clause else "named" if clause[:1].isupper() else "one"
+            return self.say("cited-reading", clause=clause, kind=kind)
         return self.say("cited-by-name" if clause[:1].isupper() else "cited", clause=clause) if clause else ""
 
     def bare(self, finding: Finding, terms: Terms | None, part: str = "") -> str:

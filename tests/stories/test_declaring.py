@@ -193,7 +193,7 @@ async def test_someone_on_two_committees_is_asked_which_and_sees_only_their_own_
 async def test_someone_without_a_vote_is_told_why_instead_of_getting_the_form(workspace):
     await open_form(workspace, "card", "U0FINANCE")
     assert not list_fields(workspace, "U0FINANCE")
-    assert "(clause 2.2)" in read_page(workspace, "U0FINANCE")
+    assert "(Quorate’s reading of clause 2.2)" in read_page(workspace, "U0FINANCE")
 
 
 async def test_an_interest_in_a_confidential_vote_stays_out_of_the_register(workspace):

@@ -179,7 +179,7 @@ async def test_ratify_says_when_nothing_is_waiting(workspace):
 async def test_a_refused_vote_gives_its_reason_where_it_was_tapped(workspace):
     await workspace.tap(SIGNATORY, "vote.for")
     refusal = shown(await workspace.shown_privately(SIGNATORY, "Your vote was not recorded."))
-    assert "(clause 2.2)" in refusal
+    assert "(Quorate’s reading of clause 2.2)" in refusal
 
 
 async def test_an_open_home_follows_a_vote_on_the_card_and_an_unopened_one_is_left_alone(workspace):

@@ -147,7 +147,7 @@ async def test_the_chooser_follows_the_rules_of_the_chosen_committee(workspace):
     assert list_buttons(workspace, LEAD) == ["Start vote", "Start vote", "Take action", "Set date", "Add item"]
     options = workspace.slack.view(LEAD)["blocks"][0]["accessory"]["options"]
     await workspace.slack.press_view(LEAD, "new.body", next(o for o in options if "Planning" in o["text"]["text"]))
-    assert "Your terms of reference allow decisions only at meetings." in read_page(workspace, LEAD)
+    assert "By default, decisions are made only at meetings." in read_page(workspace, LEAD)
     assert "Start vote" not in list_buttons(workspace, LEAD)
 
 

@@ -18,6 +18,7 @@ from bot.rules.forecast.standing import outlook
 from bot.services.common.codes import CODES as SERVICES
 from bot.text import words
 from bot.text.catalogue import catalogue
+from bot.text.readings import Basis, find_explanation_basis
 from tests.text.written import parsed
 
 CASES = sorted((Path(__file__).parent.parent / "rules" / "cases").glob("*.yaml"))
@@ -118,7 +119,10 @@ def test_every_finding_of_every_case_is_said_whole(terms, case, caplog):
     found = [*decide(terms, record).findings, *outlook(terms, record).findings]
     for finding in found:
         said = words().finding(finding, terms)
-        assert said.endswith(f"(clause {finding.clause})." if finding.clause else ".")
+        basis, clause = find_explanation_basis(finding, terms), finding.clause
+        endings = {Basis.CLAUSE: f"(clause {clause}).", Basis.READING: f"(Quorate’s reading of clause {clause})."}
+        assert said.endswith(endings.get(basis, "."))
+        assert words().as_released().finding(finding, terms).endswith(f"(clause {clause})." if clause else ".")
         assert "applies here" not in said
         assert not re.search(r"\{|\}|\brole:|  ", said)
     assert not caplog.records

@@ -158,3 +158,61 @@ def test_a_limit_that_a_clause_gives_is_cited():
             votes.may_give_proxy(load_terms("cluster"), by="gp", holder="lead", holder_has=1), None
         )
     )
+
+
+READING = "(Quorate’s reading of clause {})."
+EXPLANATIONS = [
+    # "A proxy vote may be given."
+    ("cluster", "proxies", "proxies-counted", {"count": 1}, READING.format("3.2.2")),
+    ("cluster", "proxies", "proxies-replaced", {}, READING.format("3.2.2")),
+    ("cluster", "proxies", "not-counted", {"why": "attending"}, READING.format("3.2.2")),
+    ("cluster", "proxies", "not-counted", {"why": "proxy-over-limit"}, "the Lead or secretary can change."),
+    # "Individual members may be asked to abstain", and "declare and manage any conflicts of interest".
+    ("cluster", "conflicts", "recusals", {"count": 1}, READING.format("3.2.7")),
+    ("pcpg", "conflicts", "recusals", {"count": 1}, READING.format("4")),
+    ("cluster", "conflicts", "ruling-needed", {}, "the result depends on it."),
+    ("cluster", "stand_in", "stand-in-needed", {}, "The result depends on it."),
+    ("cluster", "membership", "doubled", {}, "General Practice Collaborative Lead."),
+    # "In attendance", and "Additional attendees will not be entitled to vote".
+    ("cluster", "attendance", "not-counted", {"why": "not-entitled"}, READING.format("2.2")),
+    ("pcpg", "attendance", "not-counted", {"why": "not-entitled"}, "(clause 6)."),
+    # The partnership group's clause 1.1 speaks of "voting members".
+    ("pmg", "attendance", "not-counted", {"why": "not-entitled"}, "(clause 1.1)."),
+    # "attendance by nominated deputy"
+    ("cluster", "alternates", "alternates-acting", {}, "(clause 3.2.2)."),
+]
+
+
+@pytest.mark.parametrize(("model", "part", "code", "facts", "ending"), EXPLANATIONS)
+def test_an_explanation_gives_a_clause_as_its_reason_only_if_it_says_so(model, part, code, facts, ending):
+    terms = load_terms(model)
+    section = getattr(terms, part)
+    finding = Finding(code=code, clause=section.clause, reading=section.reading, facts={"seats": ("gp",), **facts})
+    assert words().finding(finding, terms).endswith(ending)
+    assert ("dehongliad Quorate" in words("cy").finding(finding, terms)) == ("reading" in ending)
+    assert words().as_released().finding(finding, terms).endswith(f"(clause {section.clause}).")
+
+
+def test_a_clause_that_does_speak_of_the_quorum_is_cited():
+    data = deepcopy(terms_data())
+    data["conflicts"]["words"] = "A member with an interest is not counted in the quorum."
+    finding = Finding(code="recusals", clause="3.2.7", facts={"seats": ("gp",), "count": 1})
+    assert words().finding(finding, read_terms(data)).endswith(" (clause 3.2.7).")
+
+
+@pytest.mark.parametrize("days", [2, 20])
+@pytest.mark.parametrize(
+    ("model", "kind", "ending"),
+    [("cluster", "additional", READING.format("5.1")), ("pmg", "extraordinary", " (clause 4.6).")],
+)
+def test_clear_days_are_put_down_to_a_clause_only_if_it_says_clear_days(model, kind, ending, days):
+    terms = load_terms(model)
+    finding = check_notice(terms, kind=kind, given=NOW, held=NOW + timedelta(days=days), holidays=())
+    for text in (words().finding(finding, terms), words().why(finding, terms)):
+        assert text.endswith(ending)
+
+
+@pytest.mark.parametrize("model", ["pcpg", "pmg"])
+def test_terms_that_are_silent_on_decisions_between_meetings_are_not_said_to_forbid_them(model):
+    terms = load_terms(model)
+    assert readings.is_barred_by_default(terms, terms.channels[Channel.REMOTE])

@@ -39,7 +39,7 @@ def test_a_time_that_comes_twice_keeps_its_zone_on_a_screen():
 def test_short_notice_starts_with_the_earliest_date(kind, met, expected):
     facts = {"kind": kind, "clear_days": 7, "count": "calendar", "earliest": "2027-01-06"}
     notice = Finding(code="notice", clause="5.1", met=met, facts=facts)
-    assert SCREEN.field_error(notice, terms()) == f"{expected} (clause 5.1)."
+    assert SCREEN.field_error(notice, terms()) == f"{expected} (Quorate’s reading of clause 5.1)."
 
 
 def test_the_fix_comes_first_on_a_field_and_last_in_a_refusal():

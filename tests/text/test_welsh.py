@@ -54,7 +54,8 @@ def test_labels_fit_where_slack_shows_them(language):
 def test_a_refusal_in_welsh_gives_the_clause_what_was_recorded_and_the_next_step():
     said = SAY.reason(Finding(code="not-a-voting-member", clause="2.2", met=False), terms(), act="ballot")
     assert said == (
-        "Nid yw eich pleidlais wedi’i chofnodi. Dim ond aelodau all bleidleisio (cymal 2.2). "
+        "Nid yw eich pleidlais wedi’i chofnodi. Dim ond aelodau all bleidleisio "
+        "(dehongliad Quorate o gymal 2.2). "
         "I ddirprwyo dros aelod, gofynnwch i’r aelod ddewis “Rwy’n absennol”."
     )
 

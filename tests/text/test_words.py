@@ -76,7 +76,7 @@ def test_a_finding_that_lacks_a_fact_still_gives_its_clause(caplog):
 def test_a_refusal_says_why_that_nothing_was_recorded_and_what_to_do():
     said = SAY.reason(Finding(code="not-a-voting-member", clause="2.2", met=False), terms())
     assert said == (
-        "Nothing was recorded. Only voting members can do this (clause 2.2). "
+        "Nothing was recorded. Only voting members can do this (Quorate’s reading of clause 2.2). "
         "To deputise for a member, ask them to choose “I’m away”."
     )
 

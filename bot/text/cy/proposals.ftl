@@ -41,6 +41,7 @@ new-wait = Os gall aros, ewch ag ef i’r cyfarfod { MEDDAL($day) }.
     .button = Ychwanegu eitem
     .accessible = Ychwanegu eitem at yr agenda
 new-meetings-only = Dim ond mewn cyfarfodydd y mae eich cylch gorchwyl yn caniatáu penderfyniadau.
+    .default = Yn ddiofyn, dim ond mewn cyfarfodydd y gwneir penderfyniadau. Nid oes cymal yn darparu ar gyfer eraill.
 new-no-votes = Nid yw eich cylch gorchwyl yn caniatáu pleidleisiau rhwng cyfarfodydd.
 title-nothing-to-open = Penderfyniad newydd
 

@@ -42,6 +42,7 @@ new-wait = If it can wait, take it to the meeting on { $day }.
     .button = Add item
     .accessible = Add item to the agenda
 new-meetings-only = Your terms of reference allow decisions only at meetings.
+    .default = By default, decisions are made only at meetings. No clause provides for others.
 new-no-votes = Your terms of reference don’t allow votes between meetings.
 title-nothing-to-open = New decision
 

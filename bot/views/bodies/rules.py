@@ -18,6 +18,13 @@ from bot.services.people.places import as_written
 from bot.terms.ten_answers import find_presets
 from bot.text import body_words, own
 from bot.text.naming import kind_of_meeting
+from bot.text.readings import (
+    is_barred_by_default,
+    is_default,
+    is_silent_on_clear_days,
+    is_silent_on_quorum,
+    omits_clear_days,
+)
 from bot.text.urgent import choose_urgent_key
 from bot.views.bodies.conditions import Describer
 from bot.views.decisions.rule import describe_band
@@ -132,8 +139,10 @@ class _Writer:
     def _say(self, key: str, **facts: object) -> str:
         return self.words.say(choose_urgent_key(key, self.terms), **body_words(self.terms), **facts)
 
-    def _cite(self, rule: str, *clauses: str) -> str:
+    def _cite(self, rule: str, *clauses: str, is_reading: bool = False) -> str:
         cited = [own(clause, 40) for clause in dict.fromkeys(clauses) if clause and self.cites]
+        if cited and is_reading:
+            return rule + self.words.cited(", ".join(cited), is_reading=True)
         if len(cited) > 1:
             return self._say("rule-clauses", rule=rule, clauses=", ".join(cited))
         if cited:
@@ -256,7 +265,11 @@ class _Writer:
     def _write_between(self) -> list[str]:
         channel = self.terms.channels[Channel.REMOTE]
         if not channel.allowed:
-            return [self._cite(self._say("rule-not-allowed"), channel.clause)]
+            return [
+                self._cite(
+                    self._say("rule-not-allowed"), "" if is_barred_by_default(self.terms, channel) else channel.clause
+                )
+            ]
         rule = self._describe_period(channel.open_for)
         rule = self._say("rule-then-ratified", rule=rule) if channel.needs_ratification else rule
         lines = [self._cite(rule, channel.clause, channel.open_for.clause)]
@@ -280,7 +293,11 @@ class _Writer:
     def _write_urgent(self) -> list[str]:
         channel = self.terms.channels[Channel.URGENT]
         if not channel.allowed:
-            return [self._cite(self._say("rule-not-allowed"), channel.clause)]
+            return [
+                self._cite(
+                    self._say("rule-not-allowed"), "" if is_barred_by_default(self.terms, channel) else channel.clause
+                )
+            ]
         rule = self._say("rule-urgent-allowed")
         rule = self._say("rule-then-ratified", rule=rule) if channel.needs_ratification else rule
         kinds = [kind for kind in self.terms.classes.values() if kind.taken_in(Channel.URGENT)]
@@ -296,15 +313,22 @@ class _Writer:
         kinds = dict(sorted(self.terms.meetings.kinds.items(), key=lambda item: (item[0] != "ordinary", item[0])))
         rules = {name: self._describe_notice(kind) for name, kind in kinds.items()}
         clauses = {name: (kind.notice_by or kind).clause for name, kind in kinds.items()}
+        read = {
+            name
+            for name, kind in kinds.items()
+            if kind.clear_days and is_silent_on_clear_days(self.terms, clauses[name])
+        }
         if len(set(rules.values())) == 1:
-            return [self._cite(next(iter(rules.values())), *clauses.values())]
+            return [self._cite(next(iter(rules.values())), *clauses.values(), is_reading=bool(read))]
         extra = next(iter(_EXTRAORDINARY & kinds.keys()), "")
         if kinds.keys() == {"ordinary", extra} and all(kind.clear_days for kind in kinds.values()):
             rule = self._say("rule-notice-both", rule=rules["ordinary"], count=kinds[extra].clear_days)
-            return [self._cite(rule, *clauses.values())]
+            return [self._cite(rule, *clauses.values(), is_reading=bool(read))]
         return [
             self._cite(
-                self._say("colon", label=kind_of_meeting(self.terms, name, self.words), said=rule), clauses[name]
+                self._say("colon", label=kind_of_meeting(self.terms, name, self.words), said=rule),
+                clauses[name],
+                is_reading=name in read,
             )
             for name, rule in rules.items()
         ]
@@ -342,12 +366,16 @@ class _Writer:
             counted, _, side = duty.due.way.rpartition("_")
             if counted in units:
                 period = self._say("rule-length", count=getattr(duty.due, duty.due.way), unit=units[counted])
-                yield self._cite(self._say("rule-deadline", task=duty.name, period=period, side=side), duty.clause)
+                line = self._say("rule-deadline", task=duty.name, period=period, side=side)
+                is_reading = duty.due.clear_days_before is not None and omits_clear_days(duty)
+                yield self._cite(line, duty.clause, is_reading=is_reading)
 
     def _write_interests(self) -> Iterator[str]:
         conflicts = self.terms.conflicts
         counts = "yes" if conflicts.counts_as_present else "no"
-        yield self._cite(self._say("rule-barred", counts=counts), conflicts.clause)
+        yield self._cite(
+            self._say("rule-barred", counts=counts), conflicts.clause, is_reading=is_silent_on_quorum(conflicts)
+        )
         if conflicts.stays_in_base:
             yield self._say("rule-barred-in-total")
         if conflicts.members_decide:
@@ -361,7 +389,9 @@ class _Writer:
         )
         if proxies is not None:
             rule = self._say("rule-proxy-limit", rule=rule, count=proxies.per_holder)
-        yield self._cite(rule, *(part.clause for part in (alternates, proxies) if part is not None))
+        limit = self.terms.readings.get(proxies.reading) if proxies else None
+        clauses = (part.clause for part in (alternates, proxies) if part is not None)
+        yield self._cite(rule, *clauses, is_reading=limit is not None and is_default(limit))
         if alternates is not None and alternates.at_most is not None:
             yield self._say("rule-deputy-limit", deputies=deputies, count=alternates.at_most)
         if are_deputies_voteless(self.terms):

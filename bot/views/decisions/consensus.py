@@ -8,6 +8,7 @@ from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Channel
 from bot.rules.schema.basics import Actor
 from bot.text import Words, holder_of, own, title_of
+from bot.text.readings import is_silent_on_quorum
 from bot.views.components.blocks import Block, Message, actions, asking_first, menu, note, row_button
 from bot.views.decisions import buttons
 from bot.views.decisions.actors import name_actor
@@ -109,7 +110,8 @@ def rows(brief: DecisionBrief, words: Words) -> list[Row]:
         facts = {"seats": words.listing(lacking), "cited": words.cited(clause_of(brief, rule))}
         labelled.append((words.say(f"card-{rule}-label"), words.say(f"card-{rule}", **facts)))
     if positions := [said(statement, brief, words) for statement in statements[Said.POSITION]]:
-        caveat = words.say("card-positions-none", cited=words.cited(clause_of(brief, "absence")))
+        cited = words.cited(clause_of(brief, "absence"), is_reading=is_silent_on_quorum(brief.terms.absence))
+        caveat = words.say("card-positions-none", cited=cited)
         labelled.append((words.say("card-positions-label"), "\n".join([*positions, caveat])))
     views = "\n".join(said(statement, brief, words) for statement in statements[Said.VIEW])
     recorded = "\n".join(

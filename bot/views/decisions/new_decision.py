@@ -8,6 +8,7 @@ from bot.rules.conduct.periods import discussion, open_for
 from bot.rules.facts.record import Channel
 from bot.services.decisions.decision_types import list_types
 from bot.text import body_words, kind_of_meeting, strong
+from bot.text.readings import is_barred_by_default
 from bot.text.urgent import choose_urgent_key
 from bot.views.components import form
 from bot.views.components.blocks import button, context, divider, row_button, section
@@ -53,7 +54,8 @@ def _render_vote(routes: DecisionRoutes, words: Words) -> list[Block]:
     vote, terms = routes.vote, routes.vote.terms
     rule = terms.channels[Channel.REMOTE]
     if not rule.allowed:
-        return [context(words.say("new-no-votes" if terms.channels[Channel.URGENT].allowed else "new-meetings-only"))]
+        only = "new-meetings-only.default" if is_barred_by_default(terms, rule) else "new-meetings-only"
+        return [context(words.say("new-no-votes" if terms.channels[Channel.URGENT].allowed else only))]
     heading = words.say("new-vote")
     lines = [words.say("new-vote.how"), words.say("new-vote.ratified") if rule.needs_ratification else ""]
     if vote.proposes:

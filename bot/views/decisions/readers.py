@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import find_casting_only
 from bot.text import Words, body_words, holder_of
+from bot.text.readings import is_silent_on_voters
 from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.titles import by_names, sitting
 from bot.views.decisions.wording import clause_of, instruction, running
@@ -38,7 +39,8 @@ def _explain_no_vote(brief: DecisionBrief, reader: ReaderBrief, words: Words) ->
     if reader.not_yet is not None:
         return words.why(reader.not_yet, brief.terms)
     key, rule = ("you-attend", "attendance") if reader.attendee else ("you-have-no-seat", "membership")
-    return words.say(key, cited=words.cited(clause_of(brief, rule)))
+    clause = clause_of(brief, rule)
+    return words.say(key, cited=words.cited(clause, is_reading=is_silent_on_voters(brief.terms, clause)))
 
 
 def your_vote(brief: DecisionBrief, words: Words) -> list[str]:

@@ -27,7 +27,7 @@ class MinutesRenderer:
         return copy_corrections(paper, self.render_draft(edition, language))
 
     def render_in_first_layout(self, edition: EditionBrief, language: str) -> Paper:
-        return first_minutes.minutes(edition.brief, words(language))
+        return first_minutes.minutes(edition.brief, words(language).as_released())
 
     def mark_approved(self, paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | None) -> Paper:
         return mark_approved(paper, brief, checkpoint)

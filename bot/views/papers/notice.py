@@ -113,7 +113,8 @@ def _build_outcome(notice_brief: NoticeBrief, outcome: Outcome, words: Words) ->
         since = _drop_instructions(since, words)
     parts = _build_section("next", [_make_bullets(since, brief, words)], words) if any(since) else []
     by_hands = describe_show_of_hands(brief, words, named=within)
-    why = [tally(brief, outcome, words), by_hands, *reasons(brief, _redact_outcome(notice_brief, outcome), words)]
+    findings = reasons(brief, _redact_outcome(notice_brief, outcome), words.as_released())
+    why = [tally(brief, outcome, words), by_hands, *findings]
     why.append(who_was(brief.consulted, words) if within else "")
     parts += _build_section("why", [_make_bullets(why, brief, words)], words)
     if outcome.present is not None and not (brief.room is not None and brief.room.agreed):

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Finding
 from bot.text import Words, body_words, own, strong
+from bot.text.readings import is_silent_on_quorum
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, actions, button, context, note, quote, rich, section
 from bot.views.components.fields import carrier
@@ -60,7 +61,7 @@ def position(brief: DecisionBrief, words: Words) -> Block:
     """Render the form in which a member states their organisation's written position on a proposal."""
     if (stop := no_seat(brief, words)) is not None:
         return stop
-    facts = {"cited": words.cited(clause_of(brief, "absence"))}
+    facts = {"cited": words.cited(clause_of(brief, "absence"), is_reading=is_silent_on_quorum(brief.terms.absence))}
     reader = brief.reader
     seats = (*reader.seats, *reader.acting_for) if reader else ()
     named_by_seats = dict.fromkeys(

@@ -21,7 +21,10 @@ async def a_week_of_notice(room):
     facts = {"time": "14:00", "place": "Town hall", "matters": "Winter pressures\nFlu clinics"}
     assert "Earliest date, if notice goes out now: Wed 2 Dec" in room.window("LEAD")
     short = await room.wrong("LEAD", date=room.day(7).isoformat(), **facts)
-    assert "Choose Wed 2 Dec or later. Additional meetings need 7 clear days’ notice (clause 5.1)." in short
+    assert (
+        "Choose Wed 2 Dec or later. Additional meetings need 7 clear days’ notice (Quorate’s reading of clause 5.1)."
+        in short
+    )
     await room.sends("LEAD", date=room.day(8).isoformat(), **facts)
     assert "Winter pressures" in await room.said("Additional meeting on ")
 

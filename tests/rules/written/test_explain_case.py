@@ -115,7 +115,7 @@ def test_an_act_is_explained_with_its_clause(capsys, own):
     status, out, _ = run(capsys, "explain", own, "5")
     assert status == 0
     assert "Action: give proxy, by General Practice Collaborative Lead" in out
-    assert "Not met: Cluster Lead already holds 1 proxy, the most allowed (clause 3.2.2)." in out
+    assert "Not met: Cluster Lead already holds 1 proxy, the most allowed. This is a default," in out
     assert "by the secretary" in run(capsys, "explain", own, "6")[1]
 
 

@@ -52,11 +52,11 @@ def test_the_cluster():
         "Votes between meetings": "Open for at least 1 hour, then ratified at the next meeting (clause 3.2.6)"
         " / Closes early when everyone has voted, after a wait of 5 minutes",
         "Chair’s action": "Allowed if urgent. Spending needs a signatory (clause 3.2.8)",
-        "Notice of meetings": "5 clear days, or 7 if extraordinary (clauses 5.5, 5.1)",
-        "Deadlines": "Papers: 5 clear days before the meeting (clause 5.5)"
+        "Notice of meetings": "5 clear days, or 7 if extraordinary (Quorate’s reading of clauses 5.5, 5.1)",
+        "Deadlines": "Papers: 5 clear days before the meeting (Quorate’s reading of clause 5.5)"
         " / Draft minutes: 7 days after the meeting (clause 5.6)",
-        "Interests": "A member barred from voting doesn’t count towards the quorum (clause 3.2.7)",
-        "Deputies and proxies": "Both allowed. A member can hold 1 proxy (clause 3.2.2)",
+        "Interests": "A member barred from voting doesn’t count towards the quorum (Quorate’s reading of clause 3.2.7)",
+        "Deputies and proxies": "Both allowed. A member can hold 1 proxy (Quorate’s reading of clause 3.2.2)",
     }
 
 
@@ -75,7 +75,7 @@ def test_the_planning_group():
     assert rules["Quorum for decisions"] == "7 of 13 members (clause 6)"
     assert rules["Voting"] == "Each organisation has 1 vote (clause 6)"
     assert rules["Tied vote"] == "The Chair has a casting vote (clause 6)"
-    assert rules["Votes between meetings"] == rules["Chair’s action"] == "Not allowed (clause 5)"
+    assert rules["Votes between meetings"] == rules["Chair’s action"] == "Not allowed"
     assert rules["Alternates and proxies"] == "Alternates only (clause 3)"
     assert rules_of(load_terms("pcpg"))["Quorum for decisions"] == "Not set yet (clause 6)"
     by_organisation = rules_of(load_terms("pcpg", {"quorum": 4, "quorum_of": "organisations"}))

@@ -83,7 +83,7 @@ def test_the_card_and_whoever_rules_are_warned_when_more_than_a_third_may_not_vo
     seats = ("dental", "gp", "pharmacy", "nursing", "ahp")
     ruled = b.conflict(ruling=Ruling.WITHDRAW)
     few = b.opened(outlook=b.outlook(findings=(MANY,)), seats=b.seats(recused=seats), conflicts=(ruled,))
-    warning = "More than a third of members could not vote because of an interest: 5 of 12 (clause 3.2.7)."
+    warning = "More than a third of members could not vote because of an interest: 5 of 12."
     told = asking.conflict_ruling(few, {"conflict": ruled.id}, SAY).text
     assert warning in card(few, SAY).text
     assert f"{warning}\nIf too few are left to decide fairly, you can withdraw" in told

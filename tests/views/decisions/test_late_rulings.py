@@ -44,8 +44,7 @@ def test_the_result_says_that_it_waits_for_whom_and_by_which_clause():
     assert read(result(undetermined(), SAY).blocks)[0] == "⏳ Result awaiting a ruling"
     said = read(pages.explanation(undetermined(), SAY)["blocks"])
     assert any(
-        "Dental Collaborative Lead declared an interest. There is no ruling yet, and the result depends on it (clause 3.2.7)"
-        in line
+        "Dental Collaborative Lead declared an interest. There is no ruling yet, and the result depends on it" in line
         for line in said
     )
     assert "@U0LEAD to rule on @U0DENTAL’s interest" in said

@@ -113,8 +113,8 @@ def test_slack_takes_every_message_and_view_whatever_people_write(own):
 def test_the_form_says_the_sum_of_the_notice_and_the_earliest_day():
     said = " ".join(read(meeting_forms.calling(calling(), SAY)["blocks"]))
     assert (
-        "This meets the 7 clear days’ notice required. The earliest date was Wednesday 2 December 2026 (clause 5.1)."
-        in said
+        "This meets the 7 clear days’ notice required. "
+        "The earliest date was Wednesday 2 December 2026 (Quorate’s reading of clause 5.1)." in said
     )
     said = " ".join(read(meeting_forms.calling(calling(notice=None), SAY)["blocks"]))
     assert "Earliest date, if notice goes out now: Wed 2 Dec 2026" in said

@@ -96,7 +96,7 @@ def test_a_refusal_cites_the_clause_and_says_that_nothing_was_recorded():
     said, tapped, _ = as_read("refusal", b.opened(), {**data, "act": "ballot"})
     assert said == [
         (
-            "Your vote was not recorded. Only members can vote (clause 2.2). "
+            "Your vote was not recorded. Only members can vote (Quorate’s reading of clause 2.2). "
             "To deputise for a member, ask them to choose “I’m away”."
         ),
         "“Wound-care clinic” (cluster-2026-3). Voting closes Tue 1 Dec 2026, 5pm.",

@@ -96,8 +96,11 @@ def test_a_member_reads_that_their_deputy_votes(answered, line):
     [
         (b.reader(), "You haven’t voted."),
         (b.reader(owes=False, recused=True), "You can’t vote, because of an interest (clause 3.2.7)."),
-        (b.reader("finance", attendee="finance", owes=False), "You can speak but not vote (clause 2.2)."),
-        (b.reader("nobody", owes=False), "Only members can vote (clause 2.2)."),
+        (
+            b.reader("finance", attendee="finance", owes=False),
+            "You can speak but not vote (Quorate’s reading of clause 2.2).",
+        ),
+        (b.reader("nobody", owes=False), "Only members can vote (Quorate’s reading of clause 2.2)."),
         (
             b.reader("nobody", owes=False, is_signatory=True),
             "If this is carried, you’ll be asked to sign (clause 3.2.4). You can’t both vote and sign.",
