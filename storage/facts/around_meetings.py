@@ -74,6 +74,8 @@ class Sending:
     """Whether the deputy was sent only to attend, and not to vote."""
     stand_in: str | None = None
     """The person's own seat, if they are a member whom the Chair nominated. They then chair, and keep that seat."""
+    is_withdrawn: bool | None = None
+    """The nomination was recorded by mistake, and another took its place before the Chair had answered."""
 
 
 class Denies(StrEnum):

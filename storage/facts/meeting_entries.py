@@ -38,6 +38,8 @@ class MeetingEntry:
     """None until it is confirmed, refused or withdrawn."""
     answered_by: str | None = None
     answered_at: datetime | None = None
+    nominee: str | None = None
+    """The seat of the member whose nomination to chair it depends on, until the Chair confirms that."""
 
     @property
     def is_ratification(self) -> bool:

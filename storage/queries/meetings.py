@@ -315,6 +315,9 @@ class MeetingQueries(OutcomeQueries):
         answer = {"is_correct": is_correct, "answered_by": person, "answered_at": self.now()}
         ENTRIES.update(self._link, self.team, entry, answer)
 
+    def clear_entry_nominee(self, entry: str) -> None:
+        ENTRIES.update(self._link, self.team, entry, {"nominee": None})
+
     def add_action(self, action: ActionPoint) -> None:
         self._add(ACTIONS, action)
 

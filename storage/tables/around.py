@@ -42,6 +42,7 @@ class Sendings(Row, table=True):
     at: datetime = column(Instant())
     attends: bool = flag(default=False)
     stand_in: str | None = None
+    is_withdrawn: bool | None = None
     __table_args__ = (_reference_meeting(), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))
 
 

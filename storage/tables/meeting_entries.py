@@ -26,6 +26,7 @@ class MeetingEntries(Row, table=True):
     is_correct: bool | None
     answered_by: str | None
     answered_at: datetime | None = column(Instant(), nullable=True)
+    nominee: str | None = None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         ForeignKeyConstraint(("team", "meeting"), ("meetings.team", "meetings.id")),

@@ -41,7 +41,7 @@ SHORT_EXCUSED = {
     "It holds an ID, a code or a number.": """
         appointments.place checkpoints.words codes.change dutiesdone.name handovers.place installations.organisation
         issued.form mandates.why passes.why proposals.amount proxies.unconfirmed_from proxyinstructions.answer
-        proxyinstructions.received sendings.stand_in toldlines.name
+        meetingentries.nominee proxyinstructions.received sendings.stand_in toldlines.name
     """,
 }
 

@@ -143,10 +143,13 @@ async def write_up_without_the_lead(story: Story) -> None:
     await story.do(form.put("That we hold flu clinics.", "hands", amount="6000"))
     await story.do(form.submit(most="For"))
     await story.do(form.submit())
+    assert all(part in form.text for part in ("9 for", "The Lead to confirm nominating")), form.text
     await form.press("meeting.close")
     await story.do(form.submit(confirmed="yes"))
     await story.steps.close_all(SECRETARY)
     assert "has not confirmed nominating" in await story.read_result(REF)
+    (request,) = find_messages(story, LEAD, "to chair this meeting")
+    assert "Not nominated by you?" in str(request)
     assert not find_messages(story, SIGNATORY, "Flu clinics")
 
 
@@ -180,3 +183,18 @@ async def test_a_confidential_draft_stays_confidential_when_one_tap_starts_it(st
     assert not find_messages(story, GP, "fridge", CHANNEL)
     assert find_messages(story, GP, FRIDGE["text"])
     assert not [sent for person in (LEAD, SECRETARY) for sent in story.slack.dms(person) if "fridge" in sent["text"]]
+
+
+@with_story
+async def test_a_nomination_is_offered_as_soon_as_a_member_takes_the_chair(story):
+    form = await story.type(SECRETARY, "/quorate agenda")
+    await story.steps.close_all(SECRETARY)
+    await story.go_to_meeting("cluster", days_late=2)
+    await story.do(form.start(*NINE))
+    assert "The quorum needs" in form.text
+    assert "nominate" not in form.text
+    await form.press("meeting.preside")
+    await story.do(form.submit(seat="gp"))
+    assert "Did the Lead nominate" in form.text
+    await story.do(form.press("meeting.nomination"))
+    assert "The quorum needs" not in form.text

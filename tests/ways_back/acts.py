@@ -79,7 +79,7 @@ _UNDONE = {
     "note_others > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[others]",
     "note_self > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[self]",
     "take_seat > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[appointed]",
-    "note_acting answer_sending > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[deputy]",
+    "note_acting answer_sending_and_release > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[deputy]",
     "put_decision record_hands close_vote > save_corrections": "test_undoing.py::test_a_motion_is_struck_out_however_it_was_entered[put_decision]",
     "put_for_show_of_hands > save_corrections": "test_undoing.py::test_a_motion_is_struck_out_however_it_was_entered[put_for_show_of_hands]",
     "put_with_all_in_favour > save_corrections": "test_undoing.py::test_a_motion_is_struck_out_however_it_was_entered[put_with_all_in_favour]",

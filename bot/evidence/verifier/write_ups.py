@@ -1,4 +1,7 @@
-"""Checks that a meeting which was entered afterwards decided nothing without due notice and a second person."""
+"""Checks that a meeting which was entered afterwards decided nothing without due notice and a second person.
+
+An outcome that waited for the Chair to confirm a nomination must not take effect before that.
+"""
 
 from __future__ import annotations
 
@@ -18,9 +21,14 @@ class WriteUps:
         self.motions: dict[str, str] = {}
         self.waiting: dict[str, Any] = {}
         self.confirmed: set[tuple[str, str]] = set()
+        self.nominees: dict[tuple[str, str], str] = {}
+        self.nominated: set[tuple[str, str]] = set()
 
     def add(self, kind: str, said: Any, *, is_corrected: bool = False) -> list[str]:
         """Process the next log entry, and return what is wrong with it. Corrections have their own check."""
+        return self.check_nomination(kind, said["data"]) or self.check_entry(kind, said, is_corrected=is_corrected)
+
+    def check_entry(self, kind: str, said: Any, *, is_corrected: bool) -> list[str]:
         data = said["data"]
         if kind == "slack:meeting:entered":
             self.notices[data["meeting"]] = data["notice"]
@@ -28,7 +36,7 @@ class WriteUps:
             self.motions[data["decision"]] = self.notices[data["meeting"]]
         elif kind == "slack:write-up:to-confirm":
             self.waiting[data["entry"]] = data
-        elif kind == "slack:write-up:refused":
+        elif kind in ("slack:write-up:refused", "slack:write-up:released"):
             self.waiting.pop(data["entry"], None)
         elif kind == "slack:write-up:confirmed":
             entry = self.waiting.pop(data["entry"], None)
@@ -42,6 +50,26 @@ class WriteUps:
             if meeting in self.notices and (meeting, about) not in self.confirmed and not is_corrected:
                 return ["A meeting that was entered afterwards settled something that no second person confirmed."]
         return []
+
+    def check_nomination(self, kind: str, data: Any) -> list[str]:
+        """Follow each recorded nomination, and return what is wrong if something took effect while it was in doubt."""
+        is_early = False
+        if kind == "slack:alternate:vouched-for" and "stand_in" in data:
+            self.nominees[data["meeting"], data["person"]] = data["stand_in"]
+        elif kind == "slack:alternate:confirmation" and data["sent"]:
+            if seat := self.nominees.get((data["meeting"], data["person"])):
+                self.nominated.add((data["meeting"], seat))
+        elif kind in ("slack:write-up:confirmed", "slack:write-up:released"):
+            entry = self.waiting.get(data["entry"], {})
+            if "nominee" in entry:
+                is_early = (entry["meeting"], entry["nominee"]) not in self.nominated
+            else:
+                is_early = kind == "slack:write-up:released"
+        elif kind in SETTLING:
+            settled = tuple(data.get(name) for name in SETTLING[kind])
+            held = (entry for entry in self.waiting.values() if "nominee" in entry)
+            is_early = any((entry["meeting"], entry["about"]) == settled for entry in held)
+        return ["A meeting settled something under a nomination that the Chair had not confirmed."] if is_early else []
 
     def agrees(self, motion: str, record: Any, result: str) -> bool:
         """Return whether a motion's record and announced result follow from how its meeting was called."""

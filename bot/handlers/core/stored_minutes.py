@@ -13,7 +13,7 @@ from bot.services.corrections.settling import count_doubts, settle_doubt
 from bot.services.corrections.waiting import answer_corrections, drop_correction
 from bot.services.minutes.corrections import amend_notes, answer_correction
 from bot.services.minutes.minutes import approve_minutes, send_minutes
-from bot.services.minutes.write_up_answers import answer_write_up
+from bot.services.minutes.write_up_answers import answer_sending_and_release, answer_write_up
 from bot.services.read_models.storing_minutes import (
     StoreEarlierMinutes,
     UnstoredQuery,
@@ -39,6 +39,7 @@ send_and_store = partial(send_minutes, store_copies=_store_copies)
 amend_and_store = partial(amend_notes, store_copies=_store_copies)
 answer_and_store = partial(answer_correction, store_copies=_store_copies)
 confirm_and_store = partial(answer_write_up, store_copies=_store_copies)
+answer_sending_and_store = partial(answer_sending_and_release, store_copies=_store_copies)
 save_corrections_and_store = partial(save_corrections, store_copies=_store_copies)
 answer_corrections_and_store = partial(answer_corrections, store_copies=_store_copies)
 drop_correction_and_store = partial(drop_correction, store_copies=_store_copies)

@@ -12,6 +12,7 @@ from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.slack_people import fetch_person_if_unknown
+from bot.handlers.core.stored_minutes import answer_sending_and_store
 from bot.handlers.votes.own_vote import show_outcome
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
@@ -21,7 +22,7 @@ from bot.services.alternates.overview import ActingQuery, read_cover_list
 from bot.services.alternates.returns import AnswerReturn, AskToReturn, answer_return, ask_to_return
 from bot.services.alternates.standing_deputies import AnswerStanding, answer_standing
 from bot.services.alternates.standing_in import StandInNamed
-from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
+from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.votes.proxy_votes import CastForProxy, ProxyVoteCast, cast_for_proxy
 from bot.text import person
 from bot.views.components import home_pages
@@ -137,7 +138,7 @@ async def answer_leave(desk: HandlerContext, tap: Interaction) -> Answer:
 async def answer_sent(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record whether a member really sent the person noted as their deputy, and whether that person may vote."""
     sent, attends = tap.name != "alternate.not-sent", tap.name == "alternate.attends"
-    await desk.run(answer_sending, AnswerSending(act=tap.act, sending=tap.value, sent=sent, attends=attends))
+    await desk.run(answer_sending_and_store, AnswerSending(act=tap.act, sending=tap.value, sent=sent, attends=attends))
     return None
 
 

@@ -101,6 +101,12 @@ class Outcome:
         return any(finding.code == "entry-refused" for finding in self.findings)
 
     @property
+    def awaits_nomination(self) -> bool:
+        """Whether the votes are counted, and the result waits for the Chair to confirm a nomination."""
+        is_needed = any(finding.code == "stand-in-needed" for finding in self.findings)
+        return is_needed and self.waiting_for == {Waiting.MEMBER}
+
+    @property
     def lacks_notice(self) -> bool:
         """Whether nothing was decided, because the meeting was held without due notice."""
         return any(finding.code == "without-notice" for finding in self.findings)

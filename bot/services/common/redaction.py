@@ -42,7 +42,7 @@ _PUBLIC_FIELDS = {
         set_aside_by
     """,
     "Marked": "team id body item calls person marked_by at closed_by closed_at",
-    "MeetingEntry": "team id meeting kind about recorded_by at vote is_correct answered_by answered_at",
+    "MeetingEntry": "team id meeting kind about recorded_by at vote is_correct answered_by answered_at nominee",
     "Nomination": """
         team id body decision seat person nominated_by nominated_at state answered_at mandate authority standing
     """,

@@ -89,7 +89,7 @@ class Console:
     """The outstanding seats in which no one can vote for themselves, because the meeting has ended."""
     can_hand_over: bool = True
     possible_nominee: str = ""
-    """Without a quorum, the seat of the member in the chair, if it can be recorded that the Chair nominated them."""
+    """The seat of the member in the chair, if it can be recorded that the Chair nominated them."""
     can_appoint: bool = False
     can_close_vote: bool = False
     counted: Counter[Choice] | None = None
@@ -124,7 +124,7 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         is_hidden=is_item_hidden(tx, step.item, reader),
         has_dispersed=shown.has_dispersed,
         can_hand_over=can_hand_over(tx, meeting, query.act),
-        possible_nominee=find_possible_nominee(tx, meeting) if step.stage is Stage.NOT_QUORATE else "",
+        possible_nominee=find_possible_nominee(tx, meeting) if step.stage not in (Stage.START, Stage.OVER) else "",
         can_appoint=_is_in_charge(tx, meeting, reader),
         is_early=before_its_time(meeting, tx.now()) is not None,
     )

@@ -23,6 +23,7 @@ from bot.services.record.ratification_meetings import (
     is_meeting_over,
     list_prompted,
 )
+from bot.services.record.ratification_roll import find_awaited_nominee
 from bot.services.record.ratification_votes import hangs, on_record
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ItemState, Ratification
@@ -68,9 +69,12 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
 
 
 def hold_answer(tx: Transaction, decision: Decision, meeting: MeetingFacts, answer: Ratification) -> None:
-    """Keep a meeting's answer until a second person confirms it. A refusal stops spending meanwhile."""
+    """Keep a meeting's answer until it, or the nomination that it rests on, is confirmed. A refusal stops spending."""
     kind = EntryKind.RATIFIED if answer.ratified else EntryKind.NOT_RATIFIED
-    entry = hold_entry(tx, meeting, kind, decision.id, note=answer.note, vote=answer.vote, by=answer.recorded_by)
+    nominee = find_awaited_nominee(tx, decision, meeting, answer.vote) or None
+    entry = hold_entry(
+        tx, meeting, kind, decision.id, note=answer.note, vote=answer.vote, by=answer.recorded_by, nominee=nominee
+    )
     if not answer.ratified:
         _send_stop_notices(tx, decision, meeting.meeting, entry.id, is_unconfirmed=True)
     tick(tx, entry.meeting, ItemKind.RATIFICATION, decision.id, answer.at)

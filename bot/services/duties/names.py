@@ -43,7 +43,7 @@ SETTLED_BY: Mapping[str, tuple[str, ...]] = {
     **dict.fromkeys(("minutes-approval", "minutes-approval-earlier"), ("minutes-approval", "minutes-approval-later")),
     "minutes-copies": ("minutes-copies",),
     **dict.fromkeys(("minutes-release", "minutes-release-site"), ("minutes-release",)),
-    "confirm-alternate": ("meeting-alternate", "meeting-deputy"),
+    "confirm-alternate": ("meeting-alternate", "meeting-deputy", "meeting-nomination"),
     "vote": ("vote",),
     "consent": ("consent", "consent-or-block"),
     **{name: (name,) for name in ("move-to-vote", "answer-nomination", "answer-proxy", "vote-proxy")},

@@ -180,6 +180,7 @@ def _rulings(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
 def _list_deputy_checks(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
     """Yield members' duties to confirm that they sent the recorded deputy. A result may depend on this."""
     rule = here.terms.alternates
+    act = "meeting-deputy" if asks_for_authority(here.terms) else "meeting-alternate"
     for sending in doubted(here.tx.sendings(meeting.id)):
         if sending.sent is None:
             deputy = here.tx.person(sending.person)
@@ -188,7 +189,7 @@ def _list_deputy_checks(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
                 sending.id,
                 here.within(sending.at),
                 (sending.member,),
-                "meeting-deputy" if asks_for_authority(here.terms) and not sending.stand_in else "meeting-alternate",
+                "meeting-nomination" if sending.stand_in else act,
                 since=sending.at,
                 subject=sending.id,
                 title=deputy.name if deputy else sending.person,

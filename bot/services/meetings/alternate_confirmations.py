@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Refusal, Waiting
+from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.at_meetings import only_to_attend, put_out
 from bot.services.common.messages import refresh_result
@@ -27,7 +27,7 @@ from bot.services.people.at_meeting import (
     retell_at,
     tell_at,
 )
-from bot.services.people.unconfirmed_alternates import latest
+from bot.services.people.unconfirmed_alternates import latest, without_withdrawn
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
@@ -71,12 +71,7 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
     if sending is None or meeting is None:
         return refuse_unknown("no-such-offer")
     roles = frozenset({Role.GRANTOR} if sending.member == command.act.person else ())
-    finding = check_role("alternate-confirmation", roles, meeting.terms)
-    last = latest(tx.sendings(meeting.meeting.id))[sending.seat, sending.person]
-    if finding is None and last.sent is not None:
-        finding = not_met(
-            meeting.terms, "already-answered", "alternates", state="accepted" if last.sent else "declined"
-        )
+    finding = check_role("alternate-confirmation", roles, meeting.terms) or _check_unanswered(tx, meeting, sending)
     if finding is not None:
         return refuse_at(tx, "alternate-confirmation", finding, meeting)
 
@@ -105,6 +100,15 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
         tell_at(tx, "alternate-confirmed", meeting, person, answer.id, sending=answer.id, settled=settled)
     noted(tx, meeting)
     return SendingAnswered(meeting=meeting.meeting.id, seat=answer.seat, person=answer.person, sent=answer.sent is True)
+
+
+def _check_unanswered(tx: Transaction, meeting: MeetingFacts, sending: Sending) -> Finding | None:
+    standing = without_withdrawn(tx.sendings(meeting.meeting.id))
+    if all(entry.id != sending.id for entry in standing):
+        return not_met(meeting.terms, "offer-ended", "alternates")
+    sent = latest(standing)[sending.seat, sending.person].sent
+    state = "accepted" if sent else "declined"
+    return None if sent is None else not_met(meeting.terms, "already-answered", "alternates", state=state)
 
 
 def _remove_alternate(tx: Transaction, meeting: MeetingFacts, answer: Sending) -> None:

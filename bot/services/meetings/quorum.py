@@ -66,9 +66,13 @@ def inquorate_there(house: MeetingFacts) -> Finding | None:
 
 def without_unsent(tx: Transaction, house: MeetingFacts) -> MeetingFacts:
     """Return the meeting's facts without the alternates, or the Chair's nominee, who have not been confirmed."""
-    unconfirmed = unsent(tx, house.meeting.id)
-    there = {seat: who for seat, who in house.there.items() if (seat, who) not in unconfirmed}
-    return replace(without_unconfirmed_nominee(tx, house), there=there)
+    return without_unconfirmed_nominee(tx, without_unsent_deputies(tx, house))
+
+
+def without_unsent_deputies(tx: Transaction, meeting: MeetingFacts) -> MeetingFacts:
+    """Return the meeting's facts without the deputies whose members have not confirmed sending them."""
+    unconfirmed = unsent(tx, meeting.meeting.id)
+    return replace(meeting, there={seat: who for seat, who in meeting.there.items() if (seat, who) not in unconfirmed})
 
 
 def _find_quorum_failure(quorum: Quorum) -> Finding | None:

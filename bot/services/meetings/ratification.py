@@ -28,7 +28,7 @@ from bot.services.record.entries import is_answer_unchecked, list_answer_givers
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials, is_undermined, ratified_since
 from bot.services.record.ratification_meetings import days, find_acting_chair, may_be_asked, meeting_since, no_meeting
-from bot.services.record.ratification_roll import asked_at, cast_free_proxies
+from bot.services.record.ratification_roll import asked_at, cast_free_proxies, find_awaited_nominee
 from bot.services.record.ratification_votes import (
     EVERYBODY,
     find_question,
@@ -106,6 +106,8 @@ class Ratified:
     waits: bool = False
     is_unconfirmed: bool = False
     """It has no effect, except to stop spending, until a second person confirms it."""
+    awaits_nomination: bool = False
+    """It is unconfirmed because the Chair has yet to confirm nominating the member in the chair."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -177,7 +179,7 @@ def find_ratifying_meeting(tx: Transaction, query: AskedToRatify) -> MeetingAske
     if decision is None or meeting is None:
         return None
     facts = load_facts(tx, decision)
-    asked = asked_at(tx, facts, meeting)
+    asked = asked_at(tx, facts, meeting, with_nominee=True)
     if not asked.noted:
         return replace(asked, vote=replace(asked.vote, present=list_reported_seats(tx, asked)))
     return replace(asked, short=too_few(tx, facts, asked))
@@ -251,8 +253,13 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
         everyone = EVERYBODY in checked.reported
         record_reported_attendance(tx, checked.asked, answer.vote, everyone=everyone, reported=checked.reported)
     held = load_meeting(tx, meeting.id)
+    awaits_nomination = held is not None and bool(find_awaited_nominee(tx, decision, held, answer.vote))
+    if awaits_nomination and answer.vote is not None:
+        without = replace(answer.vote, stands_in=False)
+        if judged_there(tx, decision, without, ratified=answer.ratified).met:
+            answer, awaits_nomination = replace(answer, vote=without, waits=False), False
     is_unconfirmed = held is not None and (
-        is_answer_unchecked(tx, held) or bool(list_answer_givers(tx, decision, answer))
+        awaits_nomination or is_answer_unchecked(tx, held) or bool(list_answer_givers(tx, decision, answer))
     )
     if held is not None and is_unconfirmed:
         hold_answer(tx, decision, held, answer)
@@ -267,6 +274,7 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
         ratified=answer.ratified,
         waits=answer.waits,
         is_unconfirmed=is_unconfirmed,
+        awaits_nomination=awaits_nomination,
     )
 
 
@@ -371,7 +379,7 @@ def _is_item_chair(tx: Transaction, decision: Decision, meeting: Meeting | None,
 
 def find_as_reported(tx: Transaction, facts: DecisionFacts, meeting: Meeting, said: Ratify) -> MeetingAsked:
     """Return the meeting with its recorded attendance or, if it was not run in Quorate, with the form's."""
-    asked = asked_at(tx, facts, meeting, said.deputies)
+    asked = asked_at(tx, facts, meeting, said.deputies, with_nominee=True)
     if asked.noted:
         return asked
     seats = said.present or tuple(tx.present_seats(meeting.id))

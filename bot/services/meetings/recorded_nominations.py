@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
@@ -10,9 +10,10 @@ from bot.services.alternates.standing_in import NameStandIn, name_stand_in
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.attendance import Noted, noted
-from bot.services.people.at_meeting import after_votes, load_meeting, refuse_at, tell_at, unfit_at
-from bot.services.people.unconfirmed_alternates import map_nominees
-from storage.facts import Act
+from bot.services.people.at_meeting import after_votes, load_meeting, refuse_at, retell_at, tell_at, unfit_at
+from bot.services.people.unconfirmed_alternates import latest, map_nominees
+from bot.services.record.meeting_entries import list_entries
+from storage.facts import Act, DecisionState
 from storage.facts.around_meetings import Sending
 
 if TYPE_CHECKING:
@@ -59,7 +60,11 @@ def record_nomination(tx: Transaction, command: RecordNomination) -> Noted | Ref
     chair = meeting.holders[chair_seat] or ""
     if chair == command.act.person:
         named = name_stand_in(tx, NameStandIn(act=command.act, meeting=command.meeting, person=nominee))
-        return named if isinstance(named, Refusal) else noted(tx, meeting)
+        if isinstance(named, Refusal):
+            return named
+        _withdraw_unused(tx, meeting)
+        return noted(tx, meeting)
+    _withdraw_unused(tx, meeting)
     sending = Sending(
         team=tx.team,
         id=tx.new_id(),
@@ -77,3 +82,24 @@ def record_nomination(tx: Transaction, command: RecordNomination) -> Noted | Ref
     tx.log(meeting.body.id, "slack:alternate:vouched-for", {**data, "stand_in": command.seat})
     tell_at(tx, "alternate-noted", meeting, chair, sending.id, sending=sending.id)
     return noted(tx, meeting)
+
+
+def _withdraw_unused(tx: Transaction, meeting: MeetingFacts) -> None:
+    """Withdraw each earlier nomination that the Chair has not answered, unless business was taken under it."""
+    for earlier in latest(tx.sendings(meeting.meeting.id)).values():
+        if earlier.stand_in and earlier.sent is None and not _has_business(tx, meeting, earlier):
+            at = after_votes(tx, earlier.meeting, tx.now())
+            tx.add_sending(replace(earlier, id=tx.new_id(), said_by=tx.act.person, at=at, is_withdrawn=True))
+            data = {"meeting": earlier.meeting, "person": earlier.person, "stand_in": earlier.stand_in}
+            tx.log(meeting.body.id, "slack:meeting:nomination-withdrawn", data)
+            retell_at(tx, "alternate-noted", meeting, earlier.member, earlier.id, sending=earlier.id)
+
+
+def _has_business(tx: Transaction, meeting: MeetingFacts, nomination: Sending) -> bool:
+    """Return whether a motion closed with the nominee in the chair, or another outcome waits for the nomination."""
+    motions = filter(None, (tx.decision(tabled.decision) for tabled in tx.tabled_at(nomination.meeting)))
+    closes = (motion.closed_at for motion in motions if motion.state is DecisionState.CLOSED)
+    if any(at and at >= nomination.at and tx.presided(nomination.meeting, at) == nomination.stand_in for at in closes):
+        return True
+    entries = list_entries(tx, meeting.meeting)
+    return any(entry.nominee == nomination.stand_in and entry.is_correct is None for entry in entries)

@@ -10,7 +10,7 @@ from bot.services.agenda.coming import drop_minutes_items, takes_other_business
 from bot.services.common.crowds import told_alone
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.meetings.quorum import inquorate_there, without_unsent
+from bot.services.meetings.quorum import inquorate_there, without_unsent, without_unsent_deputies
 from bot.services.minutes.stored import find_stored
 from bot.services.people.at_meeting import (
     announce_at,
@@ -69,6 +69,7 @@ class ApproveMinutes:
 class MinutesApproved:
     meeting: str
     is_unconfirmed: bool = False
+    awaits_nomination: bool = False
 
 
 def send_minutes(
@@ -126,8 +127,9 @@ def approve_minutes(
 ) -> MinutesApproved | Refusal:
     """Record that the quorate meeting in progress approved the minutes, and complete its agenda item for them.
 
-    In a write-up, they stay a draft until a second person confirms it. Without `store_copies`, the approved text is
-    stored when Quorate next starts. With `count_doubts`, whatever the meeting can settle about them comes first.
+    In a write-up, they stay a draft until a second person confirms it, and if the quorum rests on a recorded
+    nomination, until the Chair confirms that. Without `store_copies`, the approved text is stored when Quorate next
+    starts. With `count_doubts`, whatever the meeting can settle about them comes first.
     """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
@@ -142,14 +144,22 @@ def approve_minutes(
         return refuse_at(tx, "minutes-approval", finding, meeting)
     if count_doubts is not None and count_doubts(tx, command.meeting, tx.act.person):
         return refuse_at(tx, "minutes-approval", not_met(meeting.terms, "record-unsettled", "minutes"), meeting)
-    is_unconfirmed = is_write_up(approving.meeting, approving.sitting, tx.now())
+    nominee = _find_awaited_nominee(tx, approving)
+    is_unconfirmed = nominee is not None or is_write_up(approving.meeting, approving.sitting, tx.now())
     tick(tx, approving.meeting.id, ItemKind.MINUTES, meeting.meeting.id, tx.now())
     if is_unconfirmed:
         kind = EntryKind.OUTSIDE_MINUTES if command.is_outside else EntryKind.MINUTES
-        hold_entry(tx, approving, kind, meeting.meeting.id)
+        hold_entry(tx, approving, kind, meeting.meeting.id, nominee=nominee)
     else:
         record_approval(tx, meeting, approving, store_copies, is_outside=command.is_outside)
-    return MinutesApproved(meeting=meeting.meeting.id, is_unconfirmed=is_unconfirmed)
+    return MinutesApproved(meeting=meeting.meeting.id, is_unconfirmed=is_unconfirmed, awaits_nomination=bool(nominee))
+
+
+def _find_awaited_nominee(tx: Transaction, meeting: MeetingFacts) -> str | None:
+    """Return the seat of the member whose unconfirmed nomination a quorate meeting depends on, if there is one."""
+    if inquorate_there(without_unsent(tx, meeting)) is None:
+        return None
+    return meeting.chair_seat if meeting.chair_seat in meeting.put_there else meeting.sitting.presiding
 
 
 def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: MeetingFacts) -> Finding | None:
@@ -160,7 +170,7 @@ def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: Meetin
         return not_met(meeting.terms, "approval-unconfirmed", "meeting")
     if tx.record_corrections(meeting.meeting.id, CorrectionState.WAITING):
         return not_met(meeting.terms, "corrections-waiting", "minutes")
-    return before_its_time(approving, tx.now()) or inquorate_there(without_unsent(tx, approving))
+    return before_its_time(approving, tx.now()) or inquorate_there(without_unsent_deputies(tx, approving))
 
 
 def record_approval(

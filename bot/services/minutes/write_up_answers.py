@@ -6,13 +6,17 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
+from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.decisions.entry_answers import AnswerEntries, EntriesAnswered, answer_entries
 from bot.services.decisions.meeting_denials import confirm_proxy_vote
 from bot.services.decisions.ratification import release_answer
+from bot.services.meetings.alternate_confirmations import AnswerSending, SendingAnswered, answer_sending
 from bot.services.minutes.minutes import record_approval, update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, roles_at, tell_at
+from bot.services.people.meeting_hours import is_write_up
 from bot.services.record.entries import (
+    can_take_effect,
     is_answer_unchecked,
     list_entry_confirmers,
     list_entry_givers,
@@ -20,7 +24,7 @@ from bot.services.record.entries import (
     map_other_entries,
     request_confirmations,
 )
-from bot.services.record.meeting_entries import is_waiting
+from bot.services.record.meeting_entries import is_waiting, list_entries
 from storage.facts import ItemKind, ItemState, SittingState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
@@ -61,6 +65,46 @@ def answer_write_up(
     request_confirmations(tx, meeting.meeting.id)
     update_draft(tx, meeting.meeting.id, store_copies)
     return answered if isinstance(answered, EntriesAnswered) else EntriesAnswered(refs=())
+
+
+def answer_sending_and_release(
+    tx: Transaction, command: AnswerSending, store_copies: StoreCopies | None = None
+) -> SendingAnswered | Refusal:
+    """Like `answer_sending`, but the Chair's answer on a nomination also releases or voids what waited for it."""
+    result, sending = answer_sending(tx, command), tx.sending(command.sending)
+    if isinstance(result, Refusal) or sending is None or not sending.stand_in:
+        return result
+    meeting = load_meeting(tx, sending.meeting)
+    entries = list_entries(tx, meeting.meeting) if meeting else ()
+    waiting = [entry for entry in entries if entry.nominee == sending.stand_in and is_waiting(tx, entry)]
+    if meeting is None or not waiting:
+        return result
+    for entry in waiting:
+        if command.sent:
+            _release(tx, meeting, replace(entry, nominee=None), store_copies)
+        else:
+            _record_answer(tx, meeting, entry, is_correct=False)
+            _follow_answer(tx, meeting, entry, store_copies, is_correct=False)
+    request_confirmations(tx, meeting.meeting.id)
+    update_draft(tx, meeting.meeting.id, store_copies)
+    return result
+
+
+def _release(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, store_copies: StoreCopies | None) -> None:
+    """Give effect to an entry whose nomination is confirmed, unless it needs someone else's word as well."""
+    tx.clear_entry_nominee(entry.id)
+    decision = tx.decision(entry.about) if entry.is_ratification else None
+    if decision is None:
+        needs_more = is_write_up(meeting.meeting, meeting.sitting, entry.at)
+    else:
+        needs_more = is_answer_unchecked(tx, meeting) or bool(list_entry_givers(tx, entry))
+    if not needs_more and can_take_effect(tx, entry):
+        tx.answer_meeting_entry(entry.id, tx.act.person, is_correct=True)
+        about = decision.id if decision else None
+        tx.log(meeting.body.id, "slack:write-up:released", {"entry": entry.id}, decision=about)
+        _follow_answer(tx, meeting, entry, store_copies, is_correct=True)
+    elif decision is not None:
+        refresh_result(tx, decision)
 
 
 def _confirm_in_part(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) -> bool:
@@ -109,6 +153,7 @@ def _follow_answer(
         record_approval(tx, earlier, meeting, store_copies, is_outside=entry.kind is EntryKind.OUTSIDE_MINUTES)
     if not is_correct and entry.recorded_by != tx.act.person:
         data = {"by": tx.act.person, "what": entry.kind.value, "member": entry.about}
+        data |= {"nominee": entry.nominee} if entry.nominee else {}
         tell_at(tx, "write-up-refused", meeting, entry.recorded_by, entry.id, **data)
 
 

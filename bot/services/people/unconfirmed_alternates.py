@@ -14,7 +14,19 @@ if TYPE_CHECKING:
 
 def latest(sendings: Iterable[Sending], until: datetime | None = None) -> dict[tuple[str, str], Sending]:
     """Return the latest answer on whether the member sent each unnamed deputy, by (seat, person)."""
-    return {(entry.seat, entry.person): entry for entry in sendings if until is None or entry.at <= until}
+    standing = without_withdrawn(sendings)
+    return {(entry.seat, entry.person): entry for entry in standing if until is None or entry.at <= until}
+
+
+def without_withdrawn(sendings: Iterable[Sending]) -> list[Sending]:
+    """Leave out each nomination that was withdrawn, as if it had never been recorded."""
+    standing: list[Sending] = []
+    for entry in sendings:
+        if entry.is_withdrawn:
+            standing = [other for other in standing if (other.seat, other.person) != (entry.seat, entry.person)]
+        else:
+            standing.append(entry)
+    return standing
 
 
 def doubted(sendings: Iterable[Sending], until: datetime | None = None) -> tuple[Sending, ...]:
@@ -47,7 +59,7 @@ def map_nominees(
     sendings: Iterable[Sending], until: datetime | None = None, *, answered_by: datetime | None = None
 ) -> dict[str, bool | None]:
     """Map the seat of each member who was recorded by `until` as the Chair's nominee to the Chair's answer, if any."""
-    nominations = [entry for entry in sendings if entry.stand_in]
+    nominations = [entry for entry in without_withdrawn(sendings) if entry.stand_in]
     recorded = {entry.stand_in for entry in nominations if until is None or entry.at <= until}
     answers = latest(nominations, answered_by).values()
     return {entry.stand_in: entry.sent for entry in answers if entry.stand_in and entry.stand_in in recorded}

@@ -68,6 +68,8 @@ class Minuted:
     """Who chaired most of the meeting. It is empty if the chair never changed hands."""
     item_chairs: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """Who chaired each item that was taken, by its ID, if the chair changed hands."""
+    nominees: frozenset[str] = frozenset()
+    """The seats of the members whom the Chair nominated to chair, or is recorded as having nominated."""
 
     @property
     def people(self) -> set[str]:
@@ -169,6 +171,7 @@ def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
     proxies = [mandate for mandate in list_mandates(tx, meeting) if mandate.holder and mandate.seat not in stayed]
     return Minuted(
         denying=denying,
+        nominees=meeting.put_there,
         is_quorum_disputed=bool(denying) and _depends_on(tx, meeting, denying.keys()),
         attendance=Attendance(stays=stays, apologies=apologies),
         secretaries=secretaries,

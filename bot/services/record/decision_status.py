@@ -131,6 +131,8 @@ class DecisionStatus:
     is_veto_open: bool = False
     """The signature among the steps is really the time in which it can be vetoed."""
     conditions: Conditions = NO_CONDITIONS
+    awaits_nomination: bool = False
+    """The member's answer that it waits for is the Chair's, on a nomination to chair."""
 
     @property
     def is_final(self) -> bool:
@@ -178,6 +180,7 @@ def derive_status(
         is_ratification_disputed=is_ratification_disputed,
         is_veto_open=Waiting.SIGNATURE in steps and _has_finding(outcome, "veto"),
         conditions=conditions,
+        awaits_nomination=outcome.awaits_nomination,
     )
 
 

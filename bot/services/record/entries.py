@@ -233,9 +233,10 @@ def hold_entry(
     note: str = "",
     vote: MeetingVote | None = None,
     by: str = "",
+    nominee: str | None = None,
 ) -> MeetingEntry:
     """Store a ratification or an approval of minutes as to be confirmed, and ask for that."""
-    entry = replace(_build_entry(tx, meeting, kind, about, by or tx.act.person), note=note, vote=vote)
+    entry = replace(_build_entry(tx, meeting, kind, about, by or tx.act.person), note=note, vote=vote, nominee=nominee)
     hold_appointments(tx, meeting)
     _store_entry(tx, meeting, entry)
     request_confirmations(tx, meeting.meeting.id)
@@ -266,6 +267,7 @@ def _store_entry(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) ->
         tx.update_sitting(entry.meeting, has_entries=True)
     data = {"entry": entry.id, "meeting": entry.meeting, "kind": entry.kind.value, "about": entry.about}
     details = {"note": tx.text(entry.note) if entry.note else None, "vote": on_record(entry.vote)}
+    details |= {"nominee": entry.nominee} if entry.nominee else {}
     decision = entry.about if entry.is_ratification else None
     tx.log(
         meeting.body.id, "slack:write-up:to-confirm", {**data, **details, "by": entry.recorded_by}, decision=decision
@@ -343,9 +345,7 @@ def list_entry_confirmers(tx: Transaction, entry: MeetingEntry) -> tuple[str, ..
     """Return who is asked to confirm a ratification, an approval of minutes or an appointment, as for a motion."""
     meeting, sitting = tx.meeting(entry.meeting), tx.sitting(entry.meeting)
     decision = tx.decision(entry.about) if entry.is_ratification else None
-    if meeting is None or sitting is None or not is_waiting(tx, entry):
-        return ()
-    if decision and (opened_again(tx, decision) or (entry.kind is EntryKind.RATIFIED and is_disputed(tx, decision))):
+    if meeting is None or sitting is None or entry.nominee or not can_take_effect(tx, entry):
         return ()
     return tuple(list_entry_givers(tx, entry).values()) or choose_meeting_confirmers(
         tx,
@@ -355,6 +355,16 @@ def list_entry_confirmers(tx: Transaction, entry: MeetingEntry) -> tuple[str, ..
         lambda person: not (decision and has_interest(tx, decision.matter, person)),
         at=entry.at,
     )
+
+
+def can_take_effect(tx: Transaction, entry: MeetingEntry) -> bool:
+    """Return whether an entry is waiting, and no new vote or dispute stands in its way."""
+    decision = tx.decision(entry.about) if entry.is_ratification else None
+    if not is_waiting(tx, entry):
+        return False
+    if decision is None:
+        return True
+    return not (opened_again(tx, decision) or (entry.kind is EntryKind.RATIFIED and is_disputed(tx, decision)))
 
 
 def choose_meeting_confirmers(

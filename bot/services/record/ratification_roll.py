@@ -14,11 +14,11 @@ from bot.rules.decision.rights import split_alternates
 from bot.rules.facts.record import Alternate, Choice, MeetingVote
 from bot.services.matters.interests import list_interests
 from bot.services.people.addresses import is_unconfirmed_on
-from bot.services.people.at_meeting import load_meeting, without_unconfirmed_nominee
+from bot.services.people.at_meeting import load_meeting, put_there, without_unconfirmed_nominee
 from bot.services.people.came import begun_for
 from bot.services.people.missed import lapsed_by
 from bot.services.people.seats import judged_as_of, seated_at, terms_on
-from bot.services.people.unconfirmed_alternates import only_attends, unsent
+from bot.services.people.unconfirmed_alternates import map_nominees, only_attends, unsent
 from bot.services.record.ratification_votes import MeetingAsked, find_ratification_item
 from bot.services.record.roll import list_mandates, take_roll
 from storage.facts import MandateKind
@@ -42,15 +42,16 @@ def asked_at(
     *,
     recorded: MeetingVote | None = None,
     until: datetime | None = None,
+    with_nominee: bool = False,
 ) -> MeetingAsked:
     """Return the meeting that is asked to ratify, as it is now or was when it closed, before anyone has answered.
 
     For a meeting that was not run in Quorate, `deputies` has each (seat, deputy) that is said to have attended.
     By default they are those on its attendance list. A deputy who counted in the `recorded` answer still counts.
-    With `until`, the attendance is that of an earlier moment.
+    `until` gives an earlier attendance. `with_nominee` counts an unconfirmed nomination, for an answer that can wait.
     """
-    decision, held = facts.decision, load_as_held(tx, meeting, until)
-    noted = held.sitting.began_at is not None
+    held = replace(load_as_held(tx, meeting, until), nominee_answers=(True, None) if with_nominee else (True,))
+    decision, noted = facts.decision, held.sitting.began_at is not None
     named = () if noted else list_named_deputies(tx, held)
     if not noted:
         claimed = tx.present_seats(meeting.id).items() if deputies is None else deputies
@@ -62,9 +63,8 @@ def asked_at(
     judged = find_current_class(held.terms, tx.terms_on(decision).decision_class(decision.judged_as))
     vote = _convert_roll(tx, roll, judged.id)
     vote = replace(vote, terms="" if held.body.terms == decision.terms else held.body.terms)
-    excluded = {*vote.vacant, *vote.barred}
     people = {seat.id: held.there.get(seat.id) or held.holders.get(seat.id) for seat in held.terms.seats}
-    counted = {seat: person for seat, person in people.items() if person and seat not in excluded}
+    counted = {seat: person for seat, person in people.items() if person and seat not in (*vote.vacant, *vote.barred)}
     holders = {seat: person for seat in people if (person := held.holders.get(seat)) and seat not in vote.vacant}
     known = tx.people([*counted.values(), *holders.values(), *(person for _, person in named)])
     return MeetingAsked(
@@ -79,6 +79,21 @@ def asked_at(
         unconfirmed=roll.unconfirmed_seats,
         deputies={} if noted else held.there,
     )
+
+
+def find_awaited_nominee(tx: Transaction, decision: Decision, meeting: MeetingFacts, vote: MeetingVote | None) -> str:
+    """Return the seat whose unconfirmed nomination let someone stand in for the Chair on a ratification, or ""."""
+    held = meeting.meeting
+    nominees = map_nominees(tx.sendings(held.id)) if vote is not None and vote.stands_in else {}
+    if vote is None or None not in nominees.values():
+        return ""
+    item = find_ratification_item(tx, decision, held)
+    item_id = item.id if item else ""
+    if vote.presiding in put_there(tx, meeting.terms, held.id, meeting.holders, item=item_id, answers=(True,)):
+        return ""
+    hand_over = tx.item_chairs(held.id).get(item_id)
+    seats = (vote.presiding, tx.presided(held.id, hand_over.at) if hand_over else "")
+    return next((seat for seat in seats if nominees.get(seat, False) is None), "")
 
 
 def _find_unconfirmed(

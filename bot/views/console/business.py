@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import can_deputies_vote
 from bot.rules.facts.record import Channel, Ruling
+from bot.services.console.steps import Stage
 from bot.services.meetings.ratification_hands import list_hands
 from bot.services.record.dispute_stage import END, NOTICE
 from bot.services.record.outcomes import settled_by
@@ -237,6 +238,17 @@ def render_not_quorate(console: Console, _entered: Entered, words: Words) -> Mid
         blocks.append(section(words.say("console-moves-on")))
     details = [words.finding(finding, brief.terms) for finding in reasons]
     return Middle(blocks=blocks, submit="console-next-item", details=details)
+
+
+def render_missing_chair(console: Console, words: Words) -> list[Block]:
+    """Say that the quorum lacks only the absent Chair, ahead of the first item that this would stop."""
+    brief = console.meeting
+    if console.step.stage in (Stage.START, Stage.NOT_QUORATE) or brief.quorum.met is not False:
+        return []
+    lacking = [finding for finding in brief.quorum.findings if finding.met is False and finding.code != "inquorate"]
+    if [finding.code for finding in lacking] != ["quorum-office"]:
+        return []
+    return [section(words.finding(lacking[0], brief.terms)), *_offer_nomination(console, words)]
 
 
 def _offer_nomination(console: Console, words: Words) -> list[Block]:

@@ -85,7 +85,11 @@ def render_console(console: Console, words: Words, entered: Entered | None = Non
     words = words.naming(brief.held)
     middle = _render_middle(console, entered, words)
     blocks = [{**section(notice), "block_id": NOTICE}] if notice else []
-    blocks += [*_render_top(console, words), *_render_disputes(console, words)]
+    blocks += [
+        *_render_top(console, words),
+        *business.render_missing_chair(console, words),
+        *_render_disputes(console, words),
+    ]
     blocks += [_bind_to_step(block, console.step.key, entered.nonce) for block in middle.blocks]
     background = [*render_details(middle.details), *_render_about_item(console, words)]
     notes = _ask_notes(console.item, entered, words) if console.item is not None and not console.is_hidden else []

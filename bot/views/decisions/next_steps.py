@@ -253,6 +253,9 @@ class NextSteps:
     def _list_ratification_steps(self) -> list[str]:
         brief, words = self.brief, self.words
         if (answer := brief.waiting_answer) is not None:
+            if answer.nominee:
+                nominee = holder_of(brief.terms, answer.nominee, words)
+                return [words.say("nomination-step", what=answer.kind.value, seats=nominee, **body_words(brief.terms))]
             return [words.say("step-confirm-answer", what=answer.kind.value)]
         if brief.answered is not None and brief.answered.waits:
             if any(conflict.asked for conflict in brief.conflicts):

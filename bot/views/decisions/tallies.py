@@ -25,7 +25,7 @@ MAX_NAME = 100
 
 def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, needed: bool = True) -> str:
     """Return the figures for a screen: 9 for, 2 against (9 needed). Empty if no vote settled anything."""
-    is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for
+    is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for or outcome.awaits_nomination
     if outcome.present is None or (outcome.result is Result.UNDETERMINED and not is_unconfirmed):
         return ""
     if outcome.result is Result.INQUORATE:

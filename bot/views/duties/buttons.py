@@ -65,9 +65,9 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
         ("meeting.nothing-to-declare", "button-nothing"),
         ("item.conflict", "button-declare-interest"),
     ),
-    "meeting-alternate": (
-        ("alternate.sent", "button-alternate-sent"),
-        ("alternate.not-sent", "button-alternate-not-sent"),
+    **dict.fromkeys(
+        ("meeting-alternate", "meeting-nomination"),
+        (("alternate.sent", "button-alternate-sent"), ("alternate.not-sent", "button-alternate-not-sent")),
     ),
     "meeting-deputy": (
         ("alternate.sent", "button-alternate-sent"),
@@ -114,6 +114,7 @@ _OPENING_LABELS = {
     **dict.fromkeys(("consent", "consent-or-block", "confirm-membership", "same-matter", "second"), "respond"),
     **dict.fromkeys(("answer-nomination", "answer-proxy", "answer-mandate", "answer-mandate-proxy"), "respond"),
     **dict.fromkeys(("meeting-alternate", "meeting-deputy", "meeting-held", "meeting-stand-down"), "respond"),
+    "meeting-nomination": "respond",
     **dict.fromkeys(("meeting-outcome", "meeting-request"), "respond"),
     "settle-signature": "review",
     "sign": "sign",
@@ -163,7 +164,7 @@ def duty_buttons(one: Duty, words: Words) -> list[Block]:
             read = (("minutes.show", "title-minutes"),) if one.name == TO_CHECK else ()
             read = (("report.up", "button-report"),) if one.asks else read
             return [
-                final(_make_button(one, action, key, words), words)
+                final(_make_button(one, action, key, words), words, is_nomination=one.act == "meeting-nomination")
                 for action, key in (*read, *BUTTONS.get(one.act, ()))
             ]
 

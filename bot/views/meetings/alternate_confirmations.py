@@ -6,12 +6,14 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import asks_for_authority
+from bot.services.people.unconfirmed_alternates import without_withdrawn
 from bot.text import Words, body_words, own, strong
 from bot.views.components.blocks import Message, actions
 from bot.views.components.message_data import text_of
 from bot.views.decisions.one_line import TITLE, put_line
 from bot.views.meetings.apologies import render_about_meeting
 from bot.views.meetings.buttons import sending
+from bot.views.meetings.items import item_title
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
@@ -28,7 +30,10 @@ def noted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     if request is None:
         return None
     facts = {"who": who(brief, request.person), **body_words(brief.terms)}
-    alike = (entry for entry in brief.around.sendings if (entry.seat, entry.person) == (request.seat, request.person))
+    standing = without_withdrawn(brief.around.sendings)
+    if request not in standing:
+        return render_about_meeting(brief, words, words.say("nomination-withdrawn", **facts), [])
+    alike = (entry for entry in standing if (entry.seat, entry.person) == (request.seat, request.person))
     answer = next((entry for entry in reversed([*alike]) if entry.sent is not None), None)
     if answer is not None:
         lead = words.say(f"alternate-noted-{_name_answer(answer)}", **facts)
@@ -39,9 +44,21 @@ def noted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     notes = [words.say("alternate-noted-why", by=who(brief, request.said_by), **facts)]
     notes += [words.say("alternate-noted-authority", **facts)] if needs_authority else []
     notes += [line for result in brief.around.hanging for line in _describe_waiting_result(result, words)]
-    row = actions("sending", *sending(request.id, words, authority=needs_authority))
+    notes += _list_held_items(brief, request, words)
+    row = actions(
+        "sending", *sending(request.id, words, authority=needs_authority, is_nomination=bool(request.stand_in))
+    )
     question = words.say("nomination-question" if request.stand_in else "alternate-noted-question", **facts)
     return render_about_meeting(brief, words, question, notes, row)
+
+
+def _list_held_items(brief: MeetingBrief, request: Sending, words: Words) -> list[str]:
+    """Name each ratification and approval of minutes that waits for a nomination, with its recorded outcome."""
+    return [
+        words.say("colon", label=item_title(item, words), said=words.say(f"write-up-{entry.kind}"))
+        for item in brief.items
+        if (entry := item.unconfirmed_entry) is not None and entry.nominee and entry.nominee == request.stand_in
+    ]
 
 
 def _describe_waiting_result(result: Hanging, words: Words) -> list[str]:

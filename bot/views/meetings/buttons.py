@@ -23,7 +23,7 @@ FINAL = {
 """The message key of the confirmation dialog for each action that cannot be undone."""
 
 
-def final(made: Block, words: Words, *, open_ones: int = 0) -> Block:
+def final(made: Block, words: Words, *, open_ones: int = 0, is_nomination: bool = False) -> Block:
     """Return the button `made` with a confirmation dialog added if its action cannot be undone.
 
     `open_ones` is the number of unanswered corrections to warn about.
@@ -31,6 +31,7 @@ def final(made: Block, words: Words, *, open_ones: int = 0) -> Block:
     name = FINAL.get(made["action_id"])
     if name is None:
         return made
+    name = "not-nominated" if is_nomination else name
     title, sure = words.say(f"{name}-title"), words.say(f"{name}-sure")
     yes = words.say(f"{name}-yes") if words.has(f"{name}-yes") else made["text"]["text"]
     if open_ones:
@@ -38,14 +39,18 @@ def final(made: Block, words: Words, *, open_ones: int = 0) -> Block:
     return asking_first(made, title, sure, yes, words.say("close-form"))
 
 
-def sending(asked: str, words: Words, *, authority: bool) -> list[Block]:
+def sending(asked: str, words: Words, *, authority: bool, is_nomination: bool = False) -> list[Block]:
     """Return the buttons with which a member confirms or denies having sent a deputy.
 
     `authority` adds the answer that the deputy attends without authority to vote.
     """
     answers = ("sent", "attends", "not-sent") if authority else ("sent", "not-sent")
     return [
-        final(button(f"alternate.{answer}", words.say(f"button-alternate-{answer}"), asked), words)
+        final(
+            button(f"alternate.{answer}", words.say(f"button-alternate-{answer}"), asked),
+            words,
+            is_nomination=is_nomination,
+        )
         for answer in answers
     ]
 

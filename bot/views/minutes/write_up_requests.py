@@ -72,4 +72,9 @@ def render_refused(brief: MeetingBrief, data: Data, words: Words) -> Message:
         words.say("entry-refused", who=person(text_of(data, "by"))),
         words.say("write-up-refused-effect", what=what, member=member),
     ]
+    if nominee := brief.holders.get(text_of(data, "nominee")):
+        lines = [
+            words.say("nomination-denied", member=person(text_of(data, "by")), person=person(nominee)),
+            words.say("nomination-void", what=what),
+        ]
     return render_message(brief, words, words.say("write-up-refused"), lines)

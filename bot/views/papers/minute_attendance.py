@@ -51,12 +51,29 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
         for group, names in groups.items()
         if names
     ]
-    sentences = (*doubts(brief, words), _describe_quorum(brief, words), *describe_disputed_attendance(brief, words))
+    sentences = (*_describe_nominations(brief, words), *doubts(brief, words))
+    sentences += (_describe_quorum(brief, words), *describe_disputed_attendance(brief, words))
     sentences += tuple(
         describe_lodging(lodging, name_member(lodging.seat, brief, words), name_person(lodging.by, brief, words), words)
         for lodging in brief.minuted.lodgings
     )
     return [*lines, *(Para(runs=runs(sentence, words)) for sentence in sentences)]
+
+
+def _describe_nominations(brief: MeetingBrief, words: Words) -> list[str]:
+    """Say whom the Chair nominated, if that member chaired and the Chair missed any of the meeting."""
+    chair = brief.terms.chair or ""
+    own_stays = [stay for stay in brief.attendance.stays if stay.seat == chair and not stay.is_deputy]
+    if not brief.minuted.nominees or (own_stays and not _describe_times(own_stays, brief, words)):
+        return []
+    chaired = {find_meeting_chair(brief), brief.holders.get(brief.sitting.presiding)}
+    chaired |= {who for people in brief.minuted.item_chairs.values() for who in people}
+    seats = brief.minuted.nominees - {entry.stand_in for entry in brief.around.unconfirmed}
+    return [
+        words.say("minute-nominated", person=name_member(seat, brief, words), **body_words(brief.terms))
+        for seat in sorted(seats)
+        if brief.holders.get(seat) in chaired
+    ]
 
 
 def describe_disputed_attendance(brief: MeetingBrief, words: Words) -> list[str]:

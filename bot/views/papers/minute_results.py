@@ -164,7 +164,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     dispute = find_dispute(put.dispute, put.disputed_at, brief)
     minuted = replace(put, dispute=dispute)
     is_disputed = minuted.status.state is State.DISPUTED
-    is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for
+    is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for or outcome.awaits_nomination
     result = "unconfirmed" if is_unconfirmed else _LABELS.get(outcome.result, "no-decision")
     label = _make_result_label("disputed" if is_disputed else result, put, outcome, brief, words)
     # "Agreed" is stored as a show of hands, so the minutes mention one only if the meeting was divided.
@@ -179,7 +179,10 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     )
     unconfirmed = (rule for rule in (put.terms or brief.terms).unchecked if rule.id in outcome.unchecked_rules)
     details += [words.say("minute-rule-unconfirmed", rule=quote_rule(rule, words)) for rule in unconfirmed]
-    if minuted.status.state not in _SAID_BY_LABEL:
+    if minuted.status.awaits_nomination:
+        needed = (finding for finding in outcome.findings if finding.code == "stand-in-needed")
+        details += [words.finding(finding, brief.terms) for finding in needed]
+    elif minuted.status.state not in _SAID_BY_LABEL:
         details.append(describe_standing(minuted, words))
     if put.agreed and dispute is not None and dispute.denials:
         details.append(agreed_there(outcome, dispute, brief.terms, words))
@@ -369,6 +372,7 @@ def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: Meeti
     if (entry := item.unconfirmed_entry) is not None:
         label = words.say("paper-result", result=words.say("minute-result-unconfirmed"))
         subject = words.say("minute-to-ratify" if entry.kind == "ratified" else "minute-not-to-ratify", day=day)
+        details.append(_describe_awaited_nomination(item, brief, words))
         return [_quote_decision(label, subject, decision, words), *_make_paragraph(details, words)]
     if _is_held_up(item, brief) or is_unanswered(item, brief):
         details += [] if _is_held_up(item, brief) else [words.say("minute-unanswered")]
@@ -382,6 +386,14 @@ def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: Meeti
         return _make_paragraph([words.say("minute-answered-elsewhere")] if item.ratification else [], words)
     label = words.say("minute-no-decision-on")
     return [_quote_decision(label, subject, decision, words), *_make_paragraph(details, words)]
+
+
+def _describe_awaited_nomination(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    seat = item.unconfirmed_entry.nominee if item.unconfirmed_entry else None
+    if not seat:
+        return ""
+    needed = words.say("finding-stand-in-needed", seats=name_member(seat, brief, words), **body_words(brief.terms))
+    return words.say("full-stop", sentence=needed)
 
 
 def _describe_ratification(
@@ -456,7 +468,8 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
         label = words.say("paper-result", result=words.say(f"minute-result-{result}"))
         approval = "minute-to-approve-amended" if item.minutes_amended else "minute-to-approve"
         approval = "minute-to-approve-outside" if item.minutes_outside else approval
-        return [_make_line(label, words.say(approval, day=day), words)]
+        awaited = _make_paragraph([_describe_awaited_nomination(item, brief, words)], words)
+        return [_make_line(label, words.say(approval, day=day), words), *awaited]
     last = next((put.outcome.result for put in reversed(item.put) if put.outcome is not None), None)
     is_formality = item.item.kind is ItemKind.DECLARATIONS or item.item.standing == "welcome"
     is_covered = state is ItemState.ACCEPTED and _is_held_up(item, brief)

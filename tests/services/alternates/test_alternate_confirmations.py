@@ -17,6 +17,7 @@ from bot.services.duties.owed import owed_by
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.minutes.write_up_answers import answer_sending_and_release
 from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts
@@ -38,7 +39,7 @@ async def asked(world, seat):
 
 async def answers(world, seat, *, sent=True, by=None):
     return await world.do(
-        answer_sending, AnswerSending, by or PEOPLE[seat], sending=await asked(world, seat), sent=sent
+        answer_sending_and_release, AnswerSending, by or PEOPLE[seat], sending=await asked(world, seat), sent=sent
     )
 
 

@@ -5,12 +5,25 @@ The cluster's quorum is six of twelve, including the Lead or a nominated deputy 
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
-from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
+from bot.evidence.verifier.write_ups import WriteUps
+from bot.services.decisions.entry_answers import AnswerEntries
+from bot.services.meetings.alternate_confirmations import AnswerSending
+from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.recorded_nominations import RecordNomination, record_nomination
-from tests.services.meeting_world import HELD, LEAD, attended, begun, called, close, here, look, put
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
+from bot.services.minutes.write_up_answers import answer_sending_and_release, answer_write_up
+from bot.services.record.entries import map_other_entries
+from bot.services.record.ratification_meetings import passed_over
+from bot.text import words
+from bot.views.decisions.result import result as result_card
+from bot.views.papers.minutes import minutes
+from tests.services.meeting_world import HELD, LEAD, attended, begun, called, close, gathered, look, put
 from tests.services.meetings.test_following import carried, ratifies
 from tests.services.world import MEETING, PEOPLE, SECRETARY, refused
 from tests.services.write_up_world import audit
@@ -20,8 +33,7 @@ SEATS = ("gp", "pharmacy", "dental", "optometry", "nursing", "ahp", "medicines")
 
 async def chaired_by_the_gp(world, meeting, seats=SEATS):
     await world.do(begin, Begin, SECRETARY, meeting=meeting)
-    for seat in seats:
-        await here(world, meeting, seat)
+    await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=dict.fromkeys(seats, "present"))
     await world.do(preside, Preside, SECRETARY, meeting=meeting, seat="gp")
     return meeting
 
@@ -38,7 +50,11 @@ async def record(world, meeting, by=SECRETARY, seat="gp"):
 
 async def answer(world, meeting, *, sent, by=LEAD):
     asked = (await world.look(lambda tx: tx.sendings(meeting)))[0]
-    return await world.do(answer_sending, AnswerSending, by, sending=asked.id, sent=sent)
+    return await world.do(answer_sending_and_release, AnswerSending, by, sending=asked.id, sent=sent)
+
+
+async def read_minutes(world, meeting):
+    return repr(minutes(await look(world, meeting), words()))
 
 
 @pytest.mark.parametrize(("sent", "result"), [(True, "carried"), (False, "inquorate")])
@@ -92,12 +108,113 @@ async def test_no_one_is_nominated_while_the_lead_is_present(world):
     refused(await record(world, meeting, seat="dental"), "nomination-not-possible")
 
 
-async def test_nothing_is_ratified_until_the_lead_confirms(world):
+async def ready_to_ratify(world, delay=timedelta(0)):
     decision = await carried(world, decision_class="ordinary", amount="")
     meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
-    world.now = MEETING
+    world.now = MEETING + delay
     await chaired_by_the_gp(world, meeting)
     await record(world, meeting)
-    assert not hasattr(await ratifies(world, decision, "gp"), "ratified")
-    await answer(world, meeting, sent=True)
-    assert (await ratifies(world, decision, "gp")).ratified is True
+    return decision, meeting
+
+
+@pytest.mark.parametrize(
+    ("ratified", "sent", "before", "after"),
+    [
+        (True, True, "provisionally", "yes"),
+        (True, False, "provisionally", "provisionally"),
+        (False, True, "stop", "stop"),
+        (False, False, "stop", "provisionally"),
+    ],
+)
+async def test_a_ratification_waits_for_the_leads_one_tap(world, tmp_path, *, ratified, sent, before, after):
+    decision, meeting = await ready_to_ratify(world)
+    assert (await ratifies(world, decision, "gp", ratified=ratified)).awaits_nomination
+    assert (await world.brief(decision)).status.may_act == before
+    (entry,) = await world.look(lambda tx: tx.meeting_entries(meeting))
+    confirm = {"decisions": (entry.id,), "is_correct": True}
+    refused(await world.do(answer_write_up, AnswerEntries, PEOPLE["dental"], **confirm), "not-asked-to-confirm")
+    await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)
+    assert await world.parcels("write-up-request") == []
+    assert "has not confirmed nominating" in await read_minutes(world, meeting)
+    await answer(world, meeting, sent=sent)
+    brief = await world.brief(decision)
+    assert (brief.status.may_act, brief.waiting_answer) == (after, None)
+    assert ("ratification" in brief.outcome.waiting_for) is not sent
+    held = await world.look(lambda tx: passed_over(tx, tx.decision(decision), tx.meeting(meeting)))
+    assert held is not sent
+    assert ("The Lead nominated" in await read_minutes(world, meeting)) is sent
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_the_auditor_rejects_a_ratification_whose_nomination_was_not_confirmed():
+    held = {"entry": "e", "meeting": "m", "about": "d", "by": "U1", "nominee": "gp"}
+    for kind, data in (("write-up:released", held), ("ratification:recorded", {"meeting": "m", "decision": "d"})):
+        checker = WriteUps()
+        checker.add("slack:alternate:vouched-for", {"data": {"meeting": "m", "person": "U2", "stand_in": "gp"}})
+        checker.add("slack:write-up:to-confirm", {"data": held})
+        checker.add("slack:alternate:confirmation", {"data": {"meeting": "m", "person": "U2", "sent": False}})
+        assert checker.add(f"slack:{kind}", {"data": data})
+
+
+@pytest.mark.parametrize(
+    ("days_late", "sent", "state"), [(0, True, "approved"), (0, False, "draft"), (2, True, "draft")]
+)
+async def test_an_approval_of_minutes_waits_for_the_lead_and_for_anyone_else_it_needs(
+    world, tmp_path, days_late, sent, state
+):
+    earlier = await gathered(world)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=earlier, confirmed=True)
+    await world.do(send_minutes, SendMinutes, LEAD, meeting=earlier)
+    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[-1].id
+    world.now = MEETING + timedelta(days=days_late)
+    await chaired_by_the_gp(world, meeting)
+    await record(world, meeting)
+    assert (await world.do(approve_minutes, ApproveMinutes, SECRETARY, meeting=earlier)).awaits_nomination
+    assert (await look(world, earlier)).sitting.minutes == "draft"
+    await answer(world, meeting, sent=sent)
+    assert (await look(world, earlier)).sitting.minutes == state
+    assert list(await world.look(lambda tx: map_other_entries(tx, meeting))) == [PEOPLE["gp"]] * bool(days_late)
+    assert await audit(world, tmp_path) == ""
+
+
+async def nominate_instead(world, meeting, seat):
+    await world.do(preside, Preside, SECRETARY, meeting=meeting, seat=seat)
+    await record(world, meeting, seat=seat)
+    return [sending.stand_in for sending in (await look(world, meeting)).around.unconfirmed]
+
+
+async def test_a_later_nomination_withdraws_one_that_was_never_used(world):
+    meeting = await without_the_lead(world)
+    await record(world, meeting)
+    assert await nominate_instead(world, meeting, "dental") == ["dental"]
+    assert (await look(world, meeting)).around.disavowed == ()
+    assert await nominate_instead(world, meeting, "gp") == ["gp"]
+    refused(await answer(world, meeting, sent=False), "offer-ended")
+
+
+async def test_a_nomination_stays_once_a_motion_was_decided_under_it(world):
+    meeting = await without_the_lead(world)
+    await record(world, meeting)
+    decision = (await put(world, meeting, by="gp")).decision
+    for seat in SEATS:
+        await world.vote(decision, PEOPLE[seat])
+    await close(world, decision, "gp")
+    card = str(result_card(await world.brief(decision), words()).blocks)
+    assert all(part in card for part in ("7 for", "The Lead to confirm nominating"))
+    assert await nominate_instead(world, meeting, "dental") == ["gp", "dental"]
+    await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)
+    text = await read_minutes(world, meeting)
+    assert all(part in text for part in ("TO BE CONFIRMED (7 for", "The result depends on it")), text
+
+
+async def test_a_nomination_stays_once_a_ratification_waits_for_it(world):
+    decision, meeting = await ready_to_ratify(world)
+    await ratifies(world, decision, "gp")
+    assert await nominate_instead(world, meeting, "dental") == ["gp", "dental"]
+
+
+async def test_the_minutes_give_a_nomination_that_the_lead_made(world):
+    meeting = await without_the_lead(world)
+    await record(world, meeting, LEAD)
+    await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)
+    assert "The Lead nominated" in await read_minutes(world, meeting)
