@@ -87,6 +87,25 @@ async def test_the_app_hears_of_a_closed_window_only_if_it_asked_to(r, slack, li
     assert heard == [False]
 
 
+async def test_the_cross_closes_every_window_and_reports_only_the_first_if_it_asked(r, slack, listen):
+    heard = []
+
+    def declare(app):
+        @app.view_closed("form")
+        async def closed(ack, body):
+            heard.append((body["view"]["private_metadata"], body["is_cleared"]))
+            await ack()
+
+    await listen(r, declare)
+    for asks in (False, True):
+        first = await opened(r, slack, callback_id="form", private_metadata="first", notify_on_close=asks)
+        second = modal(callback_id="form", private_metadata="second", notify_on_close=True)
+        await slack.views_push(trigger_id=trigger(r, view=first["id"]), view=second)
+        await r.dismiss("U0ANN")
+        assert r.view("U0ANN") is None
+    assert heard == [("first", True)]
+
+
 async def test_a_closed_window_is_reported_without_what_was_entered(r, slack, listen):
     heard = []
 

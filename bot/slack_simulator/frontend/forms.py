@@ -97,6 +97,14 @@ class Forms:
                 )
         return modals.top(user)
 
+    async def dismiss(self, user: str, view_id: str) -> None:
+        """Press the × on the top modal. Slack closes the whole stack, and reports only the first, if it asked."""
+        person = self.acts.person(user)
+        self._require_top_view(user, view_id)
+        first = self.acts.stage.modals.clear(user)[-1]
+        if first.given.get("notify_on_close"):
+            await self.acts.deliveries.send("interactive", self.acts.payloads.closed(person, first, cleared=True))
+
     def _require_top_view(self, user: str, view_id: str) -> View:
         view = self.acts.stage.modals.top(user)
         if view is None or view.id != view_id:

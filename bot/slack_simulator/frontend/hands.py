@@ -80,6 +80,13 @@ class Hands:
             raise DeskError("view_not_found", "No window is open.")
         return await self.forms.close(user, view.id)
 
+    async def dismiss(self, user: str) -> None:
+        """Press the ×, which closes all the user's modals."""
+        view = self.stage.modals.top(user)
+        if view is None:
+            raise DeskError("view_not_found", "No window is open.")
+        await self.forms.dismiss(user, view.id)
+
     async def home(self, user: str) -> Json | None:
         """Open the Home tab, wait until the event has been delivered, and return the published view."""
         self.acts.home(user)

@@ -84,6 +84,7 @@ class FrontendRoutes:
             "action": self.action,
             "submit": self.submit,
             "close": self.close,
+            "dismiss": self.dismiss,
             "file": self.take_file,
             "home": self.open_home,
             "clock": self.move_clock,
@@ -169,6 +170,11 @@ class FrontendRoutes:
     async def close(self, request: web.Request) -> Json:
         order = await body(request)
         return {"view": self._describe_view(order["as"], await self.forms.close(order["as"], order["view_id"]))}
+
+    async def dismiss(self, request: web.Request) -> Json:
+        order = await body(request)
+        await self.forms.dismiss(order["as"], order["view_id"])
+        return {"view": None}
 
     async def view(self, request: web.Request) -> Json:
         user = request.query.get("as", "")

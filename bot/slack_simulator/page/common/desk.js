@@ -51,6 +51,7 @@ export async function handIn(file) {
 }
 
 export const closeView = (as, viewId) => ask("/desk/close", { as, view_id: viewId });
+export const dismissViews = (as, viewId) => ask("/desk/dismiss", { as, view_id: viewId });
 export const topView = (as) => ask(`/desk/view?${query({ as })}`);
 export const openHome = (as) => ask("/desk/home", { as });
 export const publishedHome = (as) => ask(`/desk/home?${query({ as })}`);

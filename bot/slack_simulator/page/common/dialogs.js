@@ -17,10 +17,10 @@ export function showInDialogs(words) {
 }
 
 /**
- * A dialog that keeps the focus inside and gives it back. `onEscape` decides what Escape and the cross do.
+ * A dialog that keeps the focus inside and gives it back. `onEscape` and `onCross` decide what Escape and the cross do.
  * Answers {node, body, foot, heading, shut}.
  */
-export function openDialog({ title, className, onEscape, wrap = "div" }) {
+export function openDialog({ title, className, onEscape, onCross = onEscape, wrap = "div" }) {
   const titleId = uid("dialog-title");
   const heading = el("h2", { id: titleId }, title);
   const body = el("div", { class: "dialog-body" });
@@ -28,7 +28,7 @@ export function openDialog({ title, className, onEscape, wrap = "div" }) {
   const inner = el(wrap, { class: "dialog-inner", novalidate: wrap === "form" });
   const guide = el("p", { id: uid("dialog-guide"), class: "dialog-guide", "aria-live": "polite" });
   drawInstruction(guide);
-  inner.append(guide, el("header", { class: "dialog-head" }, heading, iconButton("close", "Close", () => onEscape())), body, foot);
+  inner.append(guide, el("header", { class: "dialog-head" }, heading, iconButton("close", "Close", () => onCross())), body, foot);
   const toasts = el("div", { class: "toasts", role: "status" });
   const node = el("dialog", { class: className, "aria-labelledby": titleId, "aria-describedby": guide.id }, inner, toasts);
   const giveBack = rememberFocus();

@@ -46,7 +46,7 @@ export function dropModal() {
 }
 
 function build(view) {
-  const dialog = openDialog({ title: "", className: "modal", onEscape: closeTop, wrap: "form" });
+  const dialog = openDialog({ title: "", className: "modal", onEscape: closeTop, onCross: closeAll, wrap: "form" });
   const summary = el("div", { class: "summary", role: "alert", hidden: true });
   const box = el("div", { class: "blocks" });
   dialog.body.append(summary, box);
@@ -114,13 +114,22 @@ export const refreshView = coalesced(async () => {
 });
 desk.whenAnswered(refreshView);
 
-async function closeTop() {
+function closeTop() {
+  return closeViews(desk.closeView, !(shown?.view.depth > 1));
+}
+
+/** The cross closes the whole stack, as in Slack. */
+function closeAll() {
+  return closeViews(desk.dismissViews, true);
+}
+
+async function closeViews(tell, isLast) {
   if (!shown || shown.sending) return; // the app is being asked: what it answers comes first
   const { view } = shown;
   putAway(view);
-  if (!(view.depth > 1)) dropModal();
+  if (isLast) dropModal();
   try {
-    await desk.closeView(world.me, view.id);
+    await tell(world.me, view.id);
   } catch (problem) {
     gone.delete(view.id);
     toast(problem.message, "trouble");
