@@ -53,7 +53,7 @@ from bot.services.meetings.tabling import PutDecision
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
-from bot.services.votes.counts import RecordCount
+from bot.services.votes.counts import MISSING_FIELD, RecordCount
 from bot.services.votes.show_of_hands import (
     CONSENSUS_FIELD,
     RecordHands,
@@ -70,7 +70,7 @@ from bot.views.console.parts import Entered, get_item, get_motion
 from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_step, render_console
 from bot.views.decisions.money import MONEY
 from bot.views.meetings.consensus_question import read_reply, render_questions
-from bot.views.meetings.count_form import has_count_fields
+from bot.views.meetings.count_form import ask_about_missing, has_count_fields
 from bot.views.meetings.forms import read_replaces
 from bot.views.meetings.times import read_times
 from bot.views.minutes import drafted
@@ -223,13 +223,14 @@ def _show_field_errors(
     lacking = {name: finding for name, finding in result.errors.items() if name not in tap.all_entered}
     added = list(motions.ask_further(console, lacking, words)) if console.step.stage is Stage.MOTION else []
     added += render_questions(lacking, words, is_ratification=console.step.stage is Stage.RATIFICATION)
+    added += ask_about_missing(lacking, words)
     names = {block.get("block_id") for block in added}
     others = {name: finding for name, finding in result.errors.items() if name not in names}
     errors = field_errors(others, tap.view, words, terms, can_defer=True)
     if not added:
         return _show_errors(tap, errors, has_saved_notes=has_saved_notes)
     view = form.amend(tap.view, errors)
-    blocks = [block for block in view["blocks"] if block.get("block_id") != NOTICE]
+    blocks = [block for block in view["blocks"] if not block.get("block_id", "").startswith((NOTICE, MISSING_FIELD))]
     at = next(at for at, block in enumerate(blocks) if block.get("block_id", "").startswith(NOTES))
     return _update({**view, "blocks": [*blocks[:at], *added, *blocks[at:]]})
 
@@ -417,7 +418,9 @@ def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:
     # Hands copied from notes afterwards are easy to get wrong, so the secretary sees the count before she closes it.
     closes, decision = not console.has_dispersed, console.step.decision
     if has_count_fields(values := tap.all_entered):
-        count = RecordCount(act=tap.act, decision=decision, entered=values, consensus=reply, closes_for_chair=closes)
+        count = RecordCount(
+            act=tap.act, decision=decision, entered=values, consensus=reply, closes_for_chair=closes, can_ask=True
+        )
         return Call(commands.record_hands, count)
     command = RecordHands(act=tap.act, decision=decision, entered=entered, consensus=reply, closes_for_chair=closes)
     return Call(commands.record_hands, command)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.entitled import set_aside_lost_votes
-from bot.rules.engine.decide import MAX_MISSING_ANSWERS, enumerate_answers, judge_votes
+from bot.rules.engine.decide import MAX_MISSING_ANSWERS, enumerate_answers, enumerate_rulings, judge_votes
 from bot.rules.facts.findings import Finding, Waiting
 
 if TYPE_CHECKING:
@@ -31,3 +31,19 @@ def check_count(terms: Terms, record: Record, count: UnnamedCount) -> Finding | 
         for tried, scenario in enumerate(scenarios)
     )
     return Finding(code="names-needed", met=False, facts={"why": awaited.value}) if needs_names else None
+
+
+def could_missing_hands_matter(terms: Terms, record: Record, count: UnnamedCount, missing: int) -> bool:
+    """Return whether the result would differ if `missing` more hands were all for, all against or all abstaining.
+
+    Anyone who awaits a ruling may vote so far.
+    """
+    record = next(enumerate_rulings(terms, replace(record, entry=None)))
+    counts = (
+        count,
+        replace(count, votes_for=count.votes_for + missing),
+        replace(count, votes_against=count.votes_against + missing),
+        replace(count, abstentions=count.abstentions + missing),
+    )
+    outcomes = (judge_votes(terms, replace(record, unnamed=tried)) for tried in counts)
+    return len({(outcome.result, Waiting.CASTING_VOTE in outcome.waiting_for) for outcome in outcomes}) > 1

@@ -7,7 +7,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.entitled import list_entitled
-from bot.rules.engine.count_check import check_count
+from bot.rules.engine.count_check import check_count, could_missing_hands_matter
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice, UnnamedCount
 from bot.services.common.fields import FieldErrors
@@ -26,6 +26,8 @@ if TYPE_CHECKING:
 
 COUNT_FIELD = "count."
 """The prefix of the three fields' block IDs. The form's fingerprint and the choice follow."""
+MISSING_FIELD = "missing."
+"""The prefix of the block ID of the box that confirms a count that leaves people out. The figures follow."""
 MAX_DIGITS = 3
 
 
@@ -46,13 +48,15 @@ class CountForm:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordCount:
-    """`entered` has the form's values by block ID. The last two fields are as in `RecordHands`."""
+    """`entered` has the form's values by block ID. `consensus` and `closes_for_chair` are as in `RecordHands`."""
 
     act: Act
     decision: str
     entered: Mapping[str, str]
     consensus: ConsensusReply | None = None
     closes_for_chair: bool = False
+    can_ask: bool = False
+    """The form can ask about people who are not in the count."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -98,8 +102,14 @@ def check_entered_count(tx: Transaction, command: RecordCount) -> CheckedCount |
     count = _parse_count(form, command.entered)
     if isinstance(count, FieldErrors):
         return count
-    if problem := check_count(tx.terms_on(decision), build_record(load_facts(tx, decision)), count):
+    terms, record = tx.terms_on(decision), build_record(load_facts(tx, decision))
+    if problem := check_count(terms, record, count):
         return FieldErrors(errors={form.name_field(Choice.FOR): problem})
+    missing, box = len(form.voters) - count.total, MISSING_FIELD + "-".join(map(str, count.figures))
+    is_unexplained = command.can_ask and missing > 0 and not command.entered.get(box)
+    if is_unexplained and could_missing_hands_matter(terms, record, count, missing):
+        question = Finding(code="count-incomplete", met=False, reading="entry", facts={"missing": missing})
+        return FieldErrors(errors={box: question})
     hands = CheckedHands(
         meeting=meeting, decision=decision, votes=dict.fromkeys(form.voters, Choice.FOR), not_voting=()
     )
@@ -121,7 +131,7 @@ def _find_shown_form(
 
 
 def _parse_count(form: CountForm, entered: Mapping[str, str]) -> UnnamedCount | FieldErrors:
-    """Read the three fields. A blank one is zero."""
+    """Read the three fields. For is required, and another that is blank is zero."""
     typed = {field: entered.get(field, "").strip() or "0" for field in map(form.name_field, Choice)}
     mistyped = [field for field, text in typed.items() if not text.isdecimal() or len(text) > MAX_DIGITS]
     if mistyped:
@@ -131,7 +141,8 @@ def _parse_count(form: CountForm, entered: Mapping[str, str]) -> UnnamedCount | 
     votes_for, votes_against, abstentions = map(int, typed.values())
     count = UnnamedCount(votes_for=votes_for, votes_against=votes_against, abstentions=abstentions)
     empty = Finding(code="count-empty", met=False, reading="entry")
-    return count if count.total else FieldErrors(errors={form.name_field(Choice.FOR): empty})
+    in_favour = form.name_field(Choice.FOR)
+    return count if count.total and entered[in_favour].strip() else FieldErrors(errors={in_favour: empty})
 
 
 def check_count_stands(tx: Transaction, decision: Decision) -> Finding | None:

@@ -113,6 +113,29 @@ async def test_the_numbers_are_checked_against_those_who_can_vote(world):
     assert accepted(await count(world, decision, " 7", 2)).result == "carried"
 
 
+async def test_the_figure_for_those_in_favour_is_required(world):
+    decision = await put_motion(world, await start_write_up(world))
+    assert get_errors(await count(world, decision, " ", 1)) == {"for": "count-empty"}
+    assert accepted(await count(world, decision, 0, 12)).result == "lost"
+
+
+@pytest.mark.parametrize(
+    ("figures", "is_asked"),
+    [((0, 1, 0), True), ((6, 4, 0), True), ((6, 5, 0), True), ((7, 0, 0), False), ((8, 1, 0), False),
+     ((5, 5, 0), True), ((5, 6, 0), True), ((4, 7, 0), False), ((1, 2, 9), False)],
+)  # fmt: skip
+async def test_the_recorder_is_asked_only_if_the_missing_hands_could_change_the_result(world, figures, is_asked):
+    """Twelve are present, and an ordinary motion needs seven, or a tie and the casting vote."""
+    decision = await put_motion(world, await start_write_up(world))
+    response = await count(world, decision, *figures, can_ask=True)
+    if is_asked:
+        (question,) = response.errors.values()
+        assert (question.code, question.facts["missing"]) == ("count-incomplete", 12 - sum(figures))
+        assert await world.look(lambda tx: tx.unnamed_counts(decision)) == ()
+    else:
+        assert accepted(response).result == ("carried" if figures[0] >= 7 else "lost")
+
+
 async def test_only_someone_who_runs_the_meeting_can_record_a_count(world):
     decision = await put_motion(world, await start_write_up(world))
     refused(await count(world, decision, 12, by=PEOPLE["dental"]), "hands-recorder")

@@ -41,4 +41,22 @@ async def test_the_form_that_was_chosen_stays_until_the_other_is_asked_for(works
     assert "12 for, 0 against" in await secretary.choose("most", "For")
     await secretary.press("console.numbers")
     assert secretary.field("most") is None
-    assert await secretary.count() == "Enter how many voted."
+    assert await secretary.count(0) == "Enter how many voted."
+
+
+async def test_counting_only_the_minority_is_caught_before_it_becomes_a_defeat(workspace):
+    secretary = await start_late(workspace, timedelta(days=2))
+    await secretary.go_to("Winter pressures")
+    await secretary.put(MOTION, "hands")
+    assert await secretary.count("", 1)
+    assert not await secretary.count(0, 1)
+    assert "11 people are not in this count" in secretary.text
+    assert await secretary.count(0, 1) == "Correct the numbers, or confirm that the others did not vote."
+    await secretary.choose("missing.0-1-0", ["They did not vote"])
+    assert not await secretary.count(5, 1)
+    assert ("6 people are not" in secretary.text, "11 people" in secretary.text) == (True, False)
+    assert "Recorded: 5 for, 1 against" in await secretary.submit(**{"missing.5-1-0": ["They did not vote"]})
+    await secretary.press("console.recount")
+    await secretary.count(0, 1)
+    assert not await secretary.count(11, 1)
+    assert "Recorded: 11 for, 1 against" in secretary.text

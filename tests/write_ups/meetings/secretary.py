@@ -81,6 +81,8 @@ class Secretary(Console):
     async def record_count(self, **figures: int) -> None:
         """Enter a show of hands without names, and stay on its result."""
         await self.submit(**{f"count.{choice}": str(figure) for choice, figure in figures.items()})
+        if boxes := [block["block_id"] for block in self.view["blocks"] if block["block_id"].startswith("missing.")]:
+            await self.submit(**{boxes[0]: ["yes"]})
         await self.close_count()
 
     async def name_voters(self, most: str) -> None:
