@@ -50,7 +50,7 @@ def takes_several(control: Control) -> bool:
 
 def sends_changes(control: Control) -> bool:
     """Return whether Slack would report each change of this field at once."""
-    is_typing = is_box(control.element)  # The page sends notes with every press, so it has no use for drafts.
+    is_typing = "dispatch_action_config" in control.element  # Every press sends the text, so drafts are no use.
     return control.block["type"] != "input" or (bool(control.block.get("dispatch_action")) and not is_typing)
 
 

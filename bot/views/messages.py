@@ -9,7 +9,7 @@ from bot.views.bodies import by_email, changes, channels, handovers, matters, pu
 from bot.views.bodies.budgets import render_changed_balances
 from bot.views.components.blocks import Message
 from bot.views.components.both import both
-from bot.views.console.requests import render_close_request
+from bot.views.console.requests import render_close_request, render_unsaved_warning
 from bot.views.corrections import messages as correction_messages
 from bot.views.decisions import comments
 from bot.views.decisions.entries import render_entry_refused
@@ -153,6 +153,7 @@ AT_MEETINGS: Mapping[str, Render] = {
     "minutes-approved": _require_meeting(drafted.approved),
     "action-given": _require_meeting(points.action_given),
     "close-request": _require_meeting(render_close_request),
+    "notes-unsaved": _require_meeting(render_unsaved_warning),
     "chair-handed": _require_meeting(attendance.chair_handed),
 }
 """Messages about a meeting. The meeting is looked up when the message is sent."""

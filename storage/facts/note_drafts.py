@@ -1,4 +1,4 @@
-"""Notes that someone is typing in "Run meeting"."""
+"""The notes and motion that someone is typing in "Run meeting"."""
 
 from __future__ import annotations
 
@@ -17,3 +17,17 @@ class NoteDraft:
     stamp: str
     shown: str
     typed: str
+    saved: str | None = None
+    """What `typed` was when someone else's action last saved it. The author's screen still starts from `shown`."""
+    motion_text: str | None = None
+    """The motion that is being typed under the item, or None if there is none."""
+    motion_cost: str | None = None
+
+    @property
+    def base(self) -> str:
+        """The text that `typed` replaces in the item's notes."""
+        return self.shown if self.saved is None else self.saved
+
+    @property
+    def has_notes(self) -> bool:
+        return self.typed != self.shown or self.saved is not None

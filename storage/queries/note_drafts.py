@@ -13,6 +13,7 @@ from storage.queries.row_mapper import RowMapper
 DRAFTS = RowMapper(NoteDraft, t.NoteDrafts, by="person")
 _d = DRAFTS.table.c
 _SELECT = Prepared(DRAFTS.select().where(_d.person == bindparam("person")).order_by(_d.meeting, _d.item))
+_SELECT_AT = Prepared(DRAFTS.select().where(_d.meeting == bindparam("meeting")).order_by(_d.stamp, _d.person, _d.item))
 _DELETE = Prepared(
     delete(DRAFTS.table).where(*(_d[name] == bindparam(name) for name in ("team", "person", "meeting", "item")))
 )
@@ -23,6 +24,10 @@ class NoteDraftQueries(MeetingDetailQueries):
 
     def note_drafts(self, person: str) -> tuple[NoteDraft, ...]:
         return self._all(DRAFTS, _SELECT, person=person)
+
+    def note_drafts_at(self, meeting: str) -> tuple[NoteDraft, ...]:
+        """Return everyone's drafts for a meeting, with the last to be typed last."""
+        return self._all(DRAFTS, _SELECT_AT, meeting=meeting)
 
     def put_note_draft(self, draft: NoteDraft) -> None:
         self.delete_note_draft(draft.person, draft.meeting, draft.item)

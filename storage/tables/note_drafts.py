@@ -16,3 +16,6 @@ class NoteDrafts(Row, table=True):
     stamp: str
     shown: str = column(Text())
     typed: str = column(Text())
+    saved: str | None = column(Text(), nullable=True)
+    motion_text: str | None = column(Text(), nullable=True)
+    motion_cost: str | None = column(Text(), nullable=True)

@@ -244,12 +244,15 @@ class HandlerContext:
         self.run_in_background(self._send_privately(find_origin(tap), tap.act.person, outcome))
         return {"response_action": "clear"}
 
-    def send_in_order(self, tap: Interaction, messages: Sequence[Message]) -> None:
-        """Send private messages one after another, without delaying the acknowledgement."""
+    def send_in_order(self, tap: Interaction, messages: Sequence[Message], *, is_direct: bool = False) -> None:
+        """Send private messages one after another, without delaying the acknowledgement.
+
+        They are ephemeral where possible. With `is_direct` they are direct messages, which survive a reload.
+        """
 
         async def send() -> None:
             for message in messages:
-                await self._send_privately(find_origin(tap), tap.act.person, message)
+                await self._send_privately("" if is_direct else find_origin(tap), tap.act.person, message)
 
         self.run_in_background(send())
 

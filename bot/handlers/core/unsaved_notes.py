@@ -24,4 +24,5 @@ async def return_typed_notes(desk: HandlerContext, tap: Interaction) -> None:
 
 async def return_notes(desk: HandlerContext, tap: Interaction, notes: Iterable[str]) -> None:
     words = await desk.words(tap)
-    desk.send_in_order(tap, [message for text in notes for message in list_unsaved_messages(text, words)])
+    messages = [message for text in notes for message in list_unsaved_messages(text, words)]
+    desk.send_in_order(tap, messages, is_direct=True)

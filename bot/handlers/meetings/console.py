@@ -16,7 +16,7 @@ from bot.handlers.core.meeting_answers import (
     respond_to_meeting_form,
 )
 from bot.handlers.core.naming import build_ephemeral
-from bot.handlers.core.unsaved_notes import return_notes, return_typed_notes
+from bot.handlers.core.unsaved_notes import return_notes
 from bot.handlers.meetings.console_steps import submit_step
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.notes import check_notes
@@ -28,7 +28,7 @@ from bot.services.console.commands import (
     change_progress,
     take_step,
 )
-from bot.services.console.note_drafts import KeepDraft, SaveDrafts, has_drafts, keep_draft, save_drafts
+from bot.services.console.note_drafts import KeepDraft, SaveDrafts, TypedMotion, has_drafts, keep_draft, save_drafts
 from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
@@ -41,7 +41,7 @@ from bot.views.components import form
 from bot.views.components.boxes import TYPING, add_spare_boxes, restore_boxes
 from bot.views.console import forms
 from bot.views.console.business import PRESENT, WELCOME, list_apologies
-from bot.views.console.motions import HANDS_FORM, NAMES, NUMBERS
+from bot.views.console.motions import HANDS_FORM, MOTION_TYPING, NAMES, NUMBERS
 from bot.views.console.screen import CALLBACK, NOTES, has_long_menu, read_step
 from bot.views.meetings import left_rules, pages
 from bot.views.minutes.notes import OTHER_ITEM, show_other_item
@@ -55,8 +55,6 @@ if TYPE_CHECKING:
 _STAGE_BY_ACTION = {"console.discuss": Stage.DISCUSSION, "console.hands": Stage.HANDS, "console.slack": Stage.VOTE}
 _ABOUT_CURRENT_ITEM = frozenset({"meeting.put", "meeting.settle", "meeting.action", "meeting.preside", "console.defer"})
 """Actions that open a form for the item on the screen, which must still be the current one."""
-_SHOW_NOTES = frozenset({"minutes.show", "minutes.notes", "minutes.send"})
-"""Actions that use the saved notes, and so first save any left in a screen that was never reported closed."""
 
 
 def wrap_handler(tap: Interaction, handler: Handler | None) -> Handler | None:
@@ -64,19 +62,8 @@ def wrap_handler(tap: Interaction, handler: Handler | None) -> Handler | None:
 
     This applies only to requests from that screen, or from a form on top of it.
     """
-    if handler is None or tap.name == TYPING:
+    if handler is None or tap.name in (TYPING, MOTION_TYPING):
         return handler
-    if tap.act.via == "button" and tap.name in _SHOW_NOTES:
-        return lambda desk, tap: _run_after_drafts(desk, tap, _wrap(tap, handler))
-    return _wrap(tap, handler)
-
-
-async def _run_after_drafts(desk: HandlerContext, tap: Interaction, handler: Handler) -> Answer:
-    await _save_drafts(desk, tap)
-    return await handler(desk, tap)
-
-
-def _wrap(tap: Interaction, handler: Handler) -> Handler:
     if tap.act.via == "button" and read_step(tap.view)[0]:
         return lambda desk, tap: _press_on_console(desk, tap, handler)
     if get_meeting_below(tap):
@@ -133,7 +120,17 @@ def _read_draft(tap: Interaction) -> KeepDraft | None:
         return None
     item, shown = ("", "") if name == WELCOME else (name.removeprefix(NOTES), tap.prefilled[name])
     act = replace(tap.act_on_page, request="")
-    return KeepDraft(act=act, meeting=_get_meeting(tap), item=item, shown=shown, typed=tap.entered(name))
+    return KeepDraft(
+        act=act, meeting=_get_meeting(tap), item=item, shown=shown, typed=tap.entered(name), motion=_read_motion(tap)
+    )
+
+
+def _read_motion(tap: Interaction) -> TypedMotion | None:
+    if not tap.all_entered.keys() >= {"next", "text", "amount"}:
+        return None
+    text, cost, before = tap.entered("text"), tap.entered("amount"), tap.prefilled
+    is_edited = (text, cost) != (before["text"], before["amount"])
+    return TypedMotion(step=read_step(tap.view)[0], text=text, cost=cost, is_edited=is_edited)
 
 
 async def _save_notes(desk: HandlerContext, tap: Interaction) -> object:
@@ -153,8 +150,10 @@ async def _save_notes(desk: HandlerContext, tap: Interaction) -> object:
     act = replace(tap.act_on_page, request=f"{tap.act.request}:notes")
     saved = await desk.store.run(save_notes, SaveNotes(act=act, item=draft.item, shown=draft.shown, typed=draft.typed))
     if isinstance(saved, Refusal):
+        await desk.store.run(keep_draft, draft)
+        await _save_drafts(desk, tap)
+    elif draft.motion is not None and not isinstance(saved, FieldErrors):
         await desk.store.run(keep_draft, replace(draft, typed=draft.shown))
-        await return_typed_notes(desk, tap)
     return saved
 
 
@@ -170,7 +169,7 @@ async def _save_drafts(desk: HandlerContext, tap: Interaction) -> None:
 
 
 async def change_notes(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Handle typing in any form's notes, or the choice of an item whose notes did not fit in the form."""
+    """Handle typing in a motion or any form's notes, or the choice of an item whose notes did not fit in the form."""
     words = await desk.words(tap)
     if item := tap.entered(OTHER_ITEM):
         if brief := await read_meeting_brief(desk, tap, _get_meeting(tap).partition(" ")[0]):
@@ -312,6 +311,7 @@ ACTIONS = {
     "meeting.run": open_console,
     "console.changed": redraw,
     "notes": change_notes,
+    "console.motion": change_notes,
     "hands.changed": redraw,
     "console.everyone": tick_everyone,
     "console.names": switch_hands_form,

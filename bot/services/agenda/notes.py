@@ -5,10 +5,15 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
+from bot.rules.terms.titles import Title, elsewhere_of
 from bot.services.common.fields import check_words, clean_text
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from bot.rules.facts.findings import Finding
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
 
 NOTE_LIMIT = 20_000
 
@@ -48,3 +53,39 @@ def _drop_lines(text: str, unwanted: Counter[str]) -> list[str]:
 def is_joined(merged: str, typed: str, stored: str) -> bool:
     """Return whether a merge produced notes that neither person wrote, which someone should therefore check."""
     return merged not in (clean_text(typed, lines=True), stored)
+
+
+def store_note(
+    tx: Transaction, item: AgendaItem, text: str, elsewhere: Mapping[str, str] | None = None, *, author: str = ""
+) -> bool:
+    """Store and log an item's note if it has changed in any language, and return whether it has.
+
+    The log names `author` if that is not the person who is acting.
+    """
+    note = _build_note(item.note, text, elsewhere)
+    translations = elsewhere_of(note)
+    if note == item.note and translations == elsewhere_of(item.note):
+        return False
+    tx.update_item(item.id, note=note)
+    data: dict[str, object] = {"meeting": item.meeting, "item": item.id, "note": tx.text(note) if note else None}
+    if translations:
+        data["elsewhere"] = {language: tx.text(words) for language, words in translations.items()}
+    if author not in ("", tx.act.person):
+        data["typed_by"] = author
+    tx.log(item.body, "slack:minutes:note-amended", data)
+    return True
+
+
+def _build_note(before: str, entered: str, elsewhere: Mapping[str, str] | None) -> str:
+    """Return the new note with its translations. If the note changed, unedited translations are dropped as stale."""
+    words, previous = clean_text(entered, lines=True), elsewhere_of(before)
+    translations = {
+        language: clean_text(text, lines=True)
+        for language, text in (previous if elsewhere is None else elsewhere).items()
+    }
+    fresh = {
+        language: text
+        for language, text in translations.items()
+        if text and (words == before or text != previous.get(language))
+    }
+    return Title(words, fresh if words else {})

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
 from bot.services.agenda.declarations import seat_at
+from bot.services.agenda.drafts import forget_motions, save_meeting_drafts
 from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, clean_text, parse_amount
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -110,7 +111,11 @@ def take_step(tx: Transaction, command: TakeStep) -> object:
         return refuse_unknown("no-such-meeting-here")
     if find_step(tx, meeting).key != command.shown:
         return refuse_unknown("step-changed")
-    return command.service(tx, command.command)
+    result = command.service(tx, command.command)
+    sitting = tx.sitting(command.meeting)
+    if sitting is not None and sitting.item != meeting.sitting.item:  # Starting or ratifying moves on too.
+        save_meeting_drafts(tx, load_meeting(tx, command.meeting) or meeting)
+    return result
 
 
 def set_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refusal | FieldErrors:
@@ -127,6 +132,7 @@ def set_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refusal
         if errors := {name: check for name, check in checks.items() if isinstance(check, Finding)}:
             return FieldErrors(errors=errors)
         tx.update_item(item.id, motion_text=text, motion_cost=cost)
+        forget_motions(tx, item.meeting, item.id)
     tx.update_item(item.id, progress="" if command.stage is Stage.VOTE else command.stage.value)
     return ProgressSet(item=item.id)
 

@@ -1,24 +1,34 @@
-"""Keep notes as they are typed, because Slack does not say what a screen held when it was closed.
+"""Keep notes and motions as they are typed, because Slack does not say what a screen held when it was closed.
 
 A draft is overwritten in place and is no part of the record, so the audit log gets one entry however long the typing.
 """
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.services.agenda.drafts import Saving, can_write_notes, forget_notes, save_draft, store_draft
 from bot.services.agenda.notes import list_added_lines
-from bot.services.agenda.order import is_listed
-from bot.services.common.fields import clean_text
-from bot.services.console.notes import SaveNotes, save_notes
-from bot.services.minutes.corrections import NotesAmended
+from bot.services.console.steps import find_step
 from bot.services.people.at_meeting import load_meeting
 from storage.facts import Act, SittingState
 from storage.facts.note_drafts import NoteDraft
 
 if TYPE_CHECKING:
+    from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TypedMotion:
+    """The motion's fields on the screen for the step whose key is `step`."""
+
+    step: str
+    text: str
+    cost: str
+    is_edited: bool
+    """They differ from what the screen was rendered with."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -30,6 +40,7 @@ class KeepDraft:
     item: str
     shown: str
     typed: str
+    motion: TypedMotion | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,25 +58,35 @@ class DraftsSaved:
 def keep_draft(tx: Transaction, command: KeepDraft) -> None:
     """Replace the person's draft for an item, unless Slack has already delivered a later one."""
     person, stamp = command.act.person, command.act.action_ts
-    if load_meeting(tx, command.meeting) is None:
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
         return
-    earlier = find_draft(tx, person, command.meeting, command.item)
-    if stamp and earlier is not None and stamp < earlier.stamp:
-        return
-    if command.typed == command.shown:
-        tx.delete_note_draft(person, command.meeting, command.item)
-        return
-    tx.put_note_draft(
-        NoteDraft(
-            team=tx.team,
-            person=person,
-            meeting=command.meeting,
-            item=command.item,
-            stamp=stamp,
-            shown=command.shown,
-            typed=command.typed,
-        )
+    blank = NoteDraft(
+        team=tx.team, person=person, meeting=command.meeting, item=command.item, stamp="", shown="", typed=""
     )
+    earlier = find_draft(tx, person, command.meeting, command.item) or blank
+    if stamp and stamp < earlier.stamp:
+        return
+    saved = earlier.saved if earlier.shown == command.shown else None
+    draft = replace(earlier, stamp=stamp, shown=command.shown, typed=command.typed, saved=saved)
+    if (motion := command.motion) is not None and _should_keep_motion(tx, meeting, earlier, motion):
+        draft = replace(draft, motion_text=motion.text, motion_cost=motion.cost)
+    store_draft(tx, draft)
+
+
+def _should_keep_motion(tx: Transaction, meeting: MeetingFacts, earlier: NoteDraft, motion: TypedMotion) -> bool:
+    """Typing on an out-of-date screen is ignored, so that a motion that has been put is never offered again."""
+    if earlier.motion_text is None and not motion.is_edited:
+        return False
+    if (earlier.motion_text, earlier.motion_cost) == (motion.text, motion.cost):
+        return False
+    return can_write_notes(tx, meeting, earlier.item, earlier.person) and find_step(tx, meeting).key == motion.step
+
+
+def find_motion_draft(tx: Transaction, reader: str, meeting: str, item: str) -> NoteDraft | None:
+    """Return the reader's draft of a motion under an item, or else the latest of anyone else's."""
+    drafts = [draft for draft in tx.note_drafts_at(meeting) if draft.item == item and draft.motion_text is not None]
+    return max(drafts, key=lambda draft: (draft.person == reader, draft.stamp), default=None)
 
 
 def find_draft(tx: Transaction, person: str, meeting: str, item: str) -> NoteDraft | None:
@@ -73,7 +94,7 @@ def find_draft(tx: Transaction, person: str, meeting: str, item: str) -> NoteDra
 
 
 def has_drafts(tx: Transaction, query: SaveDrafts) -> bool:
-    return bool(tx.note_drafts(query.act.person))
+    return any(draft.has_notes for draft in tx.note_drafts(query.act.person))
 
 
 def save_drafts(tx: Transaction, command: SaveDrafts) -> DraftsSaved:
@@ -84,18 +105,9 @@ def save_drafts(tx: Transaction, command: SaveDrafts) -> DraftsSaved:
         draft = find_draft(tx, person, listed.meeting, listed.item)  # Read it again under the meeting's lock.
         if draft is None or (meeting is not None and meeting.sitting.state is SittingState.CALLED):
             continue
-        tx.delete_note_draft(person, draft.meeting, draft.item)
-        item = tx.item(draft.item) if draft.item else next(filter(is_listed, tx.items(draft.meeting)), None)
-        if item is not None and _is_overtaken(draft, item.note):
-            continue
-        save = SaveNotes(act=command.act, item=item.id if item else "", shown=draft.shown, typed=draft.typed)
-        if isinstance(result := save_notes(tx, save), NotesAmended):
-            has_joined |= result.has_joined_notes
-        elif added := list_added_lines(draft.shown, draft.typed):
+        forget_notes(tx, draft)
+        saving = save_draft(tx, meeting, draft) if meeting is not None else Saving.REFUSED
+        has_joined |= saving is Saving.JOINED
+        if saving is Saving.REFUSED and (added := list_added_lines(draft.base, draft.typed)):
             refused.append("\n".join(added))
     return DraftsSaved(has_joined_notes=has_joined, refused=tuple(refused))
-
-
-def _is_overtaken(draft: NoteDraft, stored: str) -> bool:
-    """Return whether the draft's text has been saved since. Slack can report typing after the press that saved it."""
-    return stored != clean_text(draft.shown, lines=True) and clean_text(draft.typed, lines=True) in stored

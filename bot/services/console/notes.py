@@ -6,10 +6,12 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.notes import check_notes, is_joined, merge_notes
+from bot.services.agenda.drafts import forget_notes
+from bot.services.agenda.notes import check_notes, is_joined, merge_notes, store_note
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
-from bot.services.minutes.corrections import AmendNotes, NotesAmended, amend_notes, amended
+from bot.services.console.note_drafts import find_draft
+from bot.services.minutes.corrections import AmendNotes, NotesAmended, amend_notes
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from storage.facts import Act, SittingState
@@ -38,17 +40,22 @@ def save_notes(tx: Transaction, command: SaveNotes) -> NotesAmended | Refusal | 
     item = tx.item(command.item)  # Read it again under the meeting's lock.
     if item is None or meeting is None or is_item_hidden(tx, item.id, command.act.person):
         return refuse_unknown("no-such-meeting-here")
-    notes = merge_notes(command.shown, command.typed, str(item.note))
+    draft = find_draft(tx, command.act.person, item.meeting, item.id)
+    base = draft.base if draft is not None and draft.shown == command.shown else command.shown
+    notes = merge_notes(base, command.typed, str(item.note))
     if (error := check_notes(notes)) is not None:
         return FieldErrors(errors={"note": error})
-    tx.delete_note_draft(command.act.person, item.meeting, item.id)
+    result: NotesAmended | Refusal | FieldErrors
     if meeting.sitting.state is SittingState.CLOSED:
-        typed, shown = {item.id: command.typed}, {f"note.{item.id}": command.shown}
-        return amend_notes(tx, AmendNotes(act=command.act, meeting=item.meeting, notes=typed, shown=shown))
-    if (finding := unfit_at(tx, "item", meeting, command.act.person)) is not None:
-        return refuse_at(tx, "item", finding, meeting)
-    return NotesAmended(
-        meeting=item.meeting,
-        changed=len(amended(tx, meeting, {item.id: notes}, {})),
-        has_joined_notes=is_joined(notes, command.typed, item.note),
-    )
+        typed, shown = {item.id: command.typed}, {f"note.{item.id}": base}
+        result = amend_notes(tx, AmendNotes(act=command.act, meeting=item.meeting, notes=typed, shown=shown))
+    elif (finding := unfit_at(tx, "item", meeting, command.act.person)) is not None:
+        result = refuse_at(tx, "item", finding, meeting)
+    else:
+        has_joined = is_joined(notes, command.typed, item.note)
+        result = NotesAmended(
+            meeting=item.meeting, changed=int(store_note(tx, item, notes)), has_joined_notes=has_joined
+        )
+    if draft is not None and isinstance(result, NotesAmended):
+        forget_notes(tx, draft)
+    return result

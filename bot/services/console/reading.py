@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.common.permissions import PERMISSIONS
-from bot.services.console.note_drafts import find_draft
+from bot.services.console.note_drafts import find_draft, find_motion_draft
 from bot.services.console.starting import Expected, list_expected
 from bot.services.console.steps import MeetingStep, Stage, find_step
 from bot.services.corrections.settling import count_doubts
@@ -100,6 +100,8 @@ class Console:
     """A vote that made the tie may not stand, so a casting vote can't carry the motion."""
     welcome_draft: str = ""
     """The notes that the reader has typed before the start."""
+    motion_draft: tuple[str, str] | None = None
+    """The wording and cost of a motion that was being typed under the item."""
 
     @property
     def is_waiting(self) -> bool:
@@ -143,18 +145,15 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
     if step.stage is Stage.RATIFICATION:
         asked = find_ratifying_meeting(tx, AskedToRatify(act=query.act, decision=step.decision))
         return replace(console, ratification=asked, is_out_of_reach=_is_out_of_reach(tx, step.decision, asked))
+    if step.stage is Stage.DISCUSSION and (draft := find_motion_draft(tx, reader, meeting.meeting.id, step.item)):
+        return replace(console, motion_draft=(draft.motion_text or "", draft.motion_cost or ""))
     if step.stage is Stage.MOTION and entry is not None:
-        replaceable = list_replaceable(tx, entry.item)
-        budgets, preset = offer_motion_budgets(tx, meeting.body, meeting.meeting, replaceable)
-        entry = replace(
-            entry,
-            out_of_reach=out_of_reach(tx, meeting, entry.item),
-            instructed=take_roll(tx, meeting, entry.item).instructed_seats if meeting.terms.proxies else (),
-            budgets=budgets,
-            preset_budget=preset,
-            replaceable=tuple(decision_told(tx, earlier, reader) for earlier in replaceable),
-        )
-        return replace(console, item=entry)
+        return replace(console, item=_add_motion_facts(tx, meeting, entry, reader))
+    return _add_vote_details(tx, query, meeting, console)
+
+
+def _add_vote_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, console: Console) -> Console:
+    step, reader = console.step, console.reader
     if step.stage in _SHOWS_DECISION or (step.stage is Stage.NOTING and step.decision):
         about = BriefQuery(act=query.act, decision=step.decision, reader=reader, outlook=False, names=True)
         console = replace(console, decision=brief(tx, about))
@@ -178,6 +177,19 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
             unheard=still_to_ask(tx, ItemQuery(act=query.act, about=vote.id)),
         )
     return console
+
+
+def _add_motion_facts(tx: Transaction, meeting: MeetingFacts, entry: ItemBrief, reader: str) -> ItemBrief:
+    replaceable = list_replaceable(tx, entry.item)
+    budgets, preset = offer_motion_budgets(tx, meeting.body, meeting.meeting, replaceable)
+    return replace(
+        entry,
+        out_of_reach=out_of_reach(tx, meeting, entry.item),
+        instructed=take_roll(tx, meeting, entry.item).instructed_seats if meeting.terms.proxies else (),
+        budgets=budgets,
+        preset_budget=preset,
+        replaceable=tuple(decision_told(tx, earlier, reader) for earlier in replaceable),
+    )
 
 
 def _add_tie(tx: Transaction, meeting: MeetingFacts, console: Console, tie: Decision) -> Console:

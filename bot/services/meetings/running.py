@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.meetings import may_close_meeting
 from bot.rules.facts.findings import Finding, Refusal, Result, Waiting
 from bot.services.agenda.coming import prepared, update_agendas
+from bot.services.agenda.drafts import save_meeting_drafts
 from bot.services.agenda.from_below import answer_below
 from bot.services.agenda.items import AFTER_A_VOTE, note_outcome
 from bot.services.agenda.leftovers import next_agenda
@@ -158,6 +159,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     if until != (item.deferred_until or ""):
         tx.update_item(item.id, deferred_until=until or None)
         tx.log(meeting.body.id, "slack:agenda:item-deferred-until", {"item": item.id, "until": until})
+    save_meeting_drafts(tx, meeting)
     following = find_following(tx.items(meeting.meeting.id), item)
     meeting = return_seats(tx, change(tx, meeting, item=following), following)
     update_agendas(tx, meeting.body.id)
@@ -205,6 +207,7 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
     if finding is not None:
         return refuse_at(tx, "item", finding, meeting)
 
+    save_meeting_drafts(tx, meeting)
     if is_reopened:
         first_settled_at = item.first_settled_at or item.settled_at
         tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None, first_settled_at=first_settled_at)
@@ -271,6 +274,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
         return FieldErrors(errors=errors)
 
     now = tx.now()
+    save_meeting_drafts(tx, meeting)
     meeting = record_times(tx, meeting, command.times)
     _complete_items(tx, meeting, taken=command.taken)
     _record_absentees(tx, meeting, now)

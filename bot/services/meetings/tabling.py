@@ -14,6 +14,7 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.declarations import note_asked, unasked
+from bot.services.agenda.drafts import forget_motions
 from bot.services.agenda.items import matters_of, not_in_notice
 from bot.services.agenda.next_attempts import attempt_now
 from bot.services.alternates.applied_mandates import carry_over
@@ -375,6 +376,7 @@ def _put(
     if decision.again_of:  # Any sooner, the item would have no motion, and could be taken off as finished business.
         update_agendas(tx, decision.body)
     tx.update_item(item.id, progress="", motion_text=None, motion_cost=None)
+    forget_motions(tx, item.meeting, item.id)
     carry_over(tx, decision, house.meeting.id, set_aside=form.is_different_question)
     data = {"meeting": house.meeting.id, "item": item.id, "agreed": agreed, "presiding": tabled.presiding}
     data |= {"supported_by": tabled.supported_by.split(",")} if tabled.supported_by else {}

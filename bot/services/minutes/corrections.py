@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.terms.titles import Title, elsewhere_of
-from bot.services.agenda.notes import check_notes, is_joined, merge_notes
+from bot.rules.terms.titles import elsewhere_of
+from bot.services.agenda.notes import check_notes, is_joined, merge_notes, store_note
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.files import Tongue, Wanted, send_file
 from bot.services.common.permissions import not_met
@@ -185,37 +185,9 @@ def amended(
     for item in tx.items(house.meeting.id):
         if is_item_hidden(tx, item.id, tx.act.person):
             continue  # Their form did not show this note, so saving it would erase the note.
-        note = _build_note(item.note, notes.get(item.id, item.note), elsewhere.get(item.id))
-        translations = elsewhere_of(note)
-        if note == item.note and translations == elsewhere_of(item.note):
-            continue
-        changed.append(item.id)
-        tx.update_item(item.id, note=note)
-        data: dict[str, object] = {
-            "meeting": house.meeting.id,
-            "item": item.id,
-            "note": tx.text(note) if note else None,
-        }
-        data |= (
-            {"elsewhere": {language: tx.text(text) for language, text in translations.items()}} if translations else {}
-        )
-        tx.log(house.body.id, "slack:minutes:note-amended", data)
+        if store_note(tx, item, notes.get(item.id, item.note), elsewhere.get(item.id)):
+            changed.append(item.id)
     return tuple(changed)
-
-
-def _build_note(before: str, entered: str, elsewhere: Mapping[str, str] | None) -> str:
-    """Return the new note with its translations. If the note changed, unedited translations are dropped as stale."""
-    words, previous = clean_text(entered, lines=True), elsewhere_of(before)
-    translations = {
-        language: clean_text(text, lines=True)
-        for language, text in (previous if elsewhere is None else elsewhere).items()
-    }
-    fresh = {
-        language: text
-        for language, text in translations.items()
-        if text and (words == before or text != previous.get(language))
-    }
-    return Title(words, fresh if words else {})
 
 
 def correct(tx: Transaction, command: Correct) -> Corrected | Refusal | FieldErrors:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.coming import drop_minutes_items, takes_other_business
+from bot.services.agenda.drafts import save_meeting_drafts
 from bot.services.common.crowds import told_alone
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -85,6 +86,7 @@ def send_minutes(
     if finding is not None:
         return refuse_at(tx, "minutes-sending", finding, meeting)
 
+    save_meeting_drafts(tx, meeting)
     meeting = change(tx, meeting, minutes=MinutesState.DRAFT, minutes_sent_at=tx.now())
     tx.log(meeting.body.id, "slack:minutes:sent", {"meeting": meeting.meeting.id})
     if store_copies is not None:
@@ -146,6 +148,7 @@ def approve_minutes(
         return refuse_at(tx, "minutes-approval", not_met(meeting.terms, "record-unsettled", "minutes"), meeting)
     nominee = _find_awaited_nominee(tx, approving)
     is_unconfirmed = nominee is not None or is_write_up(approving.meeting, approving.sitting, tx.now())
+    save_meeting_drafts(tx, meeting)  # Minutes that were read outside Quorate have never been sent.
     tick(tx, approving.meeting.id, ItemKind.MINUTES, meeting.meeting.id, tx.now())
     if is_unconfirmed:
         kind = EntryKind.OUTSIDE_MINUTES if command.is_outside else EntryKind.MINUTES

@@ -273,6 +273,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("close-request",),
     ),
     Told(
+        what="Notes that were left in Run meeting can't be saved",
+        who="the person who typed them",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("notes-unsaved",),
+    ),
+    Told(
         what="A meeting is over, or is reopened",
         who="the channel, with a summary at the close",
         when=AT_ONCE,

@@ -126,7 +126,6 @@ def _render(field: Field, texts: Mapping[str, str], words: Words) -> list[Block]
     later = replace(field, label=words.say("notes-continued", label=field.label), hint="")
     for box, text in texts.items():
         block = form.typed(field if box == field.name else replace(later, name=box), lines=True)
-        block["element"] |= {"dispatch_action_config": {"trigger_actions_on": ["on_character_entered"]}}
         block["element"] |= {"initial_value": text} if text else {}
-        blocks.append({**block, "dispatch_action": True})
+        blocks.append(form.report_typing(block, field.action))
     return blocks

@@ -118,6 +118,12 @@ def typed(field: Field, *, entered: str = "", lines: bool = False, most: int = M
     return _build_input(field, element)
 
 
+def report_typing(block: Block, action: str) -> Block:
+    """Make Slack send a text input's contents under this action ID as they are typed."""
+    element = {"action_id": action, "dispatch_action_config": {"trigger_actions_on": ["on_character_entered"]}}
+    return {**block, "element": block["element"] | element, "dispatch_action": True}
+
+
 def chosen(field: Field, choices: Iterable[tuple[str, str]], *, entered: str = "", at_once: bool = False) -> Block:
     """Render a single select from (value, label) pairs. With `at_once`, Slack sends each change immediately."""
     options = _build_options(choices)

@@ -56,6 +56,8 @@ PUT, NOTE, DEFER = "put", "note", "deferred"
 AGREED, HANDS, SLACK = "agreed", "hands", "vote"
 HANDS_FORM, NAMES, NUMBERS = "hands-form", "names", "numbers"
 """The entered value that asks for one form of a show of hands, and its two choices."""
+MOTION_TYPING = "console.motion"
+"""The action ID under which Slack reports typing in the motion or its cost."""
 NO_CASTING_VOTE = "none"
 WAITING_FOR = "waiting-for"
 """The ID of the block that names those who have not voted. Closing the vote confirms that they were asked."""
@@ -75,10 +77,9 @@ def render_discussion(console: Console, entered: Entered, words: Words) -> Middl
     if choice in (NOTE, DEFER):
         return Middle(blocks=blocks, submit="console-next-item", details=details)
     text = item.item.motion_text or ("" if item.decided else propose_text(item))
-    blocks += [
-        _ask_text(values.get("text", text), words),
-        _ask_cost(values.get("amount", item.item.motion_cost or ""), words),
-    ]
+    text, cost = console.motion_draft or (text, item.item.motion_cost or "")
+    fields = (_ask_text(values.get("text", text), words), _ask_cost(values.get("amount", cost), words))
+    blocks += [form.report_typing(field, MOTION_TYPING) for field in fields]
     more_button = button("meeting.put", words.say("open-more"), item.item.id)
     submit = "console-record-outcome" if choice == AGREED else "submit-put"
     return Middle(blocks=blocks, submit=submit, buttons=[more_button], details=details)

@@ -1,4 +1,4 @@
-"""The message that tells the person in the chair that a step of "Run meeting" is waiting for them."""
+"""The messages that send someone back to "Run meeting"."""
 
 from __future__ import annotations
 
@@ -21,3 +21,9 @@ def render_close_request(brief: MeetingBrief, data: Data, words: Words) -> Messa
     request = words.say("console-close-request", who=person(text_of(data, "by")))
     run = primary(button("meeting.run", words.say("button-run"), brief.meeting.id))
     return render_message(brief, words, words.say("title-close-vote"), [request], [run])
+
+
+def render_unsaved_warning(brief: MeetingBrief, _data: Data, words: Words) -> Message:
+    """Say that a draft of notes could not be saved. Its words stay out of the outbox, as they may be confidential."""
+    run = button("meeting.run", words.say("button-run"), brief.meeting.id)
+    return render_message(brief, words, words.say("notes-unsaved-title"), [words.say("notes-unsaved-how")], [run])

@@ -10,10 +10,12 @@ from urllib.parse import quote_plus
 from docx import Document as WordDocument
 from pypdf import PdfReader
 
-from bot.services.console.note_drafts import KeepDraft, SaveDrafts, keep_draft, save_drafts
+from bot.services.console.note_drafts import KeepDraft, SaveDrafts, TypedMotion, keep_draft, save_drafts
 from bot.services.console.notes import SaveNotes, save_notes
-from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.console.reading import read_console
+from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.corrections import AmendNotes, amend_notes
+from bot.services.people.meeting_facts import MeetingQuery
 from bot.slack_simulator.blocks.surfaces import check_view, name_blocks
 from bot.text import words
 from bot.views.minutes.drafted import minutes
@@ -118,3 +120,42 @@ async def test_erasure_reaches_the_end_of_long_notes_and_a_draft(world):
     assert SAID in (await everything(world))["notedrafts"]
     await erased(world)
     assert [name for name, rows in (await everything(world)).items() if SAID in rows] == []
+
+
+async def test_the_author_of_a_draft_that_someone_else_cannot_save_is_told_and_can_get_it_back(world):
+    meeting = await gathered(world, matters="Flu clinics")
+    item = (await matters(world, meeting))[0].id
+    await type_notes(world, meeting, item, "Mine.")
+    await world.do(save_notes, SaveNotes, LEAD, item=item, shown="", typed=LONG)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    (warning,) = await world.parcels("notes-unsaved")
+    assert (warning["to"], "Mine." in str(warning)) == (SECRETARY, False)
+    assert (await hide(world)).refused == ("Mine.",)
+
+
+async def type_motion(world, meeting, item, text, *, by=SECRETARY):
+    step = (await world.ask(read_console, MeetingQuery, LEAD, meeting=meeting)).step.key
+    motion = TypedMotion(step=step, text=text, cost=text, is_edited=True)
+    await world.do(keep_draft, KeepDraft, by, meeting=meeting, item=item, shown="", typed=text, motion=motion)
+
+
+async def test_nothing_is_saved_from_someone_who_does_not_run_the_meeting(world):
+    meeting = await gathered(world, matters="Flu clinics")
+    item = (await matters(world, meeting))[0].id
+    await world.do(take_item, TakeItem, LEAD, item=item)
+    await type_motion(world, meeting, item, "Mine.", by="U0DENTAL")
+    assert (await world.ask(read_console, MeetingQuery, LEAD, meeting=meeting)).motion_draft is None
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    assert (await world.look(lambda tx: tx.item(item))).note == ""
+
+
+async def test_erasure_reaches_a_motion_in_a_draft_and_what_was_saved_from_it(either):
+    meeting = await gathered(either, matters="Flu clinics")
+    item = (await matters(either, meeting))[0].id
+    await either.do(take_item, TakeItem, LEAD, item=item)
+    await type_motion(either, meeting, item, SAID)
+    await either.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    (draft,) = await either.look(lambda tx: tx.note_drafts(SECRETARY))
+    assert (draft.saved, draft.motion_text, draft.motion_cost) == (SAID, SAID, SAID)
+    await erased(either)
+    assert SAID not in str(await either.look(lambda tx: tx.note_drafts(SECRETARY)))

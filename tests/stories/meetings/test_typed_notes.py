@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import asyncio
 
+import pytest
+
 from tests.stories.forms import read_store
 from tests.stories.meetings.running import GP, LEAD, SECRETARY, console, workspace
-from tests.stories.meetings.test_console import MOTION, at_start, chair, read_item, secretary
+from tests.stories.meetings.test_console import MOTION, at_start, chair, list_motions, read_item, secretary
 from tests.stories.workspace import CHANNEL
 
 __all__ = ["chair", "secretary", "workspace"]
@@ -55,6 +57,20 @@ async def test_hiding_the_screen_keeps_the_notes_which_are_not_in_the_record_unt
     workspace.slack.stage.modals.clear(LEAD)  # The phone's app is shut, and Quorate is not told.
     await chair.open()
     assert read_boxes(chair) == ["Beds are very short."]
+
+
+async def open_over_another_page(workspace, screen):
+    """Open the screen in place of a second modal, as it is from Home, so that the cross reports another page."""
+    modals, view = workspace.slack.stage.modals, workspace.slack.stage.modals.top(screen.user).given
+    modals.open(screen.user, {"type": "modal", "title": view["title"], "blocks": []})
+    modals.push(screen.user, view)
+
+
+async def test_notes_left_by_the_cross_reach_the_minutes_that_someone_else_sends(workspace, chair, secretary):
+    await open_over_another_page(workspace, chair)
+    await chair.choose("notes", "Beds are short.")
+    await workspace.slack.dismiss(LEAD)
+    assert "Beds are short." in await secretary.close_meeting(confirmed="yes")
 
 
 async def test_words_that_slack_reports_after_the_screen_was_hidden_are_saved(workspace, chair):
@@ -111,13 +127,62 @@ async def test_a_late_redraw_does_not_put_the_previous_step_back(chair):
     assert chair.submit_label == "Next item"
 
 
-async def test_notes_that_can_no_longer_be_saved_are_sent_back(workspace, chair, secretary):
+async def test_notes_that_can_no_longer_be_saved_are_sent_back_by_direct_message(workspace, chair, secretary):
     await secretary.choose("notes", "Beds are short.")
     await chair.close_meeting(confirmed="yes")
+    await secretary.choose("notes", "Beds are short.\nSo are nurses.")
     await chair.press("minutes.send")
+    await secretary.choose("notes", "Beds are short.\nSo are nurses.\nAnd porters.")
     await secretary.submit(text=MOTION)
-    assert "Beds are short." in str(await workspace.whispered(SECRETARY, "were not saved"))
-    assert await read_notes(workspace) == ""
+    returned = str(await workspace.told(SECRETARY, "were not saved"))
+    assert ("And porters." in returned, "nurses" in returned) == (True, False)
+    assert await read_notes(workspace) == "Beds are short.\nSo are nurses."
+
+
+@pytest.mark.parametrize("way", ["next", "go to"])
+async def test_moving_on_saves_everyones_notes_and_their_authors_can_go_on_typing(workspace, chair, secretary, way):
+    await secretary.choose("notes", "Beds are shrot")
+    await (chair.next_item("Agreed to wait.") if way == "next" else chair.go_to("Flu clinics"))
+    before = "Agreed to wait.\n" if way == "next" else ""
+    assert await read_notes(workspace) == f"{before}Beds are shrot"
+    await secretary.choose("notes", "Beds are short.")
+    await (secretary.submit(text=MOTION) if way == "next" else workspace.slack.close(SECRETARY))
+    assert await read_notes(workspace) == f"{before}Beds are short."
+
+
+def read_motion(screen):
+    return [read_boxes(screen, name)[0] for name in ("text", "amount")]
+
+
+@pytest.mark.parametrize("way", ["hide", "cross", "redraw", "another item"])
+async def test_a_motion_that_is_being_typed_survives_and_is_not_put(workspace, chair, secretary, way):
+    await open_over_another_page(workspace, chair)
+    for name, text in (("text", MOTION), ("amount", "4,000"), ("notes", "Beds are short.")):
+        await chair.choose(name, text)
+    if way == "redraw":
+        await chair.choose("next", "note")
+        await chair.choose("next", "put")
+    elif way == "another item":
+        await secretary.go_to("Flu clinics")
+        assert read_motion(secretary) == ["", ""]
+        await secretary.go_to("Winter pressures")
+    else:
+        await (workspace.slack.close if way == "hide" else workspace.slack.dismiss)(LEAD)
+    assert way != "redraw" or read_motion(chair) == [MOTION, "4,000"]
+    for screen in (chair, secretary):
+        await screen.open()
+        assert read_motion(screen) == [MOTION, "4,000"]
+    minutes = await secretary.close_meeting(confirmed="yes")
+    assert ("Beds are short." in minutes, MOTION in minutes, await list_motions(workspace)) == (True, False, [])
+
+
+async def test_a_motion_that_has_been_put_is_not_offered_again_from_anyones_draft(chair, secretary):
+    await secretary.choose("amount", "4,000")
+    await chair.put(MOTION, "agreed")
+    await secretary.choose("amount", "4,500")
+    await secretary.open()
+    await secretary.discuss()
+    assert read_motion(secretary) == ["", ""]
 
 
 async def test_twenty_thousand_characters_are_kept_and_more_are_refused_in_every_form(workspace, chair):

@@ -1,0 +1,16 @@
+"""Let a draft of notes hold a motion, and be saved by someone else while its author is still typing."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0118"
+down_revision = "0117"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    for name in ("saved", "motion_text", "motion_cost"):
+        op.add_column("notedrafts", sa.Column(name, sa.Text(), nullable=True))
