@@ -29,7 +29,7 @@ from storage.queries.decisions import DECISIONS
 from storage.queries.feeds import feed_of
 from storage.queries.heartbeat import record_heartbeat
 from storage.queries.people import BODIES
-from storage.queries.redraws import mark_linked
+from storage.queries.redraws import SUMMARY, mark_announced, mark_linked
 from storage.recent_activity import RecentActivity
 from storage.transaction import Transaction
 
@@ -246,6 +246,8 @@ class Store:
             is_marked = outbox.mark_sent(link, parcel, sent_channel, sent_ts, rest_until)
             if is_marked and parcel.kind == "card" and parcel.decision and sent_ts not in ("", parcel.sent_ts):
                 mark_linked(link, parcel.team, parcel.decision)
+            if is_marked and parcel.kind == SUMMARY and sent_ts and not parcel.sent_ts:
+                mark_announced(link, parcel.team, parcel.data)
             return is_marked
 
         return await self._write(work, repeatable=True)

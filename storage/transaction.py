@@ -177,6 +177,20 @@ class Transaction(
         """Send at once the messages with these keys that an earlier transaction posted with `not_before`."""
         outbox.release(self._link, self.team, self.now(), keys)
 
+    def held_messages(self, meeting: str, kind: str) -> list[outbox.HeldMessage]:
+        """Return a meeting's messages of one kind that wait for `not_before`, with any that this transaction posted."""
+        stored = outbox.list_held_messages(self._link, self.team, self.now(), meeting, kind)
+        posted = (
+            outbox.HeldMessage(message["key"], message["data"], message["ready_at"])
+            for message, _ in self._messages
+            if (message["meeting"], message["kind"]) == (meeting, kind) and message["ready_at"]
+        )
+        return list({message.key: message for message in (*stored, *posted)}.values())
+
+    def has_message(self, key: str) -> bool:
+        """Return whether this transaction or an earlier one has posted a message with this key."""
+        return any(message["key"] == key for message, _ in self._messages) or self.posted_at(key) is not None
+
     def redraw_all_to(self, to: str, decision: str) -> None:
         """Queue a re-render of every message about a decision that a channel has, even those that are history."""
         self._changes.keys.update(outbox.list_keys_to(self._link, self.team, decision, to))

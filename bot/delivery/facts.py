@@ -59,7 +59,8 @@ async def load_message_data(
         about = await store.read(brief, query)
     elif parcel.kind == RECEIPT:
         meeting, batch = str(parcel.data["meeting"]), str(parcel.data["batch"])
-        receipt_query = ReceiptQuery(act=act, meeting=meeting, batch=batch, reader=person, owed=owed)
+        entries = tuple(str(parcel.data.get("entries", "")).split())
+        receipt_query = ReceiptQuery(act=act, meeting=meeting, batch=batch, entries=entries, reader=person, owed=owed)
         about = await store.read(read_receipt, receipt_query)
     elif parcel.kind in ABOUT_CORRECTIONS:
         about = await store.read(read_correcting, _ask_about_corrections(act, parcel, person, owed=owed))

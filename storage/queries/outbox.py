@@ -177,10 +177,10 @@ _REDRAW = Prepared(update(TABLE).where(*_requests_about_decision).values(REDRAW_
 _REDRAW_TO = Prepared(
     update(TABLE).where(*_requests_about_decision, TABLE.c.to == bindparam("by_to")).values(REDRAW_VALUES)
 )
+_is_held = and_(TABLE.c.state == PENDING, TABLE.c.taken == _ZERO, TABLE.c.ready_at > _now)
 _RELEASE = Prepared(
     update(TABLE)
-    .where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"))
-    .where(TABLE.c.state == PENDING, TABLE.c.taken == _ZERO, TABLE.c.ready_at > _now)
+    .where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"), _is_held)
     .values(ready_at=_now)
 )
 _is_at_rest = or_(TABLE.c.state == literal_column("'sent'"), and_(TABLE.c.redraw > _ZERO, TABLE.c.tried_at.is_(None)))
@@ -203,6 +203,12 @@ _SELECT_IN_CHANNEL = Prepared(
     _select_summaries.where(TABLE.c.decision == bindparam("by_decision"), TABLE.c.to == bindparam("by_to"))
 )
 _SELECT_OF_MEETING = Prepared(_select_summaries.where(TABLE.c.meeting == bindparam("by_meeting")))
+_SELECT_HELD = Prepared(
+    select(TABLE.c.key, TABLE.c.data, TABLE.c.ready_at)
+    .where(TABLE.c.team == bindparam("by_team"), TABLE.c.meeting == bindparam("by_meeting"))
+    .where(TABLE.c.kind == bindparam("by_kind"), _is_held)
+    .order_by(TABLE.c.number)
+)
 _REPLACE_DATA = Prepared(update(TABLE).where(*_of_key).values(data=bindparam("data")))
 
 
@@ -212,6 +218,20 @@ class StatusMessage(NamedTuple):
     key: str
     to: str
     data: Mapping[str, object]
+
+
+class HeldMessage(NamedTuple):
+    """A message that was queued for a later time."""
+
+    key: str
+    data: Mapping[str, object]
+    ready_at: datetime
+
+
+def list_held_messages(link: DbConnection, team: str, now: datetime, meeting: str, kind: str) -> list[HeldMessage]:
+    return [
+        HeldMessage(*row) for row in link.rows(_SELECT_HELD, by_team=team, by_meeting=meeting, by_kind=kind, now=now)
+    ]
 
 
 def list_status_messages(link: DbConnection, team: str, decision: str, kind: str) -> list[StatusMessage]:

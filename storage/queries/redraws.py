@@ -33,6 +33,8 @@ LINKED_TO_CARD = frozenset(
     }
 )
 """The results and requests that link to their decision's card, and so follow it to wherever it is posted."""
+SUMMARY = "write-up-summary"
+"""A meeting's results so far. Spending waits for it, so what said so is redrawn once it is sent."""
 MAX_RECEIPTS = 300
 """If more people than this have receipts for a vote, a change to the whole vote leaves their receipts alone."""
 COMMITTEE_TABLES = frozenset({"absences", "appointments", "bodies", "mandates"})
@@ -121,17 +123,22 @@ def _prepare_mark_changed_vote() -> Prepared:
 _MARK_CHANGED_VOTE = _prepare_mark_changed_vote()
 
 
-def _prepare_mark_linked() -> Prepared:
-    """Skip locked rows. The sender already holds the card's row, so waiting could deadlock with a ballot."""
-    is_linked = text(f"kind IN ({', '.join(map(repr, sorted(LINKED_TO_CARD)))})")
-    linked = select(_o.number).where(_o.team == _team, _o.decision == bindparam("by_subject"), is_linked)
+def _prepare_mark_after_sending(*conditions: Any) -> Prepared:
+    """Skip locked rows. The sender already holds its message's row, so waiting could deadlock with a ballot."""
+    linked = select(_o.number).where(_o.team == _team, *conditions)
     was_claimed = _o.taken > literal_column("0")
     numbers = linked.where(was_claimed, IS_SENT_OR_WAITING).with_for_update(skip_locked=True).correlate(None)
     others: Any = literal_column(str(Redraw.OTHERS.value))
     return Prepared(update(TABLE).where(_o.number.in_(numbers)).values(build_redraw_values(others)))
 
 
-_MARK_LINKED = _prepare_mark_linked()
+_MARK_LINKED = _prepare_mark_after_sending(
+    _o.decision == bindparam("by_subject"), text(f"kind IN ({', '.join(map(repr, sorted(LINKED_TO_CARD)))})")
+)
+_MARK_ANNOUNCED = (
+    _prepare_mark_after_sending(among(_o.decision, "by_subjects"), _follows),
+    _prepare_mark_after_sending(among(_o.meeting, "by_subjects"), _follows, _o.kind != literal_column(repr(SUMMARY))),
+)
 
 
 @dataclass(slots=True)
@@ -192,6 +199,14 @@ def mark_linked(link: DbConnection, team: str, decision: str) -> None:
     """Mark the messages that link to a card which has just been posted. They may have been rendered without it."""
     if link.change(_MARK_LINKED, by_team=team, by_subject=decision):
         link.posted = True
+
+
+def mark_announced(link: DbConnection, team: str, data: Mapping[str, object]) -> None:
+    """Mark the messages about a meeting, and about the decisions in the summary of it that has just been posted."""
+    subjects = listed([str(data.get("meeting", "")), *str(data.get("entries", "")).split()])
+    for statement in _MARK_ANNOUNCED:
+        if link.change(statement, by_team=team, by_subjects=subjects):
+            link.posted = True
 
 
 def _mark(link: DbConnection, statement: Prepared, team: str, changes: Changes, **values: str) -> None:

@@ -10,6 +10,7 @@ from tests.bench import (
     documents,
     evidence,
     files,
+    long_meeting,
     page,
     redraws,
     rules,
@@ -40,6 +41,7 @@ SECTIONS = {
     "documents": documents.show,
     "evidence": evidence.show,
     "corrections": corrections.show,
+    "long-meeting": long_meeting.show,
     "years": years.show,
     "workspaces": workspaces.show,
 }

@@ -8,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 from bot.app import tune_python
 from bot.rules.facts.findings import Refusal
+from bot.services.agenda.agenda import AddItem, add_item
 from bot.services.bodies.adoption import AdoptBody, adopt_body
 from bot.services.common.fields import FieldErrors
 from bot.services.console.starting import StartMeeting, start_meeting
@@ -18,7 +19,7 @@ from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.votes.show_of_hands import RecordHands
-from storage.facts import ItemKind, PresenceState
+from storage.facts import AgendaItem, ItemKind, PresenceState
 from storage.facts.record_corrections import AttendanceChange
 from tests.model.database import Database
 from tests.model.product import FILLS, SIGNATORY, START, add_person, enter_hands
@@ -26,6 +27,7 @@ from tests.model.reference import SECRETARY
 from tests.services.world import terms_data
 
 MEMBERS, SIZES, REPEATS = 30, (10, 20, 40), 5
+IN_NOTICE = 20
 HELD = datetime(2027, 3, 11, 14, 0, tzinfo=UTC)
 
 
@@ -35,8 +37,8 @@ def _run(database, service, command, by, /, **fields):
     return response
 
 
-def hold_meeting(motions: int) -> tuple[Database, str]:
-    """Return a closed meeting of an enlarged cluster, with two motions to an item and a show of hands on each."""
+def start_large_meeting(items: int) -> tuple[Database, str, list[AgendaItem]]:
+    """Start a meeting of an enlarged cluster at which everyone is present, and return it with its items."""
     database, terms = Database(START), terms_data("cluster")
     terms["seats"] += [{"id": f"extra-{n}", "title": f"Member {n}"} for n in range(len(terms["seats"]), MEMBERS)]
     seats = {seat["id"]: seat["id"] for seat in terms["seats"]}
@@ -47,11 +49,20 @@ def hold_meeting(motions: int) -> tuple[Database, str]:
     names = {"key": "large", "name": "Large", "channel": "C1", "fill": fill, "meetings": ()}
     body = _run(database, adopt_body, AdoptBody, SECRETARY, terms=terms, **names, **people).body
     notice = {"kind": "ordinary", "date": "2027-03-11", "time": "14:00", "place": "Town hall"}
-    matters = "\n".join(f"Matter {number}" for number in range(motions // 2))
+    titles = [f"Matter {number}" for number in range(items)]
+    matters = "\n".join(titles[:IN_NOTICE])
     meeting = _run(database, call_meeting, CallMeeting, "lead", body=body, matters=matters, **notice).meeting
+    for title in titles[IN_NOTICE:]:
+        _run(database, add_item, AddItem, "lead", meeting=meeting, title=title)
     database.now = HELD
     _run(database, start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=tuple(seats))
-    items = [item for item in database.read().items(meeting) if item.kind is ItemKind.MATTER and not item.standing]
+    agenda = database.read().items(meeting)
+    return database, meeting, [item for item in agenda if item.kind is ItemKind.MATTER and not item.standing]
+
+
+def hold_meeting(motions: int) -> tuple[Database, str]:
+    """Return a closed meeting, with two motions to an item and a show of hands on each."""
+    database, meeting, items = start_large_meeting(motions // 2)
     for item in items:
         for most in ("against", "for"):
             database.now += timedelta(minutes=2)

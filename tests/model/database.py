@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import sqlite3
 import tempfile
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from datetime import datetime, timedelta
 from itertools import count
 from pathlib import Path
@@ -61,6 +63,21 @@ class Database:
         tx.finish(response)
         connection.finish()
         return response
+
+    @contextmanager
+    def count_statements(self) -> Iterator[list[str]]:
+        """Yield a list that collects the SQL that is run."""
+        statements: list[str] = []
+        self._connection.set_trace_callback(statements.append)
+        try:
+            yield statements
+        finally:
+            self._connection.set_trace_callback(None)
+
+    def list_messages(self) -> list[tuple[str, str, dict]]:
+        """Return the kind, recipient and data of each outbox message, oldest first."""
+        rows = self._connection.execute('SELECT kind, "to", data FROM outbox ORDER BY number')
+        return [(kind, to, json.loads(data)) for kind, to, data in rows]
 
     def read(self, person: str = "") -> Transaction:
         """Return a read-only transaction, which is valid until the next service runs."""

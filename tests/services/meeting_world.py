@@ -96,6 +96,12 @@ async def close(world, decision, by="lead", *, asked=True, **more):
     return await world.do(close_vote, CloseVote, PEOPLE.get(by, by), decision=decision, asked=asked, **more)
 
 
+async def list_receipted(world, entry):
+    """Return who has a meeting's receipt for this motion or ratification, once for each receipt."""
+    receipts = await world.parcels("write-up-receipt")
+    return sorted(receipt["to"] for receipt in receipts if entry in receipt["data"]["entries"].split())
+
+
 async def add(world, meeting, by="gp", title="A new item", **changes):
     return await world.do(add_item, AddItem, PEOPLE.get(by, by), meeting=meeting, title=title, **changes)
 

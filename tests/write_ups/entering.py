@@ -14,7 +14,7 @@ from bot.services.bodies.adoption import AdoptBody, adopt_body
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.console.commands import FinishItem, finish_item
+from bot.services.console.commands import FinishItem, finish_item, put_for_show_of_hands
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.casting_vote import ConfirmResult, awaits_chair, confirm_result
@@ -63,6 +63,8 @@ class Entry:
     meeting: str = ""
     to_ratify: str = ""
     refusals: list[tuple[str, ...]] = field(default_factory=list)
+    confirmers: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    """Who was to confirm each motion when the meeting closed, by its title."""
 
     @property
     def chair(self) -> str:
@@ -140,6 +142,9 @@ def _pass_over_ratification(entry: Entry) -> None:
 
 
 def _give_confirmations(entry: Entry) -> None:
+    tx = entry.database.read()
+    motions = (tx.decision(tabled.decision) for tabled in tx.tabled_at(entry.meeting))
+    entry.confirmers = {motion.title: list_confirmers(tx, load_facts(tx, motion)) for motion in motions}
     for tabled in entry.database.read().tabled_at(entry.meeting):
         tx = entry.database.read()
         for person in list_confirmers(tx, load_facts(tx, tx.decision(tabled.decision)))[:1]:
@@ -216,7 +221,7 @@ def _enter_motion(entry: Entry, motion: Motion) -> None:
     if motion.withdrawn:
         entry.require(record_interest, RecordInterest, SECRETARY, item=item, person=motion.withdrawn, **INTEREST)
     put = entry.attempt(
-        put_decision,
+        put_decision if motion.hands is None else put_for_show_of_hands,
         PutDecision,
         SECRETARY,
         item=item,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from datetime import date
 from typing import Any
 
@@ -11,6 +12,7 @@ from bot.services.people.came import came
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.read_models.register import BriefQuery, brief, register_lines
+from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
 from bot.services.record.budgets import budgets_of
 from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import financial_log
@@ -91,9 +93,29 @@ def _drop_observed_times(line: str) -> str:
     return re.sub(rf"from {_CLOCK}", "arrived late", line)
 
 
+def read_messages(entry: Entry, gap: Gap) -> dict[str, Any]:
+    """Return who was asked to confirm, and what each receipt lists. A member who has since left can't confirm."""
+    receipts, others = {}, Counter()
+    for kind, to, data in entry.database.list_messages():
+        if kind == "write-up-receipt":
+            receipts.setdefault(to, []).append(_read_receipt(entry, to, data))
+        elif kind in ("card", "counted", "recorded-receipt", "deputy-voted", "signature-request"):
+            others[kind, to] += 1
+    asked = {title: sorted(set(people) - {gap.replaced}) for title, people in entry.confirmers.items()}
+    return {"confirmations": asked, "receipts": receipts, "other messages": others}
+
+
+def _read_receipt(entry: Entry, person: str, data: dict[str, str]) -> list[tuple[str, ...]]:
+    tx, entries = entry.database.read(person), tuple(data["entries"].split())
+    about = {"meeting": entry.meeting, "batch": data["batch"], "entries": entries}
+    rows = read_receipt(tx, ReceiptQuery(act=tx.act, reader=person, owed=True, **about)).own_entries
+    return [(tx.decision(row.decision).title, row.by, row.how, row.choice, row.answer, row.for_seat) for row in rows]
+
+
 def compare_late_with_live(meeting: Meeting, gap: Gap) -> dict[str, tuple[Any, Any]]:
     """Return the live and late versions of each part of the record in which they differ."""
-    live = read_record(enter_meeting(meeting))
+    entry = enter_meeting(meeting)
+    live = read_messages(entry, gap) | read_record(entry)
     entry = enter_meeting(meeting, gap)
-    late = read_record(entry) | {"minutes": read_attendance_lines(entry)}
+    late = read_messages(entry, gap) | read_record(entry) | {"minutes": read_attendance_lines(entry)}
     return {part: (live[part], late[part]) for part in live if live[part] != late[part]}

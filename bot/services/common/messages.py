@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.services.common.cover import is_current, is_in_force, list_accepted_cover
 from bot.services.common.outside_copies import copy_outside, list_outside
-from bot.services.common.write_ups import find_held_batch, is_written_up
+from bot.services.common.write_ups import HELD_WITH_MOTION, find_held_batch, find_release_time, has_card
 from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
@@ -51,15 +51,19 @@ def list_deputies(tx: Transaction, decision: Decision) -> tuple[str, ...]:
     return tuple(dict.fromkeys((*named, *in_force)))
 
 
+def post_card(tx: Transaction, motion: Decision) -> None:
+    """Give a motion a card, so that it can be voted on in Slack."""
+    _post_to_channel(tx, "card", motion, motion.id, share=True)
+
+
 def refresh_card(tx: Transaction, decision: Decision) -> None:
     """Post the decision's card in the channel, or update it without waiting behind redraws.
 
-    For a decision at a meeting, do the same for the meeting's panel. If the meeting agreed without a vote, the result
-    says everything and no card is posted. Nor is one for a motion that is written up afterwards, which is in a summary
-    and receipts.
+    For a decision at a meeting, do the same for the meeting's panel. A motion has a card only if `post_card` gave it
+    one. Any other is in the meeting's summary and receipts.
     """
     tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
-    if tabled is None or not (tabled.agreed or is_written_up(tx, decision)):
+    if tabled is None or has_card(tx, decision):
         _post_to_channel(tx, "card", decision, decision.id, share=True)
     if tabled is not None:
         tx.post(
@@ -108,6 +112,7 @@ def notify(
     """Queue a direct message about a decision, deduplicated by its kind, the ID in `about` and the person.
 
     With `anew`, an existing message is rendered again, typically because its question has been answered or withdrawn.
+    A motion's result, and a request to sign or confirm it, wait until its meeting's receipts are sent.
     """
     tx.post(
         kind,
@@ -116,6 +121,7 @@ def notify(
         key=f"{kind}:{about}:{person}",
         decision=decision.id,
         data=dict(data or {}),
+        not_before=find_release_time(tx, decision) if kind in HELD_WITH_MOTION and not anew else None,
         share=anew,
     )
 
@@ -158,7 +164,7 @@ def is_decided_alone(tx: Transaction, decision: Decision) -> bool:
 def refresh_result(tx: Transaction, decision: Decision) -> None:
     """Announce that a result has changed: by email, and in the channel if it has no result there yet.
 
-    A motion that was written up has no result in the channel until something changes after its summary.
+    A motion that has no card has no result in the channel until something changes after its summary.
     """
     tx.changed(decision=decision.id)
     if find_held_batch(tx, decision) is not None:

@@ -1,8 +1,9 @@
-"""Group the motions of a meeting that is entered afterwards, so that people are told of them together.
+"""Group what is recorded at a meeting, live or afterwards, so that people are told of it together.
 
-A batch has one summary for the channel, and one receipt for each person. They are held until the meeting is closed or
-`MAX_HOLD` has passed, so a write-up that is abandoned is still announced. Whatever happens to a motion once its batch
-is no longer held has its own message, as at a live meeting.
+A batch has one summary for the channel, and one receipt for each person. They are held, with the requests to sign and
+confirm, until the meeting is closed or `MAX_HOLD` has passed, so a meeting that is abandoned is still announced. The
+held summary is the batch's only record. A vote that is taken in Slack has its own messages, and so has whatever happens
+to a motion once its batch is no longer held.
 """
 
 from __future__ import annotations
@@ -13,7 +14,6 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.services.common.outside_copies import list_outside
-from storage.facts.record_corrections import AttendanceChange, CorrectionState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -26,22 +26,27 @@ LATE_AFTER = timedelta(hours=18)
 """How long after its scheduled time a meeting must have ended."""
 MAX_HOLD = timedelta(hours=2)
 MAX_IN_BATCH = 30
-"""The most motions that fit in one receipt."""
+"""The most entries that fit in one receipt."""
 SUMMARY, RECEIPT = "write-up-summary", "write-up-receipt"
+HELD_WITH_MOTION = ("signature-request", "confirmation-request", "result-notice")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Batch:
-    """Motions in the order of entry. `due_at` is when they are announced if the meeting is still open."""
+    """A meeting's entries, in order. `due_at` is when they are announced if the meeting is still open."""
 
     meeting: str
     body: str
-    motions: tuple[Decision, ...]
     due_at: datetime
+    name: str = ""
+    entries: tuple[str, ...] = ()
+    """The IDs of its motions, of the decisions to ratify, and of the meetings whose minutes were approved."""
+    motions: tuple[Decision, ...] = ()
+    """Only `list_batches` fills this in."""
 
     @property
     def id(self) -> str:
-        return self.motions[0].id
+        return self.name or self.motions[0].id
 
     def get_key(self, kind: str, person: str = "") -> str:
         return ":".join(filter(None, (kind, self.meeting, self.id, person)))
@@ -59,7 +64,7 @@ def is_written_up(tx: Transaction, decision: Decision) -> bool:
 
 
 def list_batches(tx: Transaction, meeting: str) -> list[Batch]:
-    """Return a meeting's batches. A motion that is entered once a batch is due, or full, starts another."""
+    """Return the batches of a write-up under an earlier release, whose receipts do not list their entries."""
     held = tx.meeting(meeting)
     motions = filter(None, (tx.decision(tabled.decision) for tabled in tx.tabled_at(meeting)))
     late = (motion for motion in motions if held is not None and was_entered_late(held, motion))
@@ -84,54 +89,90 @@ def list_batches(tx: Transaction, meeting: str) -> list[Batch]:
     return batches
 
 
+def has_card(tx: Transaction, motion: Decision) -> bool:
+    """Return whether a motion was put to a vote in Slack."""
+    return tx.has_message(f"card:{motion.id}")
+
+
+def list_held_batches(tx: Transaction, body: str, meeting: str, kind: str = SUMMARY) -> list[Batch]:
+    """Return a meeting's batches that are still to be announced, oldest first."""
+    batches = {
+        str(data["batch"]): Batch(
+            meeting=meeting,
+            body=body,
+            due_at=ready_at,
+            name=str(data["batch"]),
+            entries=tuple(str(data["entries"]).split()),
+        )
+        for _, data, ready_at in tx.held_messages(meeting, kind)
+        if "entries" in data
+    }
+    return list(batches.values())
+
+
 def find_held_batch(tx: Transaction, decision: Decision) -> Batch | None:
     """Return a motion's batch if it is still to be announced, so that its messages will include a change made now."""
-    batch = _find_batch(tx, decision)
-    return batch if batch is not None and _is_held(tx, batch) else None
+    tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
+    held = list_held_batches(tx, decision.body, tabled.meeting) if tabled else []
+    return next((batch for batch in held if decision.id in batch.entries), None)
 
 
-def _find_batch(tx: Transaction, decision: Decision) -> Batch | None:
-    tabled = tx.tabled(decision.id) if is_written_up(tx, decision) else None
-    batches = list_batches(tx, tabled.meeting) if tabled else []
-    return next((batch for batch in batches if any(motion.id == decision.id for motion in batch.motions)), None)
+def find_release_time(tx: Transaction, decision: Decision) -> datetime | None:
+    """Return when a motion will be announced if its meeting stays open, or None if nothing about it is held."""
+    batch = find_held_batch(tx, decision)
+    return batch.due_at if batch else None
 
 
-def _is_held(tx: Transaction, batch: Batch) -> bool:
-    return tx.now() < batch.due_at and tx.sitting_now(batch.body) == batch.meeting
+def hold_motion(tx: Transaction, motion: Decision, *, is_agreed: bool = False) -> Batch | None:
+    """Put a motion whose votes or result are being recorded in a batch. Return None for a vote taken in Slack."""
+    tabled = tx.tabled(motion.id) if motion.channel is Channel.MEETING else None
+    if tabled is None or tx.sitting_now(motion.body) != tabled.meeting:
+        return None
+    if has_card(tx, motion) and not is_agreed:
+        return find_held_batch(tx, motion)
+    return add_to_batch(tx, motion.body, tabled.meeting, motion.id)
+
+
+def add_to_batch(tx: Transaction, body: str, meeting: str, entry: str) -> Batch:
+    """Add an entry to a meeting's batch. One that is made once the batch is due, or full, starts another.
+
+    If the meeting is not in progress, nothing is held, and what one transaction enters shares a receipt.
+    """
+    is_sitting = tx.sitting_now(body) == meeting
+    held = list_held_batches(tx, body, meeting, SUMMARY if is_sitting else RECEIPT)
+    if (batch := next((batch for batch in held if entry in batch.entries), None)) is not None:
+        return batch
+    if held and len(held[-1].entries) < MAX_IN_BATCH:
+        batch = replace(held[-1], entries=(*held[-1].entries, entry))
+    else:
+        due_at = tx.now() + MAX_HOLD if is_sitting else tx.now()
+        batch = Batch(meeting=meeting, body=body, due_at=due_at, name=tx.new_id(), entries=(entry,))
+    if is_sitting and (committee := tx.body(body)) is not None:
+        queue_summary(tx, batch, committee.channel)
+    return batch
 
 
 def queue_summary(tx: Transaction, batch: Batch, channel: str) -> None:
-    """Queue a batch's summary once, with a copy for each person who takes part by email."""
+    """Queue a batch's summary, with a copy for each person who takes part by email."""
     for person in ("", *list_outside(tx, batch.body)):
         _queue(tx, SUMMARY, batch, person or channel, batch.get_key(SUMMARY, person))
 
 
 def queue_receipts(tx: Transaction, batch: Batch, people: Iterable[str]) -> None:
-    """Queue a batch's receipt for each of these people who has none yet."""
+    """Queue a batch's receipt for each of these people, or bring the one that is waiting up to date."""
     for person in sorted(set(people)):
         _queue(tx, RECEIPT, batch, person, batch.get_key(RECEIPT, person))
 
 
 def _queue(tx: Transaction, kind: str, batch: Batch, to: str, key: str) -> None:
-    data = {"meeting": batch.meeting, "batch": batch.id}
-    tx.post(kind, body=batch.body, to=to, key=key, data=data, not_before=batch.due_at)
+    data = {"meeting": batch.meeting, "batch": batch.id, "entries": " ".join(batch.entries)}
+    tx.post(kind, body=batch.body, to=to, key=key, data=data, not_before=batch.due_at, share=True)
 
 
 def release_batches(tx: Transaction, meeting: str) -> None:
-    """Send a closed meeting's receipts now. A summary that is still held is dropped, as the closing one replaces it."""
-    for batch in list_batches(tx, meeting):
-        tx.release_messages(_list_keys(tx, batch))
-
-
-def _list_keys(tx: Transaction, batch: Batch) -> list[str]:
-    """Return the keys that a batch's messages can have. Not everyone who was present has a receipt."""
-    people = {departure.person for departure in tx.sent_away(batch.meeting)}
-    for motion in batch.motions:
-        people.update(tx.present_seats(batch.meeting, until=motion.closed_at).values())
-        people.update(vote.person for vote in tx.recorded_votes(motion.id))
-    if any(motion.correction for motion in batch.motions):
-        changes = (row.change for row in tx.record_corrections(batch.meeting, CorrectionState.APPLIED))
-        people.update(change.person for change in changes if isinstance(change, AttendanceChange))
-    readers = ("", *list_outside(tx, batch.body))
-    summaries = [batch.get_key(SUMMARY, reader) for reader in readers]
-    return [*summaries, *(batch.get_key(RECEIPT, person) for person in sorted(people))]
+    """Send what a closed meeting has held. A summary that is still held is dropped, as the closing one replaces it."""
+    keys = [message.key for kind in (SUMMARY, RECEIPT) for message in tx.held_messages(meeting, kind)]
+    for tabled in tx.tabled_at(meeting):
+        keys += [message.key for kind in HELD_WITH_MOTION for message in tx.status_messages(tabled.decision, kind)]
+        tx.changed(decision=tabled.decision)
+    tx.release_messages(keys)

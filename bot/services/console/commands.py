@@ -11,6 +11,7 @@ from bot.rules.facts.record import Choice
 from bot.services.agenda.declarations import seat_at
 from bot.services.agenda.drafts import forget_motions, save_meeting_drafts
 from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, clean_text, parse_amount
+from bot.services.common.messages import post_card
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import is_written_up
@@ -21,7 +22,7 @@ from bot.services.meetings.closing_checks import check_may_close
 from bot.services.meetings.running import ItemSettled, SettleItem, TakeItem, settle_item, take_item
 from bot.services.meetings.show_of_hands import record_count, record_show_of_hands
 from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
-from bot.services.people.at_meeting import load_meeting, refuse_at, tell_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, open_at, refuse_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.votes.counts import RecordCount
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, HandsRecorded, RecordHands, find_show_of_hands
@@ -134,11 +135,14 @@ def set_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refusal
         tx.update_item(item.id, motion_text=text, motion_cost=cost)
         forget_motions(tx, item.meeting, item.id)
     tx.update_item(item.id, progress="" if command.stage is Stage.VOTE else command.stage.value)
+    for motion in open_at(tx, item.meeting) if command.stage is Stage.VOTE else ():
+        if not is_written_up(tx, motion):
+            post_card(tx, motion)
     return ProgressSet(item=item.id)
 
 
 def put_for_show_of_hands(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal | FieldErrors:
-    result = put_decision(tx, command)
+    result = put_decision(tx, replace(command, is_in_slack=False))
     if isinstance(result, DecisionPut) and not result.result:
         tx.update_item(command.item, progress=Stage.HANDS.value)
     return result
@@ -166,7 +170,7 @@ def put_with_all_in_favour(tx: Transaction, command: PutDecision) -> DecisionPut
 def record_hands(tx: Transaction, command: RecordHands | RecordCount) -> HandsRecorded | Refusal | FieldErrors:
     """Record a show of hands. If that leaves the vote open, ask the person in the chair to close it.
 
-    They are not asked during a write-up, in which the secretary checks the count and then closes the vote.
+    They are not asked if the secretary can check the count and then close the vote.
     """
     result = record_count(tx, command) if isinstance(command, RecordCount) else record_show_of_hands(tx, command)
     tabled = tx.tabled(command.decision)
@@ -176,7 +180,7 @@ def record_hands(tx: Transaction, command: RecordHands | RecordCount) -> HandsRe
     meeting, motion = load_meeting(tx, tabled.meeting), tx.decision(command.decision)
     if result.result or meeting is None or motion is None:
         return result
-    closes_alone = is_written_up(tx, motion) and check_may_close(tx, meeting, motion, command.act.person) is None
+    closes_alone = check_may_close(tx, meeting, motion, command.act.person) is None
     if (chair := meeting.presider) and chair != command.act.person and not closes_alone:
         tell_at(tx, "close-request", meeting, chair, command.decision, motion=command.decision, by=command.act.person)
     return result

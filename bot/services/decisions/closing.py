@@ -21,7 +21,7 @@ from bot.services.common.messages import (
     refresh_card,
     send_confidential_copies,
 )
-from bot.services.common.write_ups import find_held_batch, queue_summary
+from bot.services.common.write_ups import find_held_batch, hold_motion
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.reopening import redraw_earlier
@@ -206,9 +206,7 @@ def _announce_result(
 ) -> None:
     """Queue the result, and the requests for any ruling, signature or casting vote that it waits for."""
     alone = is_decided_alone(tx, decision)
-    if (batch := find_held_batch(tx, decision)) is not None:
-        queue_summary(tx, batch, get_body(tx, decision).channel)
-    elif not alone:
+    if hold_motion(tx, decision, is_agreed=facts.room is not None and facts.room.agreed) is None and not alone:
         announce(tx, "result", decision)
     refresh_card(tx, decision)
     send_confidential_copies(tx, decision)
@@ -249,8 +247,8 @@ def find_result_recipients(tx: Transaction, facts: DecisionFacts, outcome: Outco
     meeting, voters hear it in the room. The caller leaves out anyone asked for a ruling, because that request includes
     the result.
 
-    In a write-up, the summary and receipts tell the opener, the secretariat and alternates. The person entering it only
-    gets a result that is not yet decided, from which they can withdraw their entry.
+    For a motion in a batch, the summary and receipts tell the opener, the secretariat and alternates. The person
+    entering it only gets a result that is not yet decided, from which they can withdraw their entry.
     """
     uncounted = {ballot.cast_by for ballot in facts.ballots if ballot.seat in outcome.refused}
     uncounted |= {proxy.lodged_by for proxy in facts.proxies_in_force if proxy.grantor in outcome.refused}

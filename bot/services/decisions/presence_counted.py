@@ -1,4 +1,4 @@
-"""Notify members at once when someone else's record counts them at a meeting, or leaves them out."""
+"""Notify members when someone else's record counts them at a meeting, or leaves them out."""
 
 from __future__ import annotations
 
@@ -13,8 +13,7 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import MeetingVote
 from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.common.messages import notify, refresh_notification
-from bot.services.common.write_ups import find_held_batch, queue_receipts
-from bot.services.people.attendance import load_attendance_list
+from bot.services.common.write_ups import add_to_batch, find_held_batch, queue_receipts
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.disputes import matters
 from bot.services.record.entries import list_awaited_givers
@@ -217,9 +216,9 @@ def _find_without_hand(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
 def tell_counted(tx: Transaction, ident: str) -> None:
     """After the decision `ident` at a meeting, notify members whom someone else counted or left out.
 
-    If spending was agreed without a vote, notify them all. For other agreements, notify those who did not check in
-    themselves. After a vote, notify only those whose denial could change the result, or whom a show of hands recorded
-    as not voting. After a count without names, notify everyone in it. Notify each member who voted by proxy too.
+    It goes on their receipt for the meeting. A vote in Slack doesn't wait for that, so notify at once those whose
+    denial could change its result, whom a show of hands recorded as not voting, who were in a count without names, or
+    who voted by proxy.
     """
     decision = tx.decision(ident)
     if decision is None:
@@ -232,9 +231,7 @@ def tell_counted(tx: Transaction, ident: str) -> None:
     no_hand = _find_without_hand(tx, facts)
     for how in Counts:
         members = [member for member in counted if member.how is how]
-        if how is Counts.AGREED:
-            members = _filter_agreed(tx, facts, members)
-        elif how.is_of_proxy:  # A member who must confirm it gets that request instead.
+        if how.is_of_proxy:  # A member who must confirm it gets that request instead.
             members = [member for member in members if member.seat not in list_awaited_givers(tx, facts)]
         elif how is not Counts.UNNAMED and not (
             members and (_is_awaited(decision, how) or _can_change_result(tx, facts, members))
@@ -254,13 +251,6 @@ def _can_change_result(tx: Transaction, facts: DecisionFacts, members: list[Coun
     return any(matters(tx, facts, [_build_denial(facts.decision, member, kind) for member in members]) for kind in SAID)
 
 
-def _filter_agreed(tx: Transaction, facts: DecisionFacts, members: list[Counted]) -> list[Counted]:
-    """Keep every member if the decision is financial or needs a signature, and otherwise those vouched for."""
-    kind = tx.terms_on(facts.decision).decision_class(facts.decision.judged_as)
-    vouched = facts.room.vouched if facts.room is not None else {}
-    return [member for member in members if kind.financial or kind.needs_signature or member.seat in vouched]
-
-
 def _build_denial(decision: Decision, member: Counted, kind: Denies) -> Denial:
     """Build a hypothetical denial by a counted member."""
     return Denial(
@@ -277,25 +267,14 @@ def _build_denial(decision: Decision, member: Counted, kind: Denies) -> Denial:
 
 
 def tell_ratified(tx: Transaction, decision: Decision, meeting: Meeting, answer: Ratification) -> None:
-    """Notify members whom someone else recorded as agreeing to a ratification, or as having left the meeting.
-
-    Members who checked in themselves were present for the question, and see the answer in the channel. After a vote,
-    everyone gets a receipt.
-    """
-    facts = load_facts(tx, decision)
-    kind = tx.terms_on(decision).decision_class(decision.judged_as)
-    checked_in = load_attendance_list(tx, meeting.id).self_recorded
-    for member in _list_ratifiers(tx, facts, meeting, answer):
-        is_receipt = member.how is Counts.RATIFIED and answer.vote is not None and answer.vote.voted
-        is_receipt = is_receipt or member.how is Counts.BY_PROXY
-        unheard = is_receipt or (member.person not in checked_in and member.answer in ("agreed", "present"))
-        gone = member.how is Counts.GONE and (kind.financial or kind.needs_signature or member.person not in checked_in)
-        if member.person != member.by and (unheard or gone):
-            _notify_counted(tx, decision, member)
+    """Put a ratification on the receipt of each member whom someone else counted on it, or recorded as having left."""
+    counted = _list_ratifiers(tx, load_facts(tx, decision), meeting, answer)
+    batch = add_to_batch(tx, decision.body, meeting.id, decision.id)
+    queue_receipts(tx, batch, (member.person for member in counted if member.person != member.by))
 
 
 def refresh_ratifiers(tx: Transaction, decision: Decision, meeting: str, attenders: Iterable[str]) -> None:
-    """Bring each receipt for a meeting's ratification into line with the corrected record."""
+    """Bring each ratification's own receipt, which earlier releases sent, into line with the corrected record."""
     facts, about = load_facts(tx, decision), f"{decision.id}:{meeting}"
     counted = {
         member.person: said_of(member)

@@ -21,6 +21,7 @@ from bot.services.common.messages import (
 )
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.common.write_ups import find_release_time, list_held_batches
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.people.on_decision import ROLE_SIGNATORY, offices
 from bot.services.people.presiding import presider
@@ -177,14 +178,27 @@ def ask_signatories(tx: Transaction, facts: DecisionFacts) -> None:
     terms = tx.terms_on(decision)
     eligible = signatories(tx, terms, facts)
     send_request(tx, REQUEST, decision, eligible)
-    until = veto_ends(terms, tx.now(), bank_holidays(terms.holidays, tx.now().year)) if eligible else None
-    if until is not None and decision.veto_until is None:
-        tx.update_decision(decision.id, veto_until=until)
+    if eligible and decision.veto_until is None:
+        _start_veto(tx, decision, find_release_time(tx, decision) or tx.now())
     if not eligible:
         body, presiding = get_body(tx, decision), presider(tx, decision, terms)
         people = {*naming_of(tx, body, terms).people, *([presiding.person] if presiding else [])}
         for person in sorted(people):
             notify(tx, "signatory-missing", decision, person, decision.id)
+
+
+def _start_veto(tx: Transaction, decision: Decision, asked_at: datetime) -> None:
+    terms = tx.terms_on(decision)
+    if (until := veto_ends(terms, asked_at, bank_holidays(terms.holidays, asked_at.year))) is not None:
+        tx.update_decision(decision.id, veto_until=until)
+
+
+def bring_vetoes_forward(tx: Transaction, body: str, meeting: str) -> None:
+    """Count each veto period from now, because the requests that a meeting has held are about to be sent."""
+    for entry in (entry for batch in list_held_batches(tx, body, meeting) for entry in batch.entries):
+        motion = tx.decision(entry)
+        if motion is not None and motion.veto_until is not None and find_release_time(tx, motion) is not None:
+            _start_veto(tx, motion, tx.now())
 
 
 def ask_anew(tx: Transaction, body: Body) -> None:

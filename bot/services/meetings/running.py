@@ -24,6 +24,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.common.write_ups import release_batches
 from bot.services.decisions.casting_vote import review_ties
+from bot.services.decisions.signature import bring_vetoes_forward
 from bot.services.meetings.attendance import note
 from bot.services.meetings.seat_returns import return_seats
 from bot.services.people.at_meeting import (
@@ -284,6 +285,8 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     )
     data = {"meeting": meeting.meeting.id, "log": tx.text(log) if log else None}
     tx.log(meeting.body.id, "slack:meeting:closed", data)
+    bring_vetoes_forward(tx, meeting.body.id, meeting.meeting.id)
+    release_batches(tx, meeting.meeting.id)
     review_ties(tx, meeting.meeting.id)
     tx.checkpoint(meeting.body.id)
     _defer_unfinished(tx, meeting, now)
@@ -309,7 +312,6 @@ def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> No
     """Post a summary in the channel, announce the draft minutes, and send the secretariat the minutes as files."""
     announce_at(tx, "meeting-over", meeting)
     reopened = meeting.sitting.reopened_at
-    release_batches(tx, meeting.meeting.id)
     request_confirmations(tx, meeting.meeting.id)
     retire_past_cover(tx, meeting.body.id, meeting=meeting.meeting.id)
     secretariat = tx.officers(meeting.body.id, SECRETARIAT)

@@ -20,9 +20,10 @@ from bot.services.agenda.next_attempts import attempt_now
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.alternates.at_meetings import let_those_there_act
 from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, FieldErrors, clean_text
-from bot.services.common.messages import refresh_card
+from bot.services.common.messages import post_card, refresh_card
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
+from bot.services.common.write_ups import was_entered_late
 from bot.services.decisions.cost_rule import apply_replaced_cost
 from bot.services.decisions.form import FIELD_OF, read_draft
 from bot.services.decisions.linking import join_linked
@@ -115,6 +116,8 @@ class PutDecision:
     """This and `same_matter` are as in `OpenDecision`."""
     is_counted: bool = False
     """The meeting took a show of hands."""
+    is_in_slack: bool = True
+    """Members vote on it themselves, so it gets a card. False if their hands are to be recorded."""
     rescinds: bool = False
     """Whether it rescinds the decision in `replaces`. Its type is then that decision's."""
     is_different_question: bool = False
@@ -384,6 +387,8 @@ def _put(
     let_those_there_act(tx, house, decision, now, votes=not agreed)
     apply_to_decision(tx, decision)
     tx.update_sitting(house.meeting.id, item=item.id)
+    if form.is_in_slack and not (agreed or was_entered_late(house.meeting, decision)):
+        post_card(tx, decision)
     refresh_card(tx, decision)
     result = close_now(tx, house, decision, item, tx.now()).result.value if agreed else ""
     return DecisionPut(decision=decision.id, ref=decision.ref, title=decision.title, result=result)

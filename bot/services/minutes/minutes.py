@@ -11,6 +11,7 @@ from bot.services.agenda.drafts import save_meeting_drafts
 from bot.services.common.crowds import told_alone
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
+from bot.services.common.write_ups import add_to_batch, queue_receipts
 from bot.services.meetings.quorum import inquorate_there, without_unsent, without_unsent_deputies
 from bot.services.minutes.stored import find_stored
 from bot.services.people.at_meeting import (
@@ -23,6 +24,7 @@ from bot.services.people.at_meeting import (
     tell_at,
     unfit_at,
 )
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.covered_business import map_meeting_deputies
 from bot.services.people.items_done import tick
 from bot.services.people.meeting_facts import MeetingFacts
@@ -150,6 +152,7 @@ def approve_minutes(
     is_unconfirmed = nominee is not None or is_write_up(approving.meeting, approving.sitting, tx.now())
     save_meeting_drafts(tx, meeting)  # Minutes that were read outside Quorate have never been sent.
     tick(tx, approving.meeting.id, ItemKind.MINUTES, meeting.meeting.id, tx.now())
+    _tell_approvers(tx, approving, meeting)
     if is_unconfirmed:
         kind = EntryKind.OUTSIDE_MINUTES if command.is_outside else EntryKind.MINUTES
         hold_entry(tx, approving, kind, meeting.meeting.id, nominee=nominee)
@@ -163,6 +166,14 @@ def _find_awaited_nominee(tx: Transaction, meeting: MeetingFacts) -> str | None:
     if inquorate_there(without_unsent(tx, meeting)) is None:
         return None
     return meeting.chair_seat if meeting.chair_seat in meeting.put_there else meeting.sitting.presiding
+
+
+def _tell_approvers(tx: Transaction, approving: MeetingFacts, meeting: MeetingFacts) -> None:
+    """Put the approval on the receipt of each member whom someone else marked as present."""
+    batch = add_to_batch(tx, approving.body.id, approving.meeting.id, meeting.meeting.id)
+    members = {person for seat, person in approving.there.items() if seat in approving.terms.seat_ids}
+    checked_in = load_attendance_list(tx, approving.meeting.id).self_recorded
+    queue_receipts(tx, batch, members.difference(checked_in, {tx.act.person}))
 
 
 def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: MeetingFacts) -> Finding | None:

@@ -301,6 +301,7 @@ class DecisionBrief:
     """The vote in which a meeting refused to ratify it, if the votes were counted."""
     waiting_answer: MeetingEntry | None = None
     """A meeting's answer on ratification that is still to be confirmed."""
+    is_unannounced: bool = False
     can_withdraw_entry: bool = False
     confirmers: tuple[str, ...] = ()
     cost_confirmed_by: str = ""
@@ -334,6 +335,7 @@ class DecisionBrief:
             has_waiting_refusal=self.waiting_answer is not None and self.waiting_answer.kind == "not-ratified",
             has_casting_lapsed=self.casting_by == "",
             loses_ties=loses_ties(terms),
+            is_unannounced=self.is_unannounced,
         )
 
     @property

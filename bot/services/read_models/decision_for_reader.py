@@ -55,6 +55,7 @@ from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
 from bot.services.record.spending import find_spending_status, list_commitments
 from bot.services.record.spending_reports import with_cost
+from bot.services.record.status_facts import is_unannounced
 from bot.services.record.ties import (
     find_casting_end,
     find_casting_voter,
@@ -259,6 +260,7 @@ def _describe_entry(tx: Transaction, facts: DecisionFacts, reader: str | None) -
             "entry": facts.entry,
             "hold": facts.decision.hold,
             "waiting_answer": find_waiting_answer(tx, facts.decision),
+            "is_unannounced": is_unannounced(tx, facts.decision),
         }
     confirmers = list_confirmers(tx, facts)
     requests: list[list[WaitingEntry]] = []
@@ -267,6 +269,7 @@ def _describe_entry(tx: Transaction, facts: DecisionFacts, reader: str | None) -
     own = (request for request in requests if any(entry.decision.id == facts.decision.id for entry in request))
     return {
         "entry": facts.entry,
+        "is_unannounced": is_unannounced(tx, facts.decision),
         "entered_by": list_authors(facts),
         "confirmers": confirmers,
         "can_withdraw_entry": reader in list_withdrawers(tx, facts),

@@ -56,18 +56,23 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OwnEntry:
-    """One fact that someone else, `by`, recorded about the reader on a motion."""
+    """One fact that someone else, `by`, recorded about the reader on a motion, a ratification or earlier minutes."""
 
     decision: str
     by: str
     how: str
-    """`voted`, or a value of `Counts`."""
+    """`voted`, `deputy` for their deputy's vote, `minutes` for an approval of minutes, or a value of `Counts`."""
     choice: str = ""
     """Empty unless it is a vote that still counts."""
     for_seat: str = ""
     """The seat for which they voted as a deputy or proxy holder."""
     objection: str = ""
     """`vote` or `withdrawn` for a vote, and otherwise what they denied. Empty if they have not objected."""
+    answer: str = ""
+    """As in `Counted`."""
+    deputy: str = ""
+    ratified: Decision | None = None
+    """The decision that the meeting was asked to ratify, as the reader may see it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -129,7 +134,7 @@ class MeetingBrief:
     correcting: Correcting | None = None
     """Loaded only for "Correct minutes" and its messages."""
     own_entries: tuple[OwnEntry, ...] = ()
-    """How the reader was recorded in a write-up. It is loaded only for their receipt."""
+    """How the reader was recorded by others. It is loaded only for their receipt."""
     appointments: tuple[MeetingEntry, ...] = ()
     """The members who were present under an appointment that was entered afterwards."""
     entries_to_confirm: tuple[OtherEntry, ...] = ()

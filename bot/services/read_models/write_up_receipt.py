@@ -1,12 +1,15 @@
-"""Read how someone else recorded one person at a meeting that was written up afterwards."""
+"""Read how someone else recorded one person at a meeting."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.services.alternates.deputy_votes import find_member_covered
+from bot.services.common.batch_reads import read_decisions, read_votes
 from bot.services.common.write_ups import list_batches
-from bot.services.decisions.presence_counted import counted_as
+from bot.services.decisions.presence_counted import list_counted_at
+from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import OwnEntry, meeting_brief
 from bot.services.record.rules_input import load_facts
@@ -22,21 +25,72 @@ if TYPE_CHECKING:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReceiptQuery(MeetingQuery):
     batch: str
+    entries: tuple[str, ...] = ()
+    """As in `Batch`. A receipt from an earlier release has none."""
 
 
 def read_receipt(tx: Transaction, query: ReceiptQuery) -> MeetingBrief | None:
-    """Return the meeting as its reader may see it, with what was recorded for them in one batch of motions."""
+    """Return the meeting as its reader may see it, with what was recorded for them in one batch."""
     brief = meeting_brief(tx, query)
     if brief is None or query.reader is None:
         return brief
-    motions = (
-        motion for batch in list_batches(tx, query.meeting) if batch.id == query.batch for motion in batch.motions
-    )
-    entries = (entry for motion in motions for entry in _list_entries(tx, load_facts(tx, motion), query.reader))
+    listed = query.entries or _list_released_entries(tx, query)
+    decisions = {ident: decision for ident in listed if (decision := tx.decision(ident)) is not None}
+    read_decisions(tx, list(decisions.values()), [query.meeting])
+    read_votes(tx, decisions.values())
+    entries: list[OwnEntry] = []
+    for ident in listed:
+        if ident in decisions:
+            entries += _list_entries(tx, load_facts(tx, decisions[ident]), query.meeting, query.reader)
+        else:
+            entries += _list_approval(tx, brief, ident, query.reader)
     return replace(brief, own_entries=tuple(entries))
 
 
-def _list_entries(tx: Transaction, facts: DecisionFacts, person: str) -> Iterator[OwnEntry]:
+def _list_released_entries(tx: Transaction, query: ReceiptQuery) -> tuple[str, ...]:
+    batches = (batch for batch in list_batches(tx, query.meeting) if batch.id == query.batch)
+    return tuple(motion.id for batch in batches for motion in batch.motions)
+
+
+def _list_approval(tx: Transaction, brief: MeetingBrief, minutes: str, person: str) -> Iterator[OwnEntry]:
+    for item in (item for item in brief.items if item.minutes_of is not None and item.minutes_of.id == minutes):
+        present = tx.present_seats(brief.meeting.id, until=item.item.settled_at)
+        if (item.minutes_approved or item.unconfirmed_entry is not None) and person in present.values():
+            yield OwnEntry(decision=minutes, by="", how="minutes")
+
+
+def _list_entries(tx: Transaction, facts: DecisionFacts, meeting: str, person: str) -> Iterator[OwnEntry]:
+    decision = facts.decision
+    is_motion = facts.room is not None and facts.room.meeting == meeting
+    if is_motion:
+        yield from _list_votes(tx, facts, person)
+        yield from _list_deputy_votes(tx, facts, person)
+    for counted in list_counted_at(tx, facts, meeting, person)[:1]:
+        if counted.by != person and not (is_motion and counted.seat in facts.recused):
+            denials = (
+                denial for denial in tx.denials(decision.id) if (denial.person, denial.meeting) == (person, meeting)
+            )
+            objection = next((denial.kind for denial in denials), "nothing")
+            yield OwnEntry(
+                decision=decision.id,
+                by=counted.by,
+                how=counted.how.value,
+                objection="" if objection == "nothing" else objection,
+                answer=counted.answer,
+                ratified=None if is_motion else decision_told(tx, decision, person),
+            )
+
+
+def _list_deputy_votes(tx: Transaction, facts: DecisionFacts, person: str) -> Iterator[OwnEntry]:
+    decision = facts.decision
+    recorders = {vote.ballot: vote.recorded_by for vote in tx.recorded_votes(decision.id) if vote.by_show_of_hands}
+    for ballot in facts.ballots:
+        if ballot.id in recorders and find_member_covered(tx, decision, ballot) == person:
+            by, choice = recorders[ballot.id], ballot.choice.value
+            yield OwnEntry(decision=decision.id, by=by, how="deputy", choice=choice, deputy=ballot.cast_by)
+
+
+def _list_votes(tx: Transaction, facts: DecisionFacts, person: str) -> Iterator[OwnEntry]:
     decision, choices = facts.decision.id, facts.live_votes
     is_corrected = facts.decision.correction is not None
     for vote in tx.recorded_votes(decision):
@@ -54,13 +108,3 @@ def _list_entries(tx: Transaction, facts: DecisionFacts, person: str) -> Iterato
                 for_seat="" if facts.holders.get(vote.seat) == person else vote.seat,
                 objection="" if vote.objected_at is None else "vote" if vote.disowned else ending,
             )
-    counted = counted_as(tx, facts, person)
-    if counted is not None and counted.by != person and counted.seat not in facts.recused:
-        said = (denial.kind for denial in tx.denials(decision) if denial.person == person)
-        objection = next(said, "nothing")
-        yield OwnEntry(
-            decision=decision,
-            by=counted.by,
-            how=counted.how.value,
-            objection="" if objection == "nothing" else objection,
-        )

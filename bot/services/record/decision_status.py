@@ -19,10 +19,12 @@ if TYPE_CHECKING:
 
 APPROVAL: Final = "approval"
 """The step of a member's organisation approving. It changes no result, so the rules engine doesn't know of it."""
-Step = Waiting | Literal["approval"]
+RECEIPTS: Final = "receipts"
+"""The step of a meeting's receipts being sent. It is listed only once nothing else holds the spending."""
+Step = Waiting | Literal["approval", "receipts"]
 _STEP_ORDER: tuple[Step, ...] = (
     *(Waiting.MEMBER, Waiting.RULING, Waiting.CASTING_VOTE, Waiting.CONFIRMATION),
-    *(Waiting.SIGNATURE, APPROVAL, Waiting.RATIFICATION),
+    *(Waiting.SIGNATURE, APPROVAL, RECEIPTS, Waiting.RATIFICATION),
 )
 
 
@@ -113,6 +115,8 @@ class Conditions:
     """No one can now give the casting vote that the outcome waits for."""
     loses_ties: bool = False
     """The terms have no way to break a tie."""
+    is_unannounced: bool = False
+    """It is spending, and its meeting's receipts have not been sent, so no one has had the chance to object."""
 
 
 NO_CONDITIONS = Conditions()
@@ -192,6 +196,8 @@ def _list_steps(outcome: Outcome, conditions: Conditions) -> tuple[Step, ...]:
         steps.add(APPROVAL)
     if conditions.has_casting_lapsed:
         steps.discard(Waiting.CASTING_VOTE)
+    if outcome.result is Result.CARRIED and conditions.is_unannounced and steps <= {Waiting.RATIFICATION}:
+        steps.add(RECEIPTS)
     return tuple(step for step in _STEP_ORDER if step in steps) if steps else ()
 
 

@@ -10,7 +10,7 @@ from bot.rules.decision.stages import needs_unanimity
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import OPEN_QUESTIONS, Result
 from bot.rules.facts.record import Channel, Choice, Entry
-from bot.services.common.write_ups import MAX_HOLD
+from bot.services.common.write_ups import add_to_batch, list_held_batches
 from bot.services.matters.interests import has_interest
 from bot.services.people.away import find_away
 from bot.services.people.meeting_hours import dispersed, is_write_up
@@ -239,6 +239,7 @@ def hold_entry(
     entry = replace(_build_entry(tx, meeting, kind, about, by or tx.act.person), note=note, vote=vote, nominee=nominee)
     hold_appointments(tx, meeting)
     _store_entry(tx, meeting, entry)
+    add_to_batch(tx, meeting.body.id, entry.meeting, about)
     request_confirmations(tx, meeting.meeting.id)
     return entry
 
@@ -505,7 +506,7 @@ def find_shared_motions(messages: Iterable[list[WaitingEntry]]) -> list[WaitingE
 def request_confirmations(tx: Transaction, meeting: str) -> None:
     """Ask each confirmer about a meeting's waiting entries. New entries join a request that is not yet answered.
 
-    Minutes and ratifications are entered first, so their request is held for the rest of the write-up.
+    Each request waits for the meeting's receipts.
     """
     others, sitting = map_other_entries(tx, meeting), tx.sitting(meeting)
     for person, messages in list_requests(tx, meeting).items():
@@ -515,7 +516,8 @@ def request_confirmations(tx: Transaction, meeting: str) -> None:
     for person, (entry, *_) in others.items():
         key, data = f"{WRITE_UP_REQUEST}:{entry.id}:{person}", {"meeting": meeting}
         if sitting is not None:
-            tx.post(WRITE_UP_REQUEST, body=sitting.body, to=person, key=key, data=data, not_before=entry.at + MAX_HOLD)
+            due_at = next((batch.due_at for batch in list_held_batches(tx, sitting.body, meeting)), None)
+            tx.post(WRITE_UP_REQUEST, body=sitting.body, to=person, key=key, data=data, not_before=due_at)
         if sitting is not None and sitting.state is not SittingState.SITTING:
             tx.release_messages([key])
     tx.changed(meeting=meeting)

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
+from bot.services.common.write_ups import MAX_HOLD, find_held_batch
 from bot.services.record.approvals import approvals_missing
 from bot.services.record.decision_status import NO_CONDITIONS, Conditions, derive_status
 from bot.services.record.disputes import dispute_on
@@ -80,7 +81,14 @@ def read_conditions(tx: Transaction, decision: Decision, outcome: Outcome | None
         has_waiting_refusal=bool(outcome.waiting_for) and has_waiting_refusal(tx, decision),
         has_casting_lapsed=casting_end is not None,
         loses_ties=loses_ties(terms),
+        is_unannounced=is_unannounced(tx, decision),
     )
+
+
+def is_unannounced(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a motion is spending that waits for its meeting's receipts."""
+    is_recent = decision.processed_at is not None and tx.now() < decision.processed_at + MAX_HOLD
+    return is_recent and is_spending(tx, decision) and find_held_batch(tx, decision) is not None
 
 
 def wants_confirmation(terms: Terms, outcome: Outcome | None) -> bool:

@@ -287,9 +287,9 @@ TABLE: tuple[Told, ...] = (
         kinds=("meeting-over", "meeting-reopened"),
     ),
     Told(
-        what="A meeting is written up afterwards",
+        what="A meeting’s business is recorded",
         who="the channel, with one summary; each person named, with one receipt",
-        when="when it is closed, or two hours after the first motion if that is sooner",
+        when="when it is closed, or two hours after the first entry if that is sooner",
         weight=Weight.ALWAYS,
         kinds=("write-up-summary", "write-up-receipt"),
     ),

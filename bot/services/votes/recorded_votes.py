@@ -150,7 +150,7 @@ def store_recorded_vote(
 ) -> None:
     """Store and log who recorded a ballot or proxy vote that has just been added, and queue the voter's receipt.
 
-    With `batch`, the vote is listed on their receipt for that write-up.
+    With `batch`, the vote is listed on their receipt for that meeting.
     """
     tx.add_recorded_vote(vote)
     facts = {"ballot": vote.ballot, "of_seat": vote.seat, "received": vote.received.value}

@@ -16,12 +16,12 @@ from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT, needs_reason
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice, Record
-from bot.services.alternates.deputy_votes import tell_member_covered
+from bot.services.alternates.deputy_votes import find_member_covered, tell_member_covered
 from bot.services.common.fields import FieldErrors
 from bot.services.common.messages import refresh_notification
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.common.write_ups import Batch, find_held_batch
+from bot.services.common.write_ups import Batch, hold_motion, queue_receipts
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.record.owing_votes import list_outstanding_votes, list_uncast_proxies
@@ -205,7 +205,7 @@ def store_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusa
     if not isinstance(hands, CheckedHands):
         return hands
     decision = hands.decision
-    batch = find_held_batch(tx, decision)
+    batch = hold_motion(tx, decision)
     votes = [store_hand(tx, decision, voter, choice, batch) for voter, choice in hands.votes.items()]
     data = {"ballots": votes, "not_voting": list(hands.not_voting)}
     tx.log(decision.body, "slack:hands:recorded", data, decision=decision.id)
@@ -406,7 +406,10 @@ def store_hand(
         refresh_notification(tx, "proxy-ballot", decision, voter.person, voter.proxy, data={"proxy": voter.proxy})
     else:
         tx.add_ballot(vote)
-        tell_member_covered(tx, decision, vote)
+        if batch is None:
+            tell_member_covered(tx, decision, vote)
+        elif (member := find_member_covered(tx, decision, vote)) is not None:
+            queue_receipts(tx, batch, [member])
     recorded = RecordedVote(
         team=decision.team,
         decision=decision.id,

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.interview.summary import list_left_to_people
 from bot.rules.facts.findings import Result, Waiting
-from bot.services.record.decision_status import MayAct, State, derive_status
+from bot.services.record.decision_status import RECEIPTS, MayAct, State, derive_status
 from bot.text import body_words, holder_of, strong
 from bot.views.decisions.hindrances import nobody_signs, objections
 from bot.views.decisions.layout import get_committee_word
@@ -131,6 +131,8 @@ class NextSteps:
         if Waiting.SIGNATURE in waits and brief.unsigned is None:
             steps.append(self._describe_signature())
         steps.append(self.describe_approvals())
+        if RECEIPTS in self.status.steps:
+            steps.append(self.words.say("step-receipts"))
         if Waiting.RATIFICATION in waits:
             steps += self._list_ratification_steps()
         return [step for step in steps if step]

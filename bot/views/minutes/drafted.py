@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.services.common.visibility import Shown
-from bot.services.common.write_ups import was_entered_late
 from bot.text import Words, linked, own
 from bot.views.components.blocks import (
     BLOCKS_IN_MODAL,
@@ -147,9 +146,8 @@ def over(brief: MeetingBrief, _data: Data, words: Words) -> Message:
 
 
 def render_summary(brief: MeetingBrief, words: Words, headline: str, *rows: Block) -> Message:
-    """Summarise a meeting. A write-up names every motion if they fit, because they have no cards in the channel."""
-    motions = [put.decision for item in brief.items for put in item.put]
-    is_in_full = len(motions) <= MAX_NAMED and any(was_entered_late(brief.meeting, motion) for motion in motions)
+    """Summarise a meeting. It names every motion if they fit, because most have no cards in the channel."""
+    is_in_full = sum(len(item.put) or 1 for item in brief.items) <= MAX_NAMED
     summary = in_short(brief, words, is_abridged=not is_in_full, is_current=True)
     text = [words.say("colon", label=headline, said=heading(brief, words)), *lines_of(summary)]
     return Message(top_text(text), [*render_message(brief, words, headline).blocks, block_of(summary), *rows])

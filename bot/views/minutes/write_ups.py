@@ -1,10 +1,12 @@
-"""The messages about a meeting that is written up afterwards: each person's receipt, and the summary so far."""
+"""The messages about what was recorded at a meeting: each person's receipt, and the summary so far."""
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from bot.services.common.visibility import WITHHELD
 from bot.text import holder_of, own, person, strong
 from bot.views.components.blocks import TEXT_IN_MESSAGE, Block, Message, button, section, weight
 from bot.views.decisions.layout import MAX_NAME, compose, join_facts
@@ -16,10 +18,11 @@ from bot.views.votes.presence_denied import OF_PROXY
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from bot.services.read_models.items import PutBrief
     from bot.services.read_models.meeting import MeetingBrief, OwnEntry
+    from bot.services.record.decision_status import DecisionStatus
     from bot.text import Words
     from bot.views.components.message_data import Data
+    from storage.facts import Decision
 
 MAX_TITLE, SHORT_TITLE, MAX_WORDING = 80, 40, 1000
 ROOM_FOR_ROWS = TEXT_IN_MESSAGE - 1000
@@ -34,50 +37,97 @@ OBJECTIONS = {
 }
 
 
+@dataclass(frozen=True, slots=True)
+class _Row:
+    """What a receipt says about one decision. `status` is None while the vote is open, and for a ratification."""
+
+    decision: Decision
+    status: DecisionStatus | None
+    entries: Sequence[OwnEntry]
+
+    @property
+    def has_wording(self) -> bool:
+        """Whether the reader was absent, and so never heard it."""
+        return self.decision.title != WITHHELD and any(entry.how in (*OF_PROXY, "gone") for entry in self.entries)
+
+
 def render_summary_so_far(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
-    """Announce the results of a write-up that has not been finished. A closed meeting has its own summary."""
+    """Announce the results of a meeting that has not been closed. A closed meeting has its own summary."""
     return None if brief.sitting.state == "closed" else render_summary(brief, words, words.say("write-up-so-far"))
 
 
 def render_receipt(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
-    """List how the reader was recorded on each motion. The notification names no motion and no vote."""
-    motions = {put.decision.id: put for item in brief.items for put in item.put}
-    entries = [entry for entry in brief.own_entries if entry.decision in motions]
-    if not entries:
+    """List how the reader was recorded on each entry. The notification names no motion and no vote."""
+    rows, approvals = _list_rows(brief), _render_approvals(brief, words)
+    if not rows and not approvals:
         return render_message(brief, words, words.say("correct-receipt-over")) if brief.is_corrected else None
-    groups = [(motions[ident], list(group)) for ident, group in groupby(entries, key=lambda entry: entry.decision)]
-    rows = [_render_row(brief, put, group, words) for put, group in groups]
-    if sum(map(weight, rows)) > ROOM_FOR_ROWS:  # A row that was cut off could not be objected to.
-        rows = [_render_row(brief, put, group, words, is_short=True) for put, group in groups]
-    who = words.listing(
-        own(brief.names.get(by, ""), MAX_NAME) or person(by) for by in dict.fromkeys(e.by for e in entries)
+    room = ROOM_FOR_ROWS - sum(map(weight, approvals))
+    blocks = [_render_row(brief, row, words, MAX_WORDING) for row in rows]
+    if sum(map(weight, blocks)) > room:  # A row that was cut off could not be objected to.
+        room -= sum(weight(_render_row(brief, row, words, 0, is_short=True)) for row in rows)
+        share = min(MAX_WORDING, room // max(1, sum(row.has_wording for row in rows)))
+        blocks = [_render_row(brief, row, words, share, is_short=True) for row in rows]
+    recorders = dict.fromkeys(entry.by for row in rows for entry in row.entries)
+    who, date = (
+        words.listing(_name(brief, by) for by in recorders),
+        words.past(brief.meeting.held_at, brief.meeting.zone),
     )
-    lead = words.say("counted-by", who=who, date=words.past(brief.meeting.held_at, brief.meeting.zone))
-    return compose(lead, own(brief.body.name, MAX_NAME), *rows)
+    lead = words.say("counted-by", who=who, date=date) if recorders else words.say("receipt-check", date=date)
+    return compose(lead, own(brief.body.name, MAX_NAME), *approvals, *blocks)
 
 
-def _render_row(
-    brief: MeetingBrief, put: PutBrief, entries: Sequence[OwnEntry], words: Words, *, is_short: bool = False
-) -> Block:
-    motion, label = put.decision, words.say("title-object")
-    title = words.called(own(motion.title, SHORT_TITLE if is_short else MAX_TITLE))
-    cost = words.money(motion.amount_pence) if motion.amount_pence else ""
-    result = "" if put.is_open else name_status(put.status, words)
-    is_withdrawn = put.outcome is None and not put.is_open
-    facts = "" if is_short else join_facts(cost, result, motion.ref)
+def _name(brief: MeetingBrief, ident: str) -> str:
+    return own(brief.names.get(ident, ""), MAX_NAME) or person(ident)
+
+
+def _list_rows(brief: MeetingBrief) -> list[_Row]:
+    motions = {put.decision.id: put for item in brief.items for put in item.put}
+    listed = {item.about.id: item.about for item in brief.items if item.about is not None}
+    rows = []
+    for ident, group in groupby(brief.own_entries, key=lambda entry: entry.decision):
+        entries = list(group)
+        if (put := motions.get(ident)) is not None:
+            rows.append(_Row(put.decision, None if put.is_open else put.status, entries))
+        elif entries[0].ratified is not None:
+            rows.append(_Row(listed.get(ident, entries[0].ratified), None, entries))
+    return rows
+
+
+def _render_approvals(brief: MeetingBrief, words: Words) -> list[Block]:
+    """An approval is not a decision, so the way to object is to ask for this meeting's minutes to be corrected."""
+    approved = {entry.decision for entry in brief.own_entries if entry.how == "minutes"}
+    held = (item.minutes_of for item in brief.items if item.minutes_of and item.minutes_of.id in approved)
+    lines = [words.say("receipt-minutes", date=words.past(meeting.held_at, meeting.zone)) for meeting in held]
+    is_correctable = brief.sitting.state == "closed" and not brief.sitting.has_approved_minutes
+    can_correct = is_correctable and brief.reader is not None and brief.reader.belongs
+    correct = button("minutes.correct", words.say("title-correct"), brief.meeting.id) if can_correct else None
+    return [section(*lines, accessory=correct)] if lines else []
+
+
+def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, is_short: bool = False) -> Block:
+    """`wording` is the room for the text of a decision that the reader never heard."""
+    decision, entries, label = row.decision, row.entries, words.say("title-object")
+    title = words.called(own(decision.title, SHORT_TITLE if is_short else MAX_TITLE))
+    cost = words.money(decision.amount_pence) if decision.amount_pence else ""
+    result = name_status(row.status, words) if row.status else ""
+    facts = cost if is_short else join_facts(cost, result, decision.ref)
     lines = [_describe(brief, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
-    if not is_short and any(entry.how in OF_PROXY for entry in entries):  # They never heard its wording.
-        lines.insert(0, own(motion.text, MAX_WORDING))
+    if row.has_wording and wording >= SHORT_TITLE:
+        lines.insert(0, own(decision.text, wording - 2))
     lines += [words.say(OBJECTIONS[entry.objection]) for entry in entries if entry.objection]
-    can_object = not is_withdrawn and any(entry.how != "voted" or not entry.objection for entry in entries)
-    incorrect = button("vote.object", label, motion.id, words.say("colon", label=label, said=motion.ref))
+    own_entries = (entry for entry in entries if entry.how != "deputy")
+    is_withdrawn = row.status is not None and row.status.state == "withdrawn"
+    can_object = not is_withdrawn and any(entry.how != "voted" or not entry.objection for entry in own_entries)
+    incorrect = button("vote.object", label, decision.id, words.say("colon", label=label, said=decision.ref))
     return section(strong(title), facts, *lines, accessory=incorrect if can_object else None)
 
 
 def _describe(brief: MeetingBrief, entry: OwnEntry, words: Words) -> str:
-    if entry.how != "voted":
-        return words.say(f"counted-{entry.how}", answer="none")
+    if entry.how not in ("voted", "deputy"):
+        return words.say(f"counted-{entry.how}", answer=entry.answer or "none")
     choice = words.say(f"choice-{entry.choice}")
+    if entry.deputy:
+        return words.say("receipt-deputy", who=_name(brief, entry.deputy), choice=choice)
     if not entry.for_seat:
         return words.say("write-up-vote", choice=choice)
     return words.say("write-up-vote-for", choice=choice, member=holder_of(brief.terms, entry.for_seat, words))

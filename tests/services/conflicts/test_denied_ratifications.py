@@ -14,7 +14,7 @@ from bot.views.decisions.result import result
 from storage.facts import PresenceState
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import says
-from tests.services.meeting_world import LEAD, called, here, look
+from tests.services.meeting_world import list_receipted, LEAD, called, here, look
 from tests.services.meetings.test_everybody_heard import sits
 from tests.services.meetings.test_following import carried, prompted, ratifies
 from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, refused
@@ -25,7 +25,7 @@ async def test_those_whom_one_person_lists_as_having_ratified_hear_of_it_and_can
     decision = await carried(world, decision_class="ordinary", amount="")
     world.now = MEETING
     assert (await ratifies(world, decision, present=SEATS[:7])).ratified
-    assert {parcel["to"] for parcel in await world.parcels("counted")} == {PEOPLE[seat] for seat in SEATS[1:7]}
+    assert await list_receipted(world, decision) == sorted(PEOPLE[seat] for seat in SEATS[1:7])
     refused(await says(world, decision, SEATS[8]), "no-recorded-vote")
     assert not (await says(world, decision, SEATS[1], Denies.ABSENT)).disputed
     assert (await world.brief(decision)).outcome.waiting_for == frozenset()
@@ -89,9 +89,7 @@ async def test_whoever_was_noted_as_gone_before_a_meeting_ratified_can_say_that_
     await sits(world, meeting, LEAD, SEATS[1:7], MEETING)
     await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={"gp": "left"})
     assert (await ratifies(world, decision)).ratified
-    assert [parcel["data"]["how"] for parcel in await world.parcels("counted") if parcel["to"] == PEOPLE["gp"]] == [
-        "gone"
-    ]
+    assert PEOPLE["gp"] in await list_receipted(world, decision)
     await says(world, decision, "gp")
     assert (await world.brief(decision)).outcome.waiting_for == {"ratification"}
 
@@ -125,15 +123,13 @@ async def test_a_meeting_that_is_asked_anew_does_not_answer_over_the_word_of_tho
     assert (await world.brief(decision)).outcome.waiting_for == {"signature"}
 
 
-async def test_only_those_hear_of_a_ratification_whom_somebody_else_counts_as_there_and_agreeing(either):
-    """Whoever said that they came, or is noted as against it, gets no message of their own."""
+async def test_everyone_whom_somebody_else_counts_on_a_ratification_gets_a_receipt(either):
     decision = await carried(either)
     meeting = (await either.look(lambda tx: tx.meetings(either.body)))[0].id
     await sits(either, meeting, LEAD, SEATS[2:10], MEETING)
     await here(either, meeting, SEATS[1])
     assert (await ratifies(either, decision, against=(SEATS[2],))).ratified
-    told = {parcel["to"] for parcel in await either.parcels("counted")}
-    assert told == {PEOPLE[seat] for seat in SEATS[3:10]}
+    assert await list_receipted(either, decision) == sorted(PEOPLE[seat] for seat in SEATS[1:10])
 
 
 async def test_by_one_word_everybody_was_there_but_who_sent_apologies(world):

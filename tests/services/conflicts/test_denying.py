@@ -20,7 +20,7 @@ from storage.facts.around_meetings import Denies
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import FRIENDS, answers
 from tests.services.conflicts.denying import MONEY, by_the_secretary, says
-from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, put
+from tests.services.meeting_world import list_receipted, LEAD, SEVEN, close, gathered, here, put
 from tests.services.meetings.test_everybody_heard import sits
 from tests.services.planning import CHAIR, PCPG, planning_group
 from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query, refused
@@ -29,7 +29,7 @@ from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SEC
 async def test_all_who_are_said_to_agree_hear_of_it_and_one_who_did_not_stops_the_money(either):
     world = either
     decision = await by_the_secretary(world)
-    assert {parcel["to"] for parcel in await world.parcels("counted")} == set(PEOPLE.values())
+    assert await list_receipted(world, decision) == sorted(PEOPLE.values())
     denied = await says(world, decision, "gp", words="I was against it.")
     assert isinstance(denied, Denied)
     assert denied.disputed
@@ -60,11 +60,11 @@ async def test_what_was_said_by_mistake_is_said_anew(world):
     assert (await world.brief(decision)).dispute is None
 
 
-async def test_nobody_is_told_twice_who_said_that_they_came_unless_it_is_about_money(world):
+async def test_a_member_who_checked_in_also_gets_a_receipt_for_what_was_agreed(world):
     meeting = await gathered(world, SEVEN[1:])
     await here(world, meeting, "gp")
-    await put(world, meeting, consensus="agreed")
-    assert {parcel["to"] for parcel in await world.parcels("counted")} == {PEOPLE[seat] for seat in SEVEN[1:]}
+    decision = (await put(world, meeting, consensus="agreed")).decision
+    assert await list_receipted(world, decision) == sorted(PEOPLE[seat] for seat in SEVEN)
 
 
 async def test_only_those_who_are_counted_say_so(world):
@@ -114,7 +114,7 @@ async def test_a_result_quotes_what_all_agreed_to_and_says_who_denies_it_since(w
 async def test_who_is_asked_whether_they_agreed_reads_what_was_agreed_and_what_is_told_of_it(world):
     meeting = await gathered(world)
     decision = (await put(world, meeting, consensus="agreed")).decision
-    parcel = next(one for one in await world.parcels("counted") if one["to"] == PEOPLE["gp"])
+    parcel = {"data": {"meeting": meeting, "by": LEAD, "how": "agreed"}}  # As an earlier release queued it.
     brief = await world.brief(decision, reader=PEOPLE["gp"])
     assert "That we hold flu clinics on Saturdays until March." in counted(brief, parcel["data"], words("en")).text
     assert "the channel sees your name and answer" in str(objection(brief, words("en")))

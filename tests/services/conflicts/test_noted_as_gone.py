@@ -12,7 +12,7 @@ from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import answers, named
 from tests.services.conflicts.denying import says
 from tests.services.deciding import with_casting_vote
-from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, put
+from tests.services.meeting_world import list_receipted, LEAD, SEVEN, close, gathered, here, put
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
 
 
@@ -21,8 +21,7 @@ async def test_whoever_was_noted_as_gone_before_all_agreed_hears_of_it_once_and_
     meeting = await gathered(world)
     await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={"gp": "left"})
     decision, _ = [(await put(world, meeting, consensus="agreed")).decision for _ in range(2)]
-    told = [parcel for parcel in await world.parcels("counted") if parcel["to"] == PEOPLE["gp"]]
-    assert [parcel["decision"] for parcel in told] == [decision]
+    assert (await list_receipted(world, decision)).count(PEOPLE["gp"]) == 1
     assert (await says(world, decision, "gp")).disputed
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 

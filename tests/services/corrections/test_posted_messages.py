@@ -39,7 +39,7 @@ async def hold_ratification(world, **answer):
 
 async def test_the_agenda_and_receipts_follow_a_ratification_that_a_correction_reverses(world):
     meeting, decision = await hold_ratification(world, against=THREE, voted=True)
-    inbox = Inbox(world, "agenda", "counted")
+    inbox = Inbox(world, "agenda", "write-up-receipt")
     assert "– ratified" in (await inbox.texts(CHANNEL))[0]
     assert "voting against. The decision was ratified." in (await inbox.texts(GP))[-1]
 
@@ -48,7 +48,7 @@ async def test_the_agenda_and_receipts_follow_a_ratification_that_a_correction_r
 
     assert "– not ratified" in (await inbox.texts(CHANNEL))[0]
     assert "voting against. The decision was not ratified." in (await inbox.texts(GP))[-1]
-    assert "no longer count you in this ratification" in (await inbox.texts(DENTAL))[-1]
+    assert "no longer count you in any vote" in (await inbox.texts(DENTAL))[-1]
     brief = await world.brief(decision, LEAD)
     explanation = "\n".join(read(render_sections(brief, brief.outcome, words())))
     assert "11 of 12 members were present. 8 for, 3 against (9 needed)." in explanation

@@ -34,7 +34,7 @@ from storage.facts.around_meetings import Denies
 from tests.services.alternates.naming import answer as accept
 from tests.services.alternates.naming import lodge as give_for_period
 from tests.services.deciding import adopt
-from tests.services.meeting_world import HELD, LEAD, close, here, look, put
+from tests.services.meeting_world import list_receipted, HELD, LEAD, close, here, look, put
 from tests.services.meetings.proxy_world import (
     DENTIST,
     GP,
@@ -352,7 +352,7 @@ async def test_seven_can_ratify_spending_by_consensus_unless_a_proxy_is_against(
     accepted(await instruct(world, meeting, {item: choice}))
     await start(world, meeting, 7)
     assert isinstance(await ask_to_ratify(world, decision), FieldErrors) is not is_agreed
-    assert (DENTIST in [row["to"] for row in await world.parcels("counted")]) is is_agreed
+    assert (DENTIST in await list_receipted(world, decision)) is is_agreed
 
 
 @pytest.mark.parametrize(("present", "waits"), [(6, True), (7, False)])

@@ -277,6 +277,7 @@ async def test_the_confirmer_is_told_of_an_objection_that_could_change_the_resul
     inbox = Inbox(world, "confirmation-request")
     accepted(await world.do(object_to_vote, ObjectToVote, PEOPLE[MEMBERS[-1]], decision=decision))
     assert (await world.brief(decision)).dispute.stands is not bool(against)
+    world.now += timedelta(hours=2)
     assert f"If confirmed: {said}" in "\n".join(await inbox.texts(LEAD))
 
 

@@ -1,4 +1,4 @@
-"""A late write-up posts one summary, and one receipt for each person."""
+"""A meeting, live or written up, posts one summary, and one receipt for each person."""
 
 from __future__ import annotations
 
@@ -81,9 +81,10 @@ async def agree_motion(world, meeting):
     return accepted(await put(world, meeting, SECRETARY, item, title="Car park", consensus="agreed")).decision
 
 
-async def test_closing_sends_one_summary_and_one_receipt_each(world):
-    meeting = await start_write_up(world)
-    voted = await enter_motion(world, meeting, against=["dental"], title="Flu clinics")
+@pytest.mark.parametrize("delay", [SECOND, timedelta(days=2)])
+async def test_closing_sends_one_summary_and_one_receipt_each(world, delay):
+    meeting = await start_write_up(world, delay)
+    voted = await enter_motion(world, meeting, against=["dental"], title="Flu clinics", is_in_slack=False)
     agreed = await agree_motion(world, meeting)
     assert await deliver(world) == ([], [])
     await finish_meeting(world, meeting)
@@ -102,7 +103,7 @@ async def test_closing_sends_one_summary_and_one_receipt_each(world):
 
 
 @pytest.mark.parametrize(("extra", "is_live"), [(timedelta(), True), (SECOND, False)])
-async def test_a_motion_has_its_own_messages_for_18_hours(world, extra, is_live):
+async def test_a_vote_in_slack_has_its_own_messages_and_is_offered_for_18_hours(world, extra, is_live):
     meeting = await start_write_up(world, timedelta(hours=18, microseconds=-1) + extra)  # Each act takes 1µs.
     await enter_motion(world, meeting)
     kinds = {message["kind"] for message in await world.parcels()}
@@ -126,12 +127,14 @@ async def test_an_abandoned_write_up_is_announced_and_so_is_what_is_added_later(
     assert list_objections(find(posts, RECEIPT, GP).blocks) == [agreed]
 
 
-async def test_a_vote_that_was_left_open_has_its_own_result_and_receipts(world):
+async def test_a_vote_that_was_left_open_is_held_from_when_its_hands_are_recorded(world):
     decision = (await put(world, await start_write_up(world), SECRETARY)).decision
     world.now += HOLD
     await record_hands(world, decision)
+    assert await deliver(world) == ([], [])
+    world.now += HOLD
     posts, _ = await deliver(world)
-    assert {("result", TALKS), ("recorded-receipt", GP)} <= set(list_sent(posts))
+    assert list_sent(posts) == expect("write-up-summary")
 
 
 async def test_each_fact_can_be_objected_to_and_the_channel_hears(world):
@@ -150,7 +153,7 @@ async def test_each_fact_can_be_objected_to_and_the_channel_hears(world):
 
 
 @pytest.mark.parametrize("is_closed", [False, True])
-async def test_a_confirmation_is_requested_at_once_and_posted_if_the_summary_has_gone(world, is_closed):
+async def test_a_confirmation_is_posted_if_the_summary_has_gone(world, is_closed):
     meeting = await start_write_up(world)
     decision = await enter_motion(world, meeting, **SPENDING)
     assert [message["to"] for message in await world.parcels("confirmation-request")] == [LEAD]

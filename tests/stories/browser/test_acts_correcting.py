@@ -35,7 +35,7 @@ async def hold_meeting(demo):
     await chair.submit(most="For")
     await chair.close_meeting(confirmed="yes")
     await demo.slack.close(chair.user)
-    await demo.answer("U0DENTAL", "recorded your vote", "vote.object")
+    await demo.answer("U0DENTAL", "Check how", "vote.object")
     assert (await demo.fill_in("U0DENTAL", claim="against")).errors == {}
 
 

@@ -383,7 +383,8 @@ async def test_a_motion_whose_result_is_disputed_can_be_put_again_at_the_meeting
     await chair.choose("against", ["gp", "pharmacy", "optometry"])
     assert "Carried" in await chair.submit()
     await chair.submit()
-    await workspace.answer("U0DENTAL", "recorded your vote", "vote.object")
+    await workspace.move(seconds=2 * 3600)  # The receipts of a meeting that is still open come after two hours.
+    await workspace.answer("U0DENTAL", "Check how", "vote.object")
     await workspace.fill_in("U0DENTAL", claim="against", words="I voted against.")
     await workspace.slack.close(LEAD)
     await workspace.answer(LEAD, "I voted against.", "meeting.run")

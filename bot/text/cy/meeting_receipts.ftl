@@ -1,0 +1,7 @@
+## A person's receipt for a meeting
+
+receipt-check = Gwiriwch sut y cawsoch eich cofnodi yn y cyfarfod ({ $date }).
+receipt-minutes = Yn ôl y cofnod, roeddech yn bresennol pan gymeradwywyd y cofnodion ({ $date }).
+receipt-deputy = Pleidleisiodd { $who } ar eich rhan: { $choice }
+waits-receipts = derbynebau’r aelodau
+step-receipts = Caiff yr aelodau eu derbynebau pan ddaw’r cyfarfod i ben, neu o fewn dwy awr

@@ -1,0 +1,7 @@
+## A person's receipt for a meeting
+
+receipt-check = Check how you were recorded at the meeting on { $date }.
+receipt-minutes = You’re recorded as present when the minutes of { $date } were approved.
+receipt-deputy = { $who } voted on your behalf: { $choice }
+waits-receipts = members’ receipts
+step-receipts = Members get their receipts when the meeting is closed, or within two hours
