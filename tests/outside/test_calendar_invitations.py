@@ -19,7 +19,7 @@ from tests.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, calle
 from tests.services.meetings.test_moving import move
 from tests.services.meetings.test_venue import change_venue
 from tests.services.secrecy.months import accepted
-from tests.services.world import COLLEAGUE, SECRETARY
+from tests.services.world import COLLEAGUE, SECRETARY, Query
 
 
 @pytest.fixture
@@ -138,3 +138,19 @@ async def test_someone_appointed_after_the_notice_gets_it_and_the_agenda(room, p
     subjects = [email["Subject"] for email in room.box.letters]
     assert [" meeting on Thu 3 Dec" in subject for subject in subjects].count(True) == 1
     assert [subject.startswith("Agenda agreed") for subject in subjects].count(True) == 1
+
+
+async def test_a_reminder_brings_an_invitation_only_if_it_is_the_first(room):
+    meeting = await called(room.world)
+    await room.deliver()
+    await room.move_outside(NIA)
+
+    async def remind(key):
+        def post(tx, _):
+            tx.post("meeting-tomorrow", body=room.world.body, to=NIA, key=key, data={"meeting": meeting})
+
+        await room.world.do(post, Query, SECRETARY)
+        return await read_invitations(room, meeting)
+
+    assert await remind("first") == [("REQUEST", 0)]
+    assert await remind("second") == []

@@ -31,6 +31,8 @@ INVITING = frozenset(
     | {STOOD_DOWN, UNINVITED}
 )
 """The kinds that bring a calendar invitation to their meeting, or cancel it."""
+REPEATING = frozenset({"agenda", "meeting-tomorrow", "invited", "invited-to-all"})
+"""The kinds that bring no invitation if their reader has it already. Exchange would delete the earlier email."""
 EMAILED = "email:"
 """Starts the `sent_channel` of a message that was emailed."""
 
@@ -51,11 +53,24 @@ def build_invitation(tx: Transaction, body: Body, message: OutboxMessage) -> Ent
     entry = build_meeting_entry(tx, body, meeting)
     history = _select_about(tx, meeting, tx.summarise_messages(body.id, [message.to], INVITING))
     position = next((index for index, other in enumerate(history) if other.key == message.key), len(history))
+    if message.kind in REPEATING and _has_invitation(tx, message.to, entry, history[:position]):
+        return None
     # A calendar ignores a sequence that is no higher than its own, so each cancellation and each return adds one.
     sequence = entry.sequence + 2 * _count_cancellations(history[:position])
     if message.kind == UNINVITED:
         return replace(entry, cancelled=True, place="", sequence=sequence + 1)
     return replace(entry, sequence=sequence)
+
+
+def _has_invitation(tx: Transaction, person: str, entry: Entry, history: Sequence[MessageSummary]) -> bool:
+    """Return whether the entry as it stands has been emailed to the person's present address, and not cancelled."""
+    address = tx.address_of(person)
+    if address is None or not history or history[-1].kind == UNINVITED:
+        return False
+    since = max(entry.modified, address.entered_at)
+    last = next((message for message in reversed(history) if not message.is_waiting), None)
+    sent_at = tx.posted_at(last.key) if last is not None and last.kind != UNINVITED else None
+    return sent_at is not None and sent_at >= since
 
 
 def has_outdated_invitations(tx: Transaction, body: str) -> bool:
