@@ -235,6 +235,10 @@ class Store:
         """Let a claimed reminder be claimed again if its lease expires."""
         return await self._write(partial(outbox.allow_retry, parcel=parcel), repeatable=True)
 
+    async def take_place(self, parcel: OutboxMessage, earlier: str) -> tuple[str, str] | None:
+        """Make a claimed message replace the one sent under the key `earlier`, and return where that is."""
+        return await self._write(partial(outbox.take_place, parcel=parcel, earlier=earlier), repeatable=False)
+
     async def mark_sent(
         self, parcel: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
     ) -> bool:

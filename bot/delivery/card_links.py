@@ -70,6 +70,11 @@ class CardLinks:
         card = await self._find_card(message) if message.kind == COMMENT and message.to[0] in "CG" else None
         return card.ts if card is not None and card.channel == message.to else ""
 
+    async def is_in_channel(self, message: OutboxMessage) -> bool:
+        """Return whether Slack says that a message's reader is in the channel that has its card."""
+        card = await self._find_card(message)
+        return card is not None and self._get_account(message) in (await self._get_access(message, card)).members
+
     async def _find_card(self, message: OutboxMessage) -> CardPlace | None:
         """Return the posted card. Wait briefly for one that is being sent, which saves an edit of every request."""
         act = Act(team=message.team, person="" if message.to[0] in "CG" else message.to, request="", via="delivery")
@@ -99,14 +104,19 @@ class CardLinks:
 
     async def _can_open(self, message: OutboxMessage, card: CardPlace) -> bool:
         """Return whether someone who is not on the committee, such as a signatory or a deputy, can open its channel."""
+        access = await self._get_access(message, card)
+        return self._get_account(message) in access.members or (access.is_public and not card.is_guest)
+
+    def _get_account(self, message: OutboxMessage) -> str:
+        return self.store.linked_accounts.get_cached(message.team).get(message.to, message.to)
+
+    async def _get_access(self, message: OutboxMessage, card: CardPlace) -> _Access:
         key = message.team, card.channel
         async with self._turns[message.team]:
             if key not in self._access or self._access[key][0] <= _now():
                 _, earlier = self._access.get(key, (0.0, _Access()))
                 self._access[key] = _now() + CACHE_SECONDS, await self._fetch_access(card.channel) or earlier
-        _, access = self._access[key]
-        account = self.store.linked_accounts.get_cached(message.team).get(message.to, message.to)
-        return account in access.members or (access.is_public and not card.is_guest)
+        return self._access[key][1]
 
     async def _fetch_access(self, channel: str) -> _Access | None:
         try:

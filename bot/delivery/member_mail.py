@@ -152,7 +152,8 @@ class MemberMail:
             location = message.sent_channel
         # An erasure's flag stays on the row, and a result must still be followed to its end.
         is_erasure = AFTER_ERASURE in message.data and (kind != "result-notice" or EMAILED not in message.sent_channel)
-        if not is_first and (not news or is_erasure or location == message.sent_channel):
+        told = [f"{EMAILED}{message.id}:{_hash(earlier)}" for earlier in views.list_told_already(kind, about)]
+        if not is_first and (not news or is_erasure or message.sent_channel in (location, *told)):
             is_emailed = message.sent_channel.startswith(EMAILED)
             await self.store.mark_sent(message, location if is_emailed else message.sent_channel, message.sent_ts)
             return None

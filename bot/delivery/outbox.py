@@ -33,7 +33,13 @@ from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, d
 from bot.services.reminders.emails import TO_OLD_ADDRESS
 from bot.services.reminders.notices import Way, WayQuery, put_off, way_of
 from bot.services.reminders.notification_policy import WEIGHT, Weight
-from bot.services.reminders.own_messages import RepeatQuery, is_scheduled_reminder, repeats_request
+from bot.services.reminders.own_messages import (
+    RepeatQuery,
+    find_message_to_replace,
+    is_new_receipt,
+    is_scheduled_reminder,
+    repeats_request,
+)
 from bot.services.reminders.reasons import occasion
 from bot.tenant import TEAM
 from bot.text import tongues
@@ -212,9 +218,18 @@ class Delivery:
                 later = self.clock.now() + timedelta(seconds=pause[0])
                 await self.store.postpone(parcel, later, pause[1], unsent=True)
             elif not await self._suppress(parcel):
-                await self._render_and_send(parcel, until, audience)
+                await self._render_and_send(await self._place_receipt(parcel), until, audience)
         except Exception as error:  # noqa: BLE001  e.g. the database is down; it is retried when the lease expires
             log.warning("parcel left", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
+
+    async def _place_receipt(self, parcel: OutboxMessage) -> OutboxMessage:
+        """Let a receipt replace its request or the last receipt. Here it adds no work to casting the ballot."""
+        if not is_new_receipt(parcel):
+            return parcel
+        act = Act(team=parcel.team, person="", request="", via="delivery")
+        earlier = await self.store.read(find_message_to_replace, RepeatQuery(act=act, message=parcel))
+        place = await self.store.take_place(parcel, earlier) if earlier else None
+        return parcel if place is None else replace(parcel, sent_channel=place[0], sent_ts=place[1])
 
     async def _queue_email(self, parcel: OutboxMessage, language: str, lease: Lease) -> None:
         """Keep an email's lease while it waits for its turn, and until it is sent."""
@@ -383,9 +398,11 @@ class Delivery:
         act = Act(team=parcel.team, person=parcel.to, request="", via="delivery")
         meeting = str(parcel.data.get("meeting", ""))
         about = {"body": parcel.body or "", "decision": parcel.decision or "", "meeting": meeting}
-        query = WayQuery(act=act, kind=parcel.kind, **about)
+        query = WayQuery(act=act, kind=parcel.kind, key=parcel.key, **about)
         way = await self.store.read(way_of, query)
         if way is Way.SENT or (way is Way.IN_THE_MORNING and not await self.store.run(put_off, query)):
+            return False
+        if way is Way.LEFT_TO_CHANNEL and not await self.card_links.is_in_channel(parcel):
             return False
         await self.store.mark_sent(parcel, "", "")
         return True

@@ -12,6 +12,7 @@ from functools import partial
 from html import unescape
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Waiting
 from bot.rules.schema.duty_slots import OWN
 from bot.services.decisions.extending import MORE_TIME
 from bot.services.decisions.vote_reminders import OPENED
@@ -37,7 +38,7 @@ from bot.views.messages import render
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Collection, Mapping, Sequence
     from datetime import datetime
 
     from bot.rules.facts.findings import Outcome
@@ -134,9 +135,20 @@ def describe_news(kind: str, about: Subject, data: Data) -> str:
     return re.split(r": |\n", message.text)[0] if is_asking else ""
 
 
-def _summarise_result(brief: DecisionBrief, outcome: Outcome) -> str:
+def list_told_already(kind: str, about: Subject) -> list[str]:
+    """Return the earlier news that makes an update needless: the same result, before it was signed or ratified."""
+    if kind != "result-notice" or not isinstance(about, DecisionBrief) or (outcome := about.outcome) is None:
+        return []
+    if about.status.may_act not in (MayAct.YES, MayAct.PROVISIONALLY, MayAct.ONCE_SIGNED):
+        return []
+    steps = ({Waiting.SIGNATURE}, {Waiting.RATIFICATION}, {Waiting.SIGNATURE, Waiting.RATIFICATION})
+    return [_summarise_result(about, outcome, undone) for undone in steps]
+
+
+def _summarise_result(brief: DecisionBrief, outcome: Outcome, undone: Collection[Waiting] = ()) -> str:
     """Sent emails are stored with a hash of this, so it must stay the same for a result whose status is unchanged."""
-    waits, signed, status = sorted(outcome.waiting_for), brief.signature and brief.signature.signed, brief.status
+    waits, status = sorted({*outcome.waiting_for, *undone}), brief.status
+    signed = None if Waiting.SIGNATURE in undone else brief.signature and brief.signature.signed
     summary = f"{outcome.result} {waits} {signed} {brief.dispute is None or brief.dispute.stands}"
     is_held = status.state in IN_FORCE and status.may_act in (MayAct.NOT_YET, MayAct.STOP)
     return f"{summary} {status.may_act}" if is_held else summary

@@ -48,6 +48,8 @@ class Person:
     language: str = "en"
     kind: PersonKind = PersonKind.MEMBER
     notices: Notices = Notices.ALL
+    has_chosen_notices: bool = False
+    """Whether the person chose `notices`. If not, `Notices.ALL` stands for the default, which depends on their role."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -195,6 +195,9 @@ _of_key = (*_sent_or_waiting, TABLE.c.key == bindparam("by_key"))
 _REDRAW_ONE = Prepared(update(TABLE).where(*_of_key).values(REDRAW_VALUES))
 _FIND_LOCATION = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent))
 _DETACH = Prepared(update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent"))
+_PLACE = Prepared(
+    update(TABLE).where(*_holds_lease).values(sent_channel=bindparam("sent_channel"), sent_ts=bindparam("sent_ts"))
+)
 _select_summaries = select(TABLE.c.key, TABLE.c.to, TABLE.c.data).where(TABLE.c.team == bindparam("by_team"))
 _SELECT_OF_KIND = Prepared(
     _select_summaries.where(TABLE.c.decision == bindparam("by_decision"), TABLE.c.kind == bindparam("by_kind"))
@@ -284,6 +287,14 @@ def detach_message(link: DbConnection, team: str, key: str) -> tuple[str, str] |
     if place is not None:
         link.change(_DETACH, by_team=team, by_key=key)
     return None if place is None else (place[0], place[1])
+
+
+def take_place(link: DbConnection, parcel: OutboxMessage, earlier: str) -> tuple[str, str] | None:
+    """Give a claimed message the `(channel, ts)` of the one sent under the key `earlier`, and return that place."""
+    place = link.row(_FIND_LOCATION, by_team=parcel.team, by_key=earlier)
+    if place is None or not link.change(_PLACE, **_lease_params(parcel), sent_channel=place[0], sent_ts=place[1]):
+        return None
+    return detach_message(link, parcel.team, earlier)
 
 
 def enqueue(

@@ -20,6 +20,7 @@ class People(Row, table=True):
     language: str
     kind: PersonKind = column(Words(PersonKind))
     notices: Notices = Field(sa_column=Column(Words(Notices), nullable=False, server_default="all"))
+    has_chosen_notices: bool = flag(default=False)
 
 
 class FormerNames(Row, table=True):

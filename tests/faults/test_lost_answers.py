@@ -13,7 +13,7 @@ from bot.delivery import retries
 from storage import tables as t
 from tests.faults.crashing import Crashing, posts
 from tests.faults.slack_requests import rows
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.stories.workspace import CHANNEL, delete_messages, open_workspace
 from tests.waiting import until
 
 SPOILT = [
@@ -55,6 +55,7 @@ async def test_what_slack_takes_long_after_we_gave_up_waiting_is_one_message(dat
     async with open_workspace(database_url) as workspace:
         await _idle(workspace.demo.bot.store)
         since = workspace.slack.world.clock()
+        delete_messages(workspace.slack, "U0DENTAL")
         workspace.slack.weather.add(method="chat.postMessage", kind="latency", seconds=5.0, count=1)
         await workspace.tap("U0DENTAL", "vote.for")
         await workspace.told("U0DENTAL", "Vote recorded")
@@ -67,6 +68,7 @@ async def test_where_the_history_may_not_be_read_a_message_still_comes(database_
         await workspace.card_says("5 of 12 have voted")
         await workspace.said("Quorate runs its votes")
         await _idle(workspace.demo.bot.store)
+        delete_messages(workspace.slack, "U0DENTAL")
         workspace.slack.weather.add(method="conversations.history", kind="error", code="missing_scope")
         workspace.slack.weather.add(method="chat.postMessage", kind="dropped", count=1)
         await workspace.tap("U0DENTAL", "vote.for")
@@ -87,6 +89,7 @@ async def test_a_bot_killed_after_slack_took_the_message_and_before_it_settled_p
     async with Crashing(database_url) as stage:
         bot = await stage.bot()
         await stage.settled()
+        delete_messages(stage.slack, "U0GP", "U0DENTAL")
         stage.through.clear()
         for voter in ("U0GP", "U0DENTAL"):
             await stage.vote(voter)

@@ -134,10 +134,21 @@ async def test_a_vote_is_followed_to_its_end_without_an_email_for_each_edit(room
     await do(room, refresh_after_erasure)
     assert await room.subjects() == []
     await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True)
-    (signed,) = await room.deliver()
     assert "until this is signed" in text_of(result)
-    assert "until this is signed" not in text_of(signed)
-    assert signed["Message-ID"] != result["Message-ID"]
+    assert await room.subjects() == []
+
+
+@pytest.mark.parametrize("is_signed", [True, False])
+async def test_a_result_is_emailed_again_only_if_it_is_reversed(room, is_signed):
+    world = room.world
+    decision = await world.opened()
+    await world.votes(decision, SEATS)
+    await world.close(decision)
+    result = (await room.deliver())[-1]
+    await world.do(sign, Sign, SIGNATORY, decision=decision, signed=is_signed, reason="" if is_signed else "No budget")
+    again = await room.deliver()
+    assert len(again) == (not is_signed)
+    assert all(email["Message-ID"] != result["Message-ID"] for email in again)
 
 
 @pytest.mark.parametrize("has_voted", [False, True])
@@ -223,14 +234,16 @@ async def test_a_meeting_brings_an_invitation_that_follows_it_and_its_agenda(roo
     assert await read_invitation() == ("REQUEST", 1, 8)
     for person in (LEAD, DEVELOPMENT_MANAGER):
         await agree(world, meeting, person)
-    assert await read_invitation() == ("REQUEST", 1, 8)
+    (agenda,) = await room.deliver()
+    assert agenda.get_body(("calendar",)) is None
     (pdf,) = room.box.letters[-1].iter_attachments()
     assert "Winter pressures" in read_pdf(pdf)
     assert re.search(r"^1\. Welcome.*\n2\. Declarations", text_of(room.box.letters[-1]), re.MULTILINE)
     await do(
         room, lambda tx: tx.post("meeting-tomorrow", body=world.body, to=NIA, key="eve", data={"meeting": meeting})
     )
-    assert await read_invitation() == ("REQUEST", 1, 8)
+    (reminder,) = await room.deliver()
+    assert reminder.get_body(("calendar",)) is None
     await change_venue(world, meeting)
     assert await read_invitation() == ("REQUEST", 2, 8)
     assert room.box.letters[-1]["Subject"].startswith("Venue changed: ")

@@ -28,6 +28,7 @@ _OTHER_WORDS = {
     r"^(Chair’s action|Urgent decision)": re.compile(r"\bCarried\b"),
 }
 """By the start of a card's headline, the words that people must not be given instead."""
+_AWAITS_ROUTINE_STEP = re.compile(r"(?s)Carried, not yet final.*(until this is signed|ratif)")
 _AWAITS_SIGNATURE = re.compile(r"to sign by|can still sign|can sign or veto")
 _COUNTED = {
     "a signature": (r"to sign by|can still sign", r"(\d+) (?:decisions? unsigned|signatures? (?:overdue|declined))"),
@@ -117,6 +118,9 @@ class AgreementCheck:
 def _compare(card: Statement, card_text: str, other: Statement) -> Iterator[str]:
     """Yield each topic on which a statement contradicts the card."""
     standing, may_spend = card.reading
+    is_in_force = standing is Standing.FINAL or (standing is Standing.WAITING and may_spend)
+    if is_in_force and other.surface == "the last email" and _AWAITS_ROUTINE_STEP.search(other.text):
+        return  # A result is not emailed again when it is signed or ratified.
     is_put_again = (standing, other.reading.standing) == (Standing.ENDED, Standing.REPLACED)
     if standing is not None and other.reading.standing not in (None, standing) and not is_put_again:
         yield f"{other.reading.standing} instead of {standing}"

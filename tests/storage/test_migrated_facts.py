@@ -5,8 +5,16 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 import pytest
-from sqlalchemy import text
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
+from sqlalchemy import create_engine, text
 
+from bot.app import start_store
+from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.reminders.notices import ChooseNotices, choose_notices
+from storage.facts import Act, Notices, Person
+from storage.migrations.versions import r0119_chosen_notices as chosen_notices
+from tests.databases import sqlite_url
 from storage.migrations import migrate
 from storage.store import open_store
 from tests.storage.raw import REFUSED, execute
@@ -188,3 +196,21 @@ def test_earlier_refusals_keep_their_money_free(empty):
     rows = execute(empty, "SELECT committed_pence FROM decisions WHERE state = 'closed' ORDER BY id")
     assert rows == [(0,), (0,), (None,), (None,)]
     store.dispose()
+
+
+async def test_someone_who_chose_to_get_everything_keeps_that_choice(tmp_path):
+    url = sqlite_url(tmp_path)
+    store = open_store(url)
+    await start_store(store, url)
+    for person, notices in (("U1", Notices.OWED), ("U1", Notices.ALL), ("U2", Notices.DIGEST)):
+        act = Act(team="T1", person=person, request="", via="test")
+        await store.run(choose_notices, ChooseNotices(act=act, notices=notices))
+    await store.run(remember_person, RememberPerson(act=act, person=Person(team="T1", id="U3", name="Huw")))
+    await store.stop()
+    execute(url, "ALTER TABLE people DROP COLUMN has_chosen_notices")
+    engine = create_engine(url)
+    with engine.begin() as connection, Operations.context(MigrationContext.configure(connection)):
+        chosen_notices.upgrade()
+    engine.dispose()
+    chosen = execute(url, "SELECT id, notices FROM people WHERE has_chosen_notices ORDER BY id")
+    assert list(map(tuple, chosen)) == [("U1", "all"), ("U2", "digest")]

@@ -65,7 +65,7 @@ async def vote_and_change(window):
     await window.picture("receipt")
     await window.tap(receipt, "vote.change")
     await window.tap(receipt, "vote.for")
-    await window.sees(TITLE, "You have since changed this vote")
+    await window.sees(TITLE, "You voted For")
     await window.picture("changed")
     await window.go("cluster")
 

@@ -8,7 +8,7 @@ import pytest
 from playwright.async_api import expect
 
 from tests.stories.acts import MESSAGES
-from tests.stories.workspace import CHANNEL
+from tests.stories.workspace import CHANNEL, delete_messages
 from tests.stories.years import YEAR
 
 pytestmark = pytest.mark.browser
@@ -22,8 +22,11 @@ def receipts(demo, person):
 
 async def test_a_tap_is_confirmed_at_once_beside_the_card(demo, visit):
     window = await visit("U0DENTAL", reduced_motion="no-preference")
+    await demo.told("U0DENTAL", "Vote by")
+    delete_messages(demo.slack, "U0DENTAL")
     await window.tap(window.card(REF), "vote.for")
-    notice = window.page.locator(NOTICE)
+    await window.sees("Wound-care clinic", "You voted For")
+    notice = window.page.locator(NOTICE, has_text="Vote recorded")
     await expect(notice).to_contain_text(re.compile("Vote recorded: Wound-care clinic"))
     await notice.get_by_role("button", name="Open").click()
     await window.sees("Wound-care clinic", "You voted For")
@@ -51,7 +54,7 @@ async def test_a_vote_is_cast_and_changed_with_the_keyboard_alone(demo, visit):
             await keys.press("Tab")
         await keys.press("Enter")
         await expect(window.page.locator('#main [aria-busy="true"]')).to_have_count(0)
-    await demo.told("U0DENTAL", "You have since changed this vote")
+    await demo.told("U0DENTAL", "You voted Against")
     await demo.card_says("6 of 12")
 
 
@@ -76,7 +79,7 @@ async def test_two_windows_of_one_person_say_the_same(demo, visit):
     await one.go(MESSAGES)
     await expect(other.page.locator("#apps")).not_to_contain_text("unread")
     await other.tap(other.card(REF), "vote.against")
-    await demo.told("U0DENTAL", "You have since changed this vote")
+    await demo.told("U0DENTAL", "You voted Against")
 
 
 async def test_on_a_stormy_day_a_vote_that_was_confirmed_is_recorded_once(demo, visit):

@@ -10,7 +10,7 @@ from itertools import pairwise
 import pytest
 
 from tests.databases import sqlite_url
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.stories.workspace import CHANNEL, delete_messages, open_workspace
 
 pytestmark = pytest.mark.paced
 
@@ -85,6 +85,9 @@ async def test_of_two_taps_that_arrive_in_the_wrong_order_the_later_tap_stands(w
     ids=lambda w: "-".join(str(value) for value in w.values()),
 )
 async def test_a_post_whose_answer_is_lost_or_refused_is_one_message_in_the_ledger(workspace, weather):
+    for voter in ("U0DENTAL", "U0AHP"):
+        await workspace.told(voter, "Vote by")
+        delete_messages(workspace.slack, voter)
     since = workspace.slack.world.clock()
     workspace.slack.weather.add(method="chat.postMessage", count=2, **weather)
     await workspace.tap("U0DENTAL", "vote.for")

@@ -151,10 +151,10 @@ async def _sign_and_ratify(workspace):
         "U0SIGNATORY", workspace.slack.dm_channel("U0SIGNATORY"), message["ts"], "signature.sign"
     )
     await workspace.said("Signed by Alun Griffiths")
-    told = await workspace.told("U0GP", "Carried, not yet final")
+    told = await workspace.told("U0LEAD", "Carried, not yet final")
     await workspace.until(
-        lambda: all("to sign by" not in m["text"] for m in workspace.slack.dms("U0GP") if m["ts"] == told["ts"]),
-        "a member's own message that it is signed",
+        lambda: all("to sign by" not in m["text"] for m in workspace.slack.dms("U0LEAD") if m["ts"] == told["ts"]),
+        "the proposer's own message that it is signed",
     )
 
     state = await workspace.move(seconds=60)

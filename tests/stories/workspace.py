@@ -40,6 +40,13 @@ def text_of(letter: EmailMessage) -> str:
     return letter.get_body(("plain",)).get_content()
 
 
+def delete_messages(slack: SlackSimulator, *people: str) -> None:
+    """Delete these people's direct messages. With no request to replace, their next receipt is a new message."""
+    for person in people:
+        for message in slack.dms(person):
+            slack.remove_message(slack.dm_channel(person), message["ts"])
+
+
 def is_card(message: dict[str, Any]) -> bool:
     return any(block.get("block_id") == CARD_BLOCK for block in message.get("blocks") or ())
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.slack_people import fetch_person_if_unknown
-from bot.services.reminders.notices import ChooseNotices, NoticesQuery, choose_notices, notices_of
+from bot.services.reminders.notices import ChooseNotices, NoticesQuery, choose_notices, has_chosen_notices, notices_of
 from bot.views.people import notices as views
 from storage.facts import Notices
 
@@ -13,7 +13,8 @@ from storage.facts import Notices
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the user's notification settings (`/quorate notify`)."""
     current = await desk.read(notices_of, NoticesQuery(act=tap.act))
-    await desk.open_modal(tap, views.page(current, await desk.words(tap)))
+    is_chosen = await desk.read(has_chosen_notices, NoticesQuery(act=tap.act))
+    await desk.open_modal(tap, views.page(current, await desk.words(tap), is_default=not is_chosen))
     return None
 
 

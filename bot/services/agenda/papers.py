@@ -156,7 +156,7 @@ def _can_run_meetings(tx: Transaction, meeting: MeetingFacts, person: str) -> bo
 
 
 def send_papers(tx: Transaction, command: SendPapers) -> PapersSent | Refusal:
-    """Record that the agenda and papers are sent, and post them. The result says how many days late they are."""
+    """Record that the papers are sent, and post them unless that would repeat the agenda. The result says how late."""
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
@@ -173,7 +173,9 @@ def send_papers(tx: Transaction, command: SendPapers) -> PapersSent | Refusal:
     meeting = change(tx, meeting, papers_sent_at=now)
     late = papers_of(tx, meeting, None).late
     tx.log(meeting.body.id, "slack:agenda:papers-sent", {"meeting": meeting.meeting.id, "late": late})
-    post_agenda(tx, meeting, now, with_papers=True)
+    has_papers = any(item.papers or item.uploads for item in tx.items(meeting.meeting.id))
+    if has_papers or meeting.sitting.agenda_edited_at is not None:
+        post_agenda(tx, meeting, now, is_update=not has_papers, with_papers=has_papers)
     return PapersSent(meeting=meeting.meeting.id, late=late)
 
 

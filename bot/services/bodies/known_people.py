@@ -73,7 +73,9 @@ def remember_person(tx: Transaction, command: RememberPerson) -> Remembered:
         name = stored.name  # Slack still has the name. It only returns if the person joins a committee again.
     person = replace(command.person, id=ident, name=name)
     if stored is not None and command.keep_language:
-        person = replace(person, language=stored.language, notices=stored.notices)
+        person = replace(
+            person, language=stored.language, notices=stored.notices, has_chosen_notices=stored.has_chosen_notices
+        )
     if person == stored:
         return Remembered(person=person.id, changed=False)
 

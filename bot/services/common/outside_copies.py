@@ -16,7 +16,7 @@ COPIED = frozenset(
     {
         *("withdrawn", "petition", "practice-card", "practice-result", "terms-coming", "terms-in-force", "duty-said"),
         *("members-changed", "restore-notice", "meeting-notice", "meeting-moved", "meeting-stood-down", "agenda"),
-        *("meeting-over", "minutes-draft", "minutes-approved", "minutes-released", "address-changed"),
+        *("meeting-over", "minutes-draft", "minutes-released", "address-changed"),
         "venue-changed",
     }
 )

@@ -160,10 +160,14 @@ def _check_no_other_meeting(tx: Transaction, facts: MeetingFacts) -> Finding | N
 
 
 def _notify_chairs(tx: Transaction, meeting: MeetingFacts, before: str | None, *, for_item: bool) -> None:
-    """Notify the new and the previous chair of a handover, except the person who recorded it."""
+    """Notify the new and the previous chair of a handover, except the person who recorded it.
+
+    The committee's own Chair is not told that they are in the chair.
+    """
     presider, message_id = meeting.presider, tx.new_id()
+    is_usual = presider == meeting.holders.get(meeting.terms.chair or "")
     for person in dict.fromkeys((presider, before)) if presider != before else ():
-        if person is not None and person != tx.act.person:
+        if person is not None and person != tx.act.person and not (is_usual and person == presider):
             tell_at(
                 tx, "chair-handed", meeting, person, message_id, by=tx.act.person, presides=presider, for_item=for_item
             )

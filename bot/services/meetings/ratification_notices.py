@@ -50,17 +50,33 @@ def send_notices(tx: Transaction, body: str) -> None:
 
 
 def _list_unsent(tx: Transaction, body: str) -> Iterator[tuple[Decision, str, str, dict[str, object]]]:
-    """Yield each notice that is due. A decision gets one, and another only if that meeting is moved or cancelled."""
+    """Yield each notice that is due. It is about a person's first decision at the meeting, and covers their others."""
     for meeting in list_coming_meetings(tx, body):
-        agenda = (item for item in tx.items(meeting.id) if item.state not in _UNLISTED)
-        for number, item in enumerate(agenda, 1):
-            is_pending = item.kind is ItemKind.RATIFICATION and item.state is ItemState.ACCEPTED
-            decision = tx.decision(item.decision) if is_pending else None
-            if decision is None or tx.now() < compute_notice_time(tx.terms_on(decision), meeting):
-                continue
-            notices = tx.status_messages(decision.id, NOTICE)
+        for person, due in _map_unannounced(tx, meeting).items():
+            (number, decision), *others = due
             data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), "item": number}
-            for person in list_prompted(tx, decision, meeting):
-                earlier = [notice for notice in notices if notice.to == person]
-                if all(find_meeting_change(tx, decision, notice) for notice in earlier):
-                    yield decision, person, f"{decision.id}:{len(earlier)}" if earlier else decision.id, data
+            data |= {"others": " ".join(other.id for _, other in others)} if others else {}
+            earlier = sum(notice.to == person for notice in tx.status_messages(decision.id, NOTICE))
+            yield decision, person, f"{decision.id}:{earlier}" if earlier else decision.id, data
+
+
+def _map_unannounced(tx: Transaction, meeting: Meeting) -> dict[str, list[tuple[int, Decision]]]:
+    """Return the decisions that each person is due to hear of, with their item numbers.
+
+    A decision is announced once, and again only if that meeting is moved or cancelled.
+    """
+    agenda = (item for item in tx.items(meeting.id) if item.state not in _UNLISTED)
+    due: dict[str, list[tuple[int, Decision]]] = {}
+    announced: set[tuple[str, str]] = set()
+    for number, item in enumerate(agenda, 1):
+        decision = tx.decision(item.decision) if item.kind is ItemKind.RATIFICATION else None
+        if decision is None or tx.now() < compute_notice_time(tx.terms_on(decision), meeting):
+            continue
+        for notice in tx.status_messages(decision.id, NOTICE):
+            if not find_meeting_change(tx, decision, notice):
+                covered = (decision.id, *str(notice.data.get("others", "")).split())
+                announced.update((notice.to, ident) for ident in covered)
+        for person in list_prompted(tx, decision, meeting) if item.state is ItemState.ACCEPTED else ():
+            due.setdefault(person, []).append((number, decision))
+    left = {person: [entry for entry in due[person] if (person, entry[1].id) not in announced] for person in due}
+    return {person: entries for person, entries in left.items() if entries}

@@ -18,7 +18,6 @@ from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
 from bot.services.agenda.unfinished import is_unfinished
 from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.files import Wanted, send_file
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
@@ -309,7 +308,7 @@ def _check_closer(tx: Transaction, meeting: MeetingFacts, command: CloseMeeting)
 
 
 def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> None:
-    """Post a summary in the channel, announce the draft minutes, and send the secretariat the minutes as files."""
+    """Post a summary in the channel, and ask for the draft minutes to be checked. That request offers their files."""
     announce_at(tx, "meeting-over", meeting)
     reopened = meeting.sitting.reopened_at
     request_confirmations(tx, meeting.meeting.id)
@@ -317,9 +316,6 @@ def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> No
     secretariat = tx.officers(meeting.body.id, SECRETARIAT)
     for person in dict.fromkeys((closer, *secretariat)):
         (retell_at if reopened else tell_at)(tx, "minutes-ready", meeting, person)
-    minutes = Wanted(document="minutes", about=meeting.meeting.id, forms=("word", "pdf"))
-    for person in secretariat:
-        send_file(tx, meeting.body.id, person, minutes, once=tx.new_id() if reopened else meeting.meeting.id)
 
 
 def _complete_items(tx: Transaction, meeting: MeetingFacts, *, taken: bool) -> None:

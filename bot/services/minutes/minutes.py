@@ -209,7 +209,6 @@ def record_approval(
         tx.log(meeting.body.id, "slack:minutes:approved", data)
         if store_copies is not None:
             store_copies(tx, meeting.meeting.id)
-        announce_at(tx, "minutes-approved", meeting)
         for person in _list_recipients(tx, meeting):
             retell_at(tx, "minutes-draft", meeting, person, name_draft(meeting))
     drop_minutes_items(tx, meeting.body, meeting.meeting.id)

@@ -11,11 +11,13 @@ from bot.rules.days.dates import DAY
 from bot.rules.days.hours import morning, next_morning
 from bot.rules.days.ladder import RungKind
 from bot.rules.facts.record import Channel
+from bot.services.common.roles import Role
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import clocks_of
+from bot.services.people.in_body import bodies_of
 from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.services.reminders.reminders import Call, into_digest, not_gone, owed_now
-from storage.facts import Act, DecisionState, Notices, Person
+from storage.facts import Act, DecisionState, Notices, Person, PersonKind
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -35,6 +37,8 @@ class Way(StrEnum):
     SENT = "sent"
     IN_THE_MORNING = "in-the-morning"
     NOT_SENT = "not-sent"
+    LEFT_TO_CHANNEL = "left-to-channel"
+    """Sent only if its reader is not in the channel."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,26 +69,69 @@ class WayQuery:
     body: str
     decision: str = ""
     meeting: str = ""
+    key: str = ""
+    """The message's key in the outbox."""
 
 
 def choose_notices(tx: Transaction, command: ChooseNotices) -> NoticesChosen:
     """Store the acting person's notification setting."""
     person = tx.act.person
     profile = tx.person(person) or Person(team=tx.team, id=person, name=person)
-    if profile.notices is not command.notices:
-        tx.put_person(replace(profile, notices=command.notices))
+    if _get_choice(profile) is not command.notices:
+        tx.put_person(replace(profile, notices=command.notices, has_chosen_notices=True))
         tx.log("", "slack:person:notices", {"person": person, "notices": command.notices.value})
     return NoticesChosen(notices=command.notices.value)
 
 
 def notices_of(tx: Transaction, query: NoticesQuery) -> Notices:
+    """Return the person's choice or, if they have made none, the default for their part in any committee."""
     profile = tx.person(query.act.person)
-    return Notices.ALL if profile is None else profile.notices
+    if (choice := _get_choice(profile)) is not None:
+        return choice
+    is_member = any(_is_member_in_slack(tx, body.id, profile) for body in bodies_of(tx, query.act.person))
+    return Notices.OWED if is_member else Notices.ALL
+
+
+def has_chosen_notices(tx: Transaction, query: NoticesQuery) -> bool:
+    return _get_choice(tx.person(query.act.person)) is not None
+
+
+def _get_choice(profile: Person | None) -> Notices | None:
+    if profile is None or (profile.notices is Notices.ALL and not profile.has_chosen_notices):
+        return None
+    return profile.notices
+
+
+def _is_member_in_slack(tx: Transaction, body: str, profile: Person | None) -> bool:
+    """A secretary is left out, because results bring them work."""
+    if profile is None or profile.kind is PersonKind.OUTSIDE:
+        return False
+    return body in dict(tx.seats_of(profile.id)) and profile.id not in tx.officers(body, Role.SECRETARIAT)
+
+
+def _repeats_channel(tx: Transaction, query: WayQuery) -> bool:
+    """Return whether a message gives a member the result of a vote, and has nothing for them that the channel lacks.
+
+    It has more if the vote is confidential, they started it, or a vote of theirs was not counted. One with a longer
+    key has a reason of its own, such as a channel that can't be reached.
+    """
+    person = query.act.person
+    decision = tx.decision(query.decision) if query.key == f"result-notice:{query.decision}:{person}" else None
+    if decision is None or decision.channel is not Channel.REMOTE or decision.outcome is None:
+        return False
+    if decision.confidential is not None or decision.opened_by == person:
+        return False
+    seats = set(tx.elector_seats(decision.id, person))
+    if refused := decision.outcome.refused:
+        seats.update(ballot.seat for ballot in tx.ballots(decision.id) if ballot.cast_by == person)
+    return seats.isdisjoint(refused) and _is_member_in_slack(tx, decision.body, tx.person(person))
 
 
 def way_of(tx: Transaction, query: WayQuery) -> Way:
     """Return whether a message is sent now, held for the morning digest, or dropped as unwanted news."""
-    wants, weight = notices_of(tx, NoticesQuery(act=query.act)), WEIGHT[query.kind]
+    wants, weight = _get_choice(tx.person(query.act.person)), WEIGHT[query.kind]
+    if wants is None:
+        return Way.LEFT_TO_CHANNEL if _repeats_channel(tx, query) else Way.SENT
     if wants is Notices.ALL or weight is Weight.ALWAYS:
         return Way.SENT
     if weight is Weight.NEWS:

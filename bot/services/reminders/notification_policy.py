@@ -225,7 +225,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="An agenda is sent or updated",
-        who="the channel and every member",
+        who="the channel, deputies and people who take part by email; every member if an item is confidential",
         when=AT_ONCE,
         weight=Weight.ASKS,
         kinds=("agenda", "declare-asked"),
@@ -295,7 +295,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="A document is ready to download",
-        who="the person who asked; the secretary, for minutes; the parent committee's officers, for a report",
+        who="the person who asked; the parent committee's officers, for a report",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("file",),

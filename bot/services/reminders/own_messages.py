@@ -1,4 +1,4 @@
-"""Avoid repeating a request that someone has only just been sent."""
+"""Avoid repeating a request that someone has only just been sent, or leaving it beside the receipt for its answer."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.services.decisions.vote_reminders import LAST_CALL
+from bot.services.reminders.calendar_invitations import EMAILED
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -19,6 +20,8 @@ if TYPE_CHECKING:
 THE_SAME_HOURS = timedelta(hours=12)
 """Long enough that a request sent in the evening is not repeated the next morning."""
 MINUTES_AGO = timedelta(minutes=15)
+BEFORE_RECEIPT = frozenset({"reminder", "vote-asked", "card-direct", "receipt"})
+"""The kinds of message that the receipt for a vote replaces."""
 ASKED_IN: Mapping[str, str] = {
     "signature": "signature-request:{decision}",
     "ratification": "ratification-prompt:{decision}:{meeting}",
@@ -82,3 +85,20 @@ def repeats_request(tx: Transaction, query: RepeatQuery) -> bool:
     now, window = tx.now().timestamp(), MINUTES_AGO.total_seconds()
     sent = tx.sent_requests(message.decision or "", message.to)
     return any(key.startswith(same_vote) and abs(now - float(stamp)) < window for key, stamp in sent.items())
+
+
+def is_new_receipt(message: OutboxMessage) -> bool:
+    """Return whether a message is the receipt for a vote that counts, and can't have been posted yet."""
+    is_new = not message.sent_ts and message.tried_at is None
+    return message.kind == "receipt" and is_new and message.data.get("stands") is not False
+
+
+def find_message_to_replace(tx: Transaction, query: RepeatQuery) -> str:
+    """Return the key of the reader's latest request or receipt for the same vote in Slack, or "" if they have none."""
+    receipt = query.message
+    for message in tx.messages_to(receipt.to, receipt.body, receipt.decision):
+        is_in_slack = bool(message.sent_ts) and not message.sent_channel.startswith(EMAILED)
+        is_same_seat = message.data.get("seat") in (None, receipt.data.get("seat"))
+        if message.kind in BEFORE_RECEIPT and is_in_slack and is_same_seat:
+            return message.key
+    return ""

@@ -213,7 +213,7 @@ papers-late = Aeth yr agenda a’r papurau allan { $days ->
    *[other] { $days } diwrnod
 } yn hwyr{ $cited }.
 button-papers-out = Anfon y papurau
-papers-out-sure = Bydd yr agenda a’r papurau’n mynd i’r sianel, a bydd yr amser yn cael ei gofnodi.
+papers-out-sure = Bydd unrhyw bapurau neu newidiadau’n mynd i’r sianel, a bydd yr amser yn cael ei gofnodi.
     .away = Bydd yr agenda a’r papurau’n mynd at yr aelodau, a bydd yr amser yn cael ei gofnodi.
 papers-out-done = Mae’r agenda a’r papurau wedi’u hanfon.
 

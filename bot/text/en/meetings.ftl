@@ -217,7 +217,7 @@ papers-late = The agenda and papers were sent { $days ->
    *[other] { $days } days
 } late{ $cited }.
 button-papers-out = Send papers
-papers-out-sure = The agenda and papers will be posted in the channel, and the time recorded.
+papers-out-sure = Any papers or changes will be posted in the channel, and the time recorded.
     .away = The agenda and papers will be sent to the members, and the time recorded.
 papers-out-done = Agenda and papers sent.
 

@@ -54,7 +54,7 @@ def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Render the agreed agenda with its papers. A member who has not yet replied is asked about interests."""
     headline = words.say("agenda-complete" if brief.sitting.agenda_agreed_at else "title-agenda")
     headline = words.say("agenda-updated") if _data.get("update") else headline
-    if words.is_away and _data.get("with_papers"):  # Otherwise it looks like the same email again.
+    if _data.get("with_papers"):
         headline = words.say("agenda-with-papers")
     lead = render_message(brief, words, headline, papers_lines(brief, words))
     items = [

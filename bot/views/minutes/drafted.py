@@ -149,5 +149,9 @@ def render_summary(brief: MeetingBrief, words: Words, headline: str, *rows: Bloc
     """Summarise a meeting. It names every motion if they fit, because most have no cards in the channel."""
     is_in_full = sum(len(item.put) or 1 for item in brief.items) <= MAX_NAMED
     summary = in_short(brief, words, is_abridged=not is_in_full, is_current=True)
-    text = [words.say("colon", label=headline, said=heading(brief, words)), *lines_of(summary)]
-    return Message(top_text(text), [*render_message(brief, words, headline).blocks, block_of(summary), *rows])
+    approved = (item.minutes_of for item in brief.items if item.minutes_approved and item.minutes_of)
+    approvals = [words.say("summary-approved", date=words.past(held.held_at, held.zone)) for held in approved]
+    text = [words.say("colon", label=headline, said=heading(brief, words)), *lines_of(summary), *approvals]
+    return Message(
+        top_text(text), [*render_message(brief, words, headline, approvals).blocks, block_of(summary), *rows]
+    )

@@ -50,6 +50,7 @@ def render_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
         words,
         Heading(words.say("ratification-ahead", date=words.due(held_at, brief.zone))),
         words.say("ratification-item", number=data["item"]) if data.get("item") else "",
+        words.say("ratification-others", count=others) if (others := len(text_of(data, "others").split())) else "",
         objections(brief, words),
         *buttons.offer_papers(brief, words),
         actions("ratification", agenda, buttons.how_decided(brief, words)),

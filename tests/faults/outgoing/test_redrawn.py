@@ -34,10 +34,8 @@ async def test_of_two_votes_in_a_second_one_receipt_is_in_force(database_url):
         await office.idle()
         receipts = [one for one in office.slack.dms(PEOPLE[0]) if "You voted" in str(one["blocks"])]
         shown = [str(one["blocks"]) for one in receipts]
-        assert [("You have since changed this vote" in one, "vote.change" in one) for one in shown] == [
-            (True, False),
-            (False, True),
-        ], shown
+        assert [("You have since changed this vote" in one, "vote.change" in one) for one in shown] == [(False, True)]
+        assert "You voted Against" in shown[0]
 
 
 @pytest.mark.parametrize("which", ["key", "decision", "to"])

@@ -94,3 +94,16 @@ async def test_what_is_put_to_a_meeting_begins_with_the_papers_of_its_item_and_k
     assert papers == "Rota: https://files.example/rota"
     decision = (await put(world, meeting, papers=papers)).decision
     assert (await world.brief(decision)).papers == papers
+
+
+@pytest.mark.parametrize("has_paper", [True, False])
+async def test_sending_papers_posts_the_agenda_again_only_if_there_are_any(world, has_paper):
+    meeting = await called(world)
+    item = (await add(world, meeting, "gp", title="Parking")).item
+    if has_paper:
+        await adds(world, item, SECRETARY)
+    for person in (LEAD, PEOPLE["development-manager"]):
+        await agree(world, meeting, person)
+    world.now += timedelta(minutes=1)
+    await sends(world, meeting)
+    assert [post["data"].get("with_papers") for post in await world.parcels("agenda")] == [None, *[True] * has_paper]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -22,7 +23,8 @@ from bot.services.reminders.notices import (
 from bot.text import words
 from bot.views.duties.digest import digest as view
 from storage.facts import Notices, Person
-from tests.services.world import PEOPLE, TEAM
+from storage.transaction import Transaction
+from tests.services.world import PEOPLE, SEATS, SECRETARY, TEAM
 from tests.views.reading import buttons
 
 GP = PEOPLE["gp"]
@@ -50,6 +52,31 @@ async def test_a_receipt_always_comes_a_question_may_wait_and_news_may_be_left_o
     await chooses(either, notices)
     found = [await way(either, kind, decision=decision) for kind in ("receipt", "reminder", "result-notice")]
     assert tuple(found) == ways
+
+
+async def read_result_way(world, decision, person, key=""):
+    key = key or f"result-notice:{decision}:{person}"
+    query = WayQuery(act=world.act(person, ""), kind="result-notice", body=world.body, decision=decision, key=key)
+    return await world.store.read(way_of, query)
+
+
+async def test_by_default_a_member_leaves_to_the_channel_only_what_it_says_in_full(world):
+    decision, confidential = await world.opened(), await world.opened(title="Rota", confidential="Staffing")
+    for vote in (decision, confidential):
+        await world.votes(vote, SEATS)
+    for vote in (decision, confidential):
+        await world.close(vote)
+    assert await world.store.read(notices_of, NoticesQuery(act=world.act(GP, ""))) is Notices.OWED
+    assert await read_result_way(world, decision, GP) is Way.LEFT_TO_CHANNEL
+    assert await read_result_way(world, decision, GP, f"result-notice:{decision}:direct:{GP}") is Way.SENT
+    assert await read_result_way(world, confidential, GP) is Way.SENT
+    for person in (PEOPLE["lead"], SECRETARY):
+        assert await read_result_way(world, decision, person) is Way.SENT
+    assert await way(world, "vote-objected", decision=decision) is Way.SENT
+
+    await chooses(world, Notices.ALL)
+    await world.do(remember_person, RememberPerson, GP, person=Person(team=TEAM, id=GP, name="Dr Pugh"))
+    assert await read_result_way(world, decision, GP) is Way.SENT
 
 
 async def test_the_choice_stays_when_slack_tells_anew_who_somebody_is(either):
@@ -97,3 +124,14 @@ async def test_what_would_not_stand_there_is_asked_at_once(world):
     query = WayQuery(act=world.act(GP, ""), kind="interest-suggestion", body=world.body, decision=decision)
     assert not await world.store.run(put_off, query)
     assert await world.parcels("digest") == []
+
+
+async def test_by_default_a_member_still_gets_a_result_in_which_their_vote_was_not_counted(world, monkeypatch):
+    decision = await world.opened()
+    await world.votes(decision, SEATS)
+    await world.close(decision)
+    stored = await world.look(lambda tx: tx.decision(decision))
+    outcome = replace(stored.outcome, refused={"gp": "alternate-over-limit"})
+    monkeypatch.setattr(Transaction, "decision", lambda *_: replace(stored, outcome=outcome))
+    assert await read_result_way(world, decision, GP) is Way.SENT
+    assert await read_result_way(world, decision, PEOPLE["dental"]) is Way.LEFT_TO_CHANNEL

@@ -83,6 +83,8 @@ async def test_only_someone_who_may_read_part_two_is_offered_it_and_part_one_is_
 async def test_part_two_is_sent_only_when_it_was_asked_for(world, meeting):
     query = DocumentQuery(act=world.act(LEAD), document=Document.MINUTES, about=meeting, part_two=True)
     succeed(await world.do(ask_file, AskFile, LEAD, query=query, forms=("pdf",)))
+    part_one = replace(query, act=world.act(SECRETARY), part_two=False)
+    succeed(await world.do(ask_file, AskFile, SECRETARY, query=part_one, forms=("pdf",)))
     received = {}
     for message in await world.parcels("file"):
         brief = await world.store.read(document, owed_file(world.body, message["data"], world.act(message["to"])))

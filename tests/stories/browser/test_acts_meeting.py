@@ -276,8 +276,8 @@ AT_THE_NEXT = (
     Step(who=LEAD, types="/quorate duties", sees=("Your tasks",)),
     Step(who=LEAD, on=("Your tasks",), row="pprove", taps="task.open", keeps=True, shows=("minutes",)),
     Step(who=LEAD, at=OPEN, taps="minutes.approve", sure=True),
-    Step(who=GP, sees=("Minutes approved", "Rhydfelin Cluster meeting")),
-    Step(who=SECRETARY, on=("Minutes approved",), taps="minutes.show", shows=("Approved on",), keeps=True),
+    Step(who=GP, at=MESSAGES, sees=("Minutes approved", "Rhydfelin Cluster meeting")),
+    Step(who=SECRETARY, at=MESSAGES, on=("Minutes approved",), taps="minutes.show", shows=("Approved on",), keeps=True),
     Step(who=SECRETARY, at=OPEN, taps="minutes.release", sure=True, shows=("Minutes released",)),
 )
 

@@ -1,0 +1,5 @@
+## Fewer messages
+
+notices-default = Dyma eich gosodiad presennol. Nes i chi ddewis un, cewch hefyd newyddion nad ydynt yn y sianel.
+ratification-others = Penderfyniadau eraill i’w cadarnhau hefyd: { $count }.
+summary-approved = Cymeradwywyd cofnodion { $date }.
