@@ -48,6 +48,7 @@ from bot.views.components.blocks import Message
 from bot.views.components.card_link import add_card_link
 from bot.views.decisions.withheld import render_withheld
 from bot.views.messages import render
+from bot.views.notifications import guard_notification
 from storage.facts import Act, OutboxMessage
 from storage.facts.acts import WITHHELD, Redraw
 from storage.proof.erasing import AFTER_ERASURE
@@ -314,7 +315,7 @@ class Delivery:
         data = {name: value for name, value in parcel.data.items() if name != AFTER_ERASURE}
         message = render(parcel.kind, about, data, languages, again=bool(parcel.sent_ts))
         if message is not None:
-            message = add_card_link(message, link, languages)
+            message = guard_notification(parcel.kind, about, add_card_link(message, link, languages), languages)
         elif parcel.sent_ts and AFTER_ERASURE in parcel.data:
             message = render_cleared(languages)
         if message is None:

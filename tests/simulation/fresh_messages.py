@@ -19,6 +19,7 @@ from bot.views.components.blocks import Message
 from bot.views.components.card_link import add_card_link
 from bot.views.decisions.withheld import render_withheld
 from bot.views.messages import render
+from bot.views.notifications import guard_notification
 from storage.facts import Act, OutboxMessage
 from storage.facts.acts import WITHHELD
 from storage.queries.redraws import HISTORY
@@ -88,7 +89,7 @@ class FreshMessages:
         if withheld or (message := render(parcel.kind, about, parcel.data, languages, again=True)) is None:
             return withheld
         link = await self._steps.workspace.demo.bot.delivery.card_links.find_link(parcel)
-        return add_card_link(message, link, languages)
+        return guard_notification(parcel.kind, about, add_card_link(message, link, languages), languages)
 
 
 def _describe_change(sent: Message, fresh: Message) -> str:

@@ -26,6 +26,7 @@ from bot.views.bodies.budgets import budgets
 from bot.views.decisions import log_search
 from bot.views.duties import committees
 from bot.views.messages import render
+from bot.views.notifications import HEADING
 from bot.views.papers import site_pages
 from bot.views.papers.documents import drawn
 from bot.views.papers.financial_log import financial_log
@@ -60,7 +61,8 @@ def quote(surface: str, text: str, *, is_export: bool = False) -> Statement:
 def read_message(surface: str, blocks: Sequence[Any]) -> Statement:
     """Read a message's header as its status, and look for an instruction anywhere that Quorate speaks."""
     lines = [line for line in read(blocks) if not line.startswith("> ")]
-    headline = lines[0] if blocks and blocks[0]["type"] == "header" else ""
+    has_header = blocks and (blocks[0]["type"] == "header" or blocks[0].get("block_id", "").startswith(HEADING))
+    headline = lines[0] if has_header else ""
     if blocks and blocks[0].get("block_id") == "card":
         headline = next((line.partition(" · ")[2] for line in lines if line.startswith("Closed ")), "")
     reading, instruction = read_status(headline), read_instruction("\n".join(lines))

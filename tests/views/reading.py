@@ -37,7 +37,7 @@ def controls(blocks) -> list[dict]:
 
 
 def _list_commands(element) -> list[dict]:
-    if element["action_id"] != "menu":
+    if element["action_id"].partition("~")[0] != "menu":
         return [element]
     options = ((option["text"], *option["value"].split("|", 1)) for option in element["options"])
     return [{"type": "option", "text": text, "action_id": name, "value": value} for text, name, value in options]

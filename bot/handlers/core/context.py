@@ -27,6 +27,7 @@ from bot.tenant import TEAM
 from bot.text import Words, words
 from bot.views.components.blocks import Message
 from bot.views.components.typed_words import keep_words
+from bot.views.notifications import as_rich_text
 from storage.store import Command, Store
 from storage.transaction import Transaction
 
@@ -262,6 +263,7 @@ class HandlerContext:
             with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
                 await self.client.chat_postEphemeral(channel=channel, user=person, **content)
                 return
+        content["blocks"] = as_rich_text(outcome).blocks  # Unlike an ephemeral reply, this notifies.
         await self.client.chat_postMessage(channel=person, unfurl_links=False, unfurl_media=False, **content)
 
     async def update_modal(self, tap: Interaction, view: Mapping[str, Any]) -> bool:

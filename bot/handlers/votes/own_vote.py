@@ -21,6 +21,7 @@ from bot.views.components import pages
 from bot.views.components.blocks import Message, note
 from bot.views.decisions.translation import read_in
 from bot.views.decisions.wording import running
+from bot.views.notifications import as_rich_text
 from bot.views.votes import explanation
 from bot.views.votes.receipts import render_own_vote
 from bot.views.votes.refused import decision_of, knowing, name_act
@@ -130,6 +131,7 @@ async def _render_own_vote(desk: HandlerContext, tap: Interaction, *, changing: 
 
 async def _show_privately(desk: HandlerContext, tap: Interaction, message: Message, *, replace: bool) -> None:
     """Replace the private message whose button was pressed or, failing that, add an ephemeral one."""
+    message = as_rich_text(message)
     if replace and tap.response_url:
         webhook = AsyncWebhookClient(tap.response_url, session=desk.client.session, retry_handlers=[])
         content = await name_outside_people(desk.store, tap.act.team, {"text": message.text, "blocks": message.blocks})

@@ -43,7 +43,8 @@ CONFIRM_TITLE, CONFIRM_TEXT, CONFIRM_WORD = 100, 300, 30
 class Message:
     """A Slack message. `blocks` are displayed, and `text` is used by screen readers and notifications.
 
-    Put private choices only in the blocks, because anyone near the screen can read a notification.
+    Put private choices only in the blocks, because anyone near the screen can read a notification. Delivery then keeps
+    them out of sections and headers, with `bot.views.notifications`.
     """
 
     text: str

@@ -1,0 +1,162 @@
+"""Keep private words out of Slack's notifications: how someone voted, what an interest is, and confidential business.
+
+A phone shows a message's `text`. A desktop shows the top-level `text` of its blocks, which only sections and headers
+have, and falls back to the message's `text` if there are none. So a message is sent as rich text, unless it is known
+to have no private words.
+"""
+
+from __future__ import annotations
+
+import re
+from html import unescape
+from itertools import count, groupby
+from typing import TYPE_CHECKING
+
+from bot.services.read_models.decision import DecisionBrief
+from bot.services.read_models.meeting import MeetingBrief
+from bot.text import as_text, own
+from bot.views.components.blocks import (
+    BLOCKS_IN_MESSAGE,
+    LABEL,
+    TEXT_IN_MESSAGE,
+    Block,
+    Message,
+    plain,
+    rich,
+    top_text,
+    weight,
+)
+from bot.views.meetings.confidences import redact_for_notification
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+    from bot.text import Words
+
+_PUBLIC_KINDS = """
+    card reminder vote-asked nudge card-direct quorum-warning result result-notice result-corrected urgent-decided
+    matter-told casting-request signature-request signatory-missing signed-disputed action-vote-lost
+    ratification-prompt ratification-notice ratified not-ratified activation-request practice-card practice-result
+    digest meeting-notice meeting-panel meeting-moved venue-changed meeting-stood-down stand-down-asked
+    meeting-tomorrow short-notice agenda agenda-asked papers-changed paper-not-in-pack item-left-out invited
+    invited-to-all invitation-ended invitation-recorded no-longer-invited guest-by-hand chair-handed close-request
+    meeting-over meeting-reopened write-up-summary minutes-ready minutes-draft minutes-correction minutes-corrected
+    minutes-redrafted minutes-approved minutes-released copies-refused action-given
+"""
+PUBLIC_KINDS = frozenset(_PUBLIC_KINDS.split())
+"""The kinds that keep their headers, because they have no private words unless their subject is confidential."""
+HEADING = "heading"
+"""Starts the block ID of a header that was converted."""
+_ROWS_PER_GROUP = (1, 2, 5, 25)
+"""Slack allows 25 controls in a block."""
+_OPENING_LENGTH = 40
+"""How much of a title or wording to look for, because views shorten them."""
+_MARKUP = re.compile(r"(\*|<[^<>]+>)")
+
+
+def guard_notification(kind: str, about: object, message: Message, languages: Sequence[Words]) -> Message:
+    """Return an outbox message as it is sent to Slack. `about` is the brief that it was rendered from."""
+    if kind in PUBLIC_KINDS and not _shows_confidential(about):
+        return message
+    if isinstance(about, DecisionBrief) and _shows_confidential(about) and _quotes(message.text, about, languages):
+        lines = [words.say("colon", label=words.say("card-confidential-title"), said=about.ref) for words in languages]
+        message = Message(top_text(lines), message.blocks)
+    return as_rich_text(message)
+
+
+def _shows_confidential(about: object) -> bool:
+    match about:
+        case DecisionBrief():
+            return about.confidential is not None and not about.withheld
+        case MeetingBrief():
+            waiting = (wait.decision.confidential is not None for wait in about.around.hanging)
+            return any(waiting) or redact_for_notification(about) is not None
+    return False
+
+
+def _quotes(text: str, brief: DecisionBrief, languages: Sequence[Words]) -> bool:
+    """Return whether a message's `text` gives a decision's title, wording or cost."""
+    secrets = [own(words.called(part)) for words in languages for part in (brief.title, brief.text)]
+    secrets += [words.money(brief.amount_pence) for words in languages if brief.amount_pence]
+    openings = (re.escape(as_text(secret[:_OPENING_LENGTH])) for secret in secrets if secret)
+    return any(re.search(rf"(?<!\w){opening}", " ".join(text.split())) for opening in openings)
+
+
+def as_rich_text(message: Message) -> Message:
+    """Replace every section and header with rich text that reads the same. A button beside a section moves below it.
+
+    If that makes a list too long for Slack, its rows are numbered, and several share one line of numbered buttons.
+    """
+    room = max(TEXT_IN_MESSAGE, sum(map(weight, message.blocks)))
+    for size in _ROWS_PER_GROUP:
+        blocks = list(_convert_blocks(message.blocks, size))
+        if len(blocks) <= BLOCKS_IN_MESSAGE and sum(map(weight, blocks)) <= room:
+            break
+    return Message(message.text, blocks)
+
+
+def _convert_blocks(blocks: Sequence[Block], size: int) -> Iterator[Block]:
+    row_numbers, header_numbers = count(1), count(1)
+    for has_control, run in groupby(blocks, key=lambda block: "accessory" in block):
+        if has_control:
+            rows = [_number_row(row, next(row_numbers)) if size > 1 else row for row in run]
+            for start in range(0, len(rows), size):
+                yield from _convert_rows(rows[start : start + size])
+            continue
+        for block in run:
+            if block["type"] == "header":
+                yield {"block_id": f"{HEADING}.{next(header_numbers)}", **rich(*_read_block(block)), **_get_id(block)}
+            elif block["type"] == "section":
+                yield {**rich(*_read_block(block)), **_get_id(block)}
+            else:
+                yield block
+
+
+def _convert_rows(rows: Sequence[Block]) -> Iterator[Block]:
+    yield rich(*(part for row in rows for part in _read_block(row)))
+    yield {"type": "actions", **_get_id(rows[0]), "elements": [row["accessory"] for row in rows]}
+
+
+def _get_id(block: Block) -> Block:
+    return {"block_id": block["block_id"]} if "block_id" in block else {}
+
+
+def _number_row(row: Block, number: int) -> Block:
+    def add_number(labelled: Block) -> Block:
+        return {**labelled, "text": plain(f"{number}. {labelled['text']['text']}", LABEL)}
+
+    control = {**row["accessory"], "action_id": f"{row['accessory']['action_id']}~{number}"}
+    if "options" in control:
+        control["options"] = [add_number(option) for option in control["options"]]
+    else:
+        control = add_number(control)
+    return {**row, "text": {**row["text"], "text": f"{number}. {row['text']['text']}"}, "accessory": control}
+
+
+def _read_block(block: Block) -> list[Block]:
+    texts = [*([block["text"]] if "text" in block else []), *block.get("fields", ())]
+    is_bold = block["type"] == "header"
+    return [{"type": "rich_text_section", "elements": list(_read_text(text, is_bold=is_bold))} for text in texts]
+
+
+def _read_text(text: Block, *, is_bold: bool) -> Iterator[Block]:
+    """Convert a text object to rich text elements. This reads the mrkdwn that `as_markup` writes."""
+    is_marked = text["type"] == "mrkdwn"
+    for piece in filter(None, _MARKUP.split(text["text"]) if is_marked else [text["text"]]):
+        if is_marked and piece == "*":
+            is_bold = not is_bold
+            continue
+        element = _read_piece(piece) if is_marked else {"type": "text", "text": piece}
+        yield {**element, "style": {"bold": True}} if is_bold else element
+
+
+def _read_piece(piece: str) -> Block:
+    if not piece.startswith("<"):
+        return {"type": "text", "text": unescape(piece).replace("\N{WORD JOINER}", "")}
+    target, _, label = unescape(piece[1:-1]).partition("|")
+    if target.startswith("@"):
+        return {"type": "user", "user_id": target[1:]}
+    if target.startswith("!date^"):
+        _, timestamp, pattern = target.split("^", 2)
+        return {"type": "date", "timestamp": int(timestamp), "format": pattern, "fallback": label}
+    return {"type": "link", "url": target, "text": label or target}
