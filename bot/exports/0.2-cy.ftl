@@ -229,6 +229,7 @@ due-unknown = Dim cyfarfod wedi’i alw eto
 how-alone = Penderfyniad brys y cadeirydd
 how-meeting-agreed = Mewn cyfarfod, drwy gonsensws
 how-meeting-vote = Mewn cyfarfod, drwy bleidlais
+how-planned = Dim pleidlais: cytunwyd yn y cynllun
 how-remote-agreed = Rhwng cyfarfodydd, drwy gonsensws
 how-remote-vote = Rhwng cyfarfodydd, drwy bleidlais
 item-confidential = { $title } (cyfrinachol: { $reason })
@@ -297,6 +298,8 @@ log-secretariat = Yr ysgrifennydd
 log-signatory = Llofnodwr awdurdodedig
 log-unconfirmed = Ni chadarnhawyd cofnod y cyfarfod hwn
 log-unnamed = { $status }. Dim swm wedi’i nodi
+log-set-aside = Nid yw’r ffigurau’n cynnwys pleidleisiau a roddwyd o’r neilltu: { $decisions }.
+    .entry = { $count } yn { $ref }
 log-votes = { $how }: { $votes } o blaid, angen { $needed }
 
 ## The workbook for earlier records

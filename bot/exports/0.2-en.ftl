@@ -232,6 +232,7 @@ due-unknown = No meeting called yet
 how-alone = Chair’s action
 how-meeting-agreed = At a meeting, by consensus
 how-meeting-vote = At a meeting, by vote
+how-planned = No vote: agreed in the plan
 how-remote-agreed = Between meetings, by consensus
 how-remote-vote = Between meetings, by vote
 item-confidential = { $title } (confidential: { $reason })
@@ -300,6 +301,8 @@ log-secretariat = The secretary
 log-signatory = An authorised signatory
 log-unconfirmed = Log not confirmed for this meeting
 log-unnamed = { $status }. No amount was stated
+log-set-aside = Votes that were set aside are not in the figures: { $decisions }.
+    .entry = { $count } in { $ref }
 log-votes = { $how }: { $votes } for, { $needed } needed
 
 ## The workbook for earlier records

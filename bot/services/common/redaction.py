@@ -61,7 +61,7 @@ _PUBLIC_FIELDS = {
         terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
         asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
-        meeting_at dated_at entry entered_by confirmers counted_by hold
+        meeting_at dated_at entry entered_by confirmers counted_by reached hold
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
         withdrawal corrects is_casting_on_hold casting_held_by has_casting_passed
         referred_to proposed_by waiting_answer rescinds rule_answers rule_confirmers refusal_count
@@ -69,7 +69,7 @@ _PUBLIC_FIELDS = {
     """,
     "DecisionLine": """
         decision terms outcome dispute withheld meeting agreed again signature ratification dated_at ratified_at
-        conditions
+        conditions reached
     """,
     "ItemBrief": """
         item put about minutes_of minutes_approved open_corrections minutes_sent ratification answered dispute
@@ -92,6 +92,7 @@ _PUBLIC_FIELDS = {
     "Counted": "meeting seat person by how held_at answer about",
     "DeputyVote": "id person",
     "Dispute": "seats stands refused ratifiable again overtaken rescinded denials fallen",
+    "HowReached": "is_planned",
     "InDispute": "decision noticed ended",
     "Naming": "body people",
     "Periods": """

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Waiting
 from bot.services.read_models.comments import CommentBrief
 from bot.services.record.decision_status import NO_CONDITIONS, Conditions, DecisionStatus, derive_status
+from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached
 from bot.services.record.periods import NO_PERIODS, Periods
 from bot.services.record.status_facts import is_awaiting_chair, loses_ties
 from storage.facts import (
@@ -218,6 +219,7 @@ class DecisionBrief:
     """The references of the recorded votes that still count."""
     counted_by: str = ""
     """Who recorded the votes as a count without names, if anyone did."""
+    reached: HowReached = NOTHING_UNUSUAL
     presiding: str | None = None
     """The person in the chair for this decision now, or None if no one is eligible."""
     opened_as: str = ""

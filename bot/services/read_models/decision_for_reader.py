@@ -43,6 +43,7 @@ from bot.services.record.entries import (
 )
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.first_asked import find_first_asked
+from bot.services.record.how_reached import NOTHING_UNUSUAL, read_how_reached
 from bot.services.record.meeting_entries import find_waiting_answer
 from bot.services.record.outcomes import find_rescinded, outcome_now
 from bot.services.record.owing_votes import list_outstanding_votes
@@ -71,7 +72,7 @@ from bot.services.record.withdrawn_actions import describe_withdrawal
 from storage.facts import DecisionState, ItemState, OfferState
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
     from datetime import datetime
 
     from bot.rules.facts.findings import Outcome
@@ -96,6 +97,7 @@ def brief_of(
     facts, body, terms = load_facts(tx, decision), get_body(tx, decision), tx.terms_on(decision)
     outcome, presiding, recorded = outcome_now(tx, facts), presider(tx, decision, terms), _recorded(tx, facts, reader)
     signing = _describe_signing(tx, facts, terms, outcome)
+    reached = read_how_reached(tx, decision, outcome) if outcome else NOTHING_UNUSUAL
     brief = DecisionBrief(
         **_describe_opening(tx, decision, terms),
         funding=funding_of(tx, decision, reader=viewer),
@@ -114,7 +116,7 @@ def brief_of(
         attendees=tx.attendees(body.id),
         **_describe_turnout(facts, terms),
         chosen=_find_proxy_choices(facts, reader),
-        **(_name_people(tx, facts, signing, recorded, with_proposer=is_full) if names else {}),
+        **(_name_people(tx, facts, signing, recorded, reached.lodged, with_proposer=is_full) if names else {}),
         **_describe_stage(facts) | (describe_comments(tx, decision, reader or "") if is_full else {}),
         money=money_brief(tx, decision, presiding.person if presiding else None),
         **_describe_recorded(tx, facts, recorded),
@@ -126,6 +128,7 @@ def brief_of(
         **_find_later_meetings(tx, facts, outcome),
         ratified_by=_name_ratifiers(tx, facts.ratification) if names and facts.ratification else {},
         room=facts.room,
+        reached=reached,
         periods=_describe_periods(tx, facts, outcome, now, in_full=reckon),
     )
     return decision_shown(tx, brief, decision, reader or tx.act.person)
@@ -149,11 +152,12 @@ def _name_people(
     facts: DecisionFacts,
     signing: Mapping[str, Any],
     recorded: tuple[RecordedVote, ...],
+    lodgers: Iterable[str],
     *,
     with_proposer: bool,
 ) -> dict[str, Any]:
     proposer = _find_proposer(tx, facts.decision) if with_proposer else ""
-    return {"proposed_by": proposer, "names": _load_names(tx, facts, signing, recorded, proposer)}
+    return {"proposed_by": proposer, "names": _load_names(tx, facts, signing, recorded, (proposer, *lodgers))}
 
 
 def _find_proposer(tx: Transaction, decision: Decision) -> str:
@@ -442,7 +446,11 @@ def _find_proxy_choices(facts: DecisionFacts, reader: str | None) -> dict[str, t
 
 
 def _load_names(
-    tx: Transaction, facts: DecisionFacts, signing: Mapping[str, Any], recorded: tuple[RecordedVote, ...], proposer: str
+    tx: Transaction,
+    facts: DecisionFacts,
+    signing: Mapping[str, Any],
+    recorded: tuple[RecordedVote, ...],
+    others: Iterable[str],
 ) -> dict[str, str]:
     """Return the names of the members, signatories and everyone who acted, as at the close if it is closed."""
     sitting = [person for person in facts.holders.values() if person is not None]
@@ -450,7 +458,7 @@ def _load_names(
     acted += [step.person for step in (facts.signature, *facts.steps) if step is not None]
     acted += filter(None, [facts.decision.withdrawn_by])
     acted += [facts.decision.opened_by, *(conflict.declared_by for conflict in facts.conflicts)]
-    acted += filter(None, (proposer, _find_counter(tx, facts), facts.decision.cost_confirmed_by))
+    acted += filter(None, (*others, _find_counter(tx, facts), facts.decision.cost_confirmed_by))
     acted += [entry.recorded_by for entry in (*recorded, facts.ratification) if entry is not None]
     acted += [conflict.ruled_by for conflict in facts.conflicts if conflict.ruled_by]
     acted += [nomination.person for nomination in facts.nominations]

@@ -11,7 +11,6 @@ from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import DECIDED
 from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.meetings.quorum import find_lost_quorum, out_of_reach_now, quorum_on, quorum_on_item
-from bot.services.people.proxy_instructions import list_set_aside
 from bot.services.people.room import is_agreed
 from bot.services.read_models.decision import Via
 from bot.services.read_models.seats import seat_briefs
@@ -20,6 +19,7 @@ from bot.services.record.budgets import funding_of
 from bot.services.record.decision_status import NO_CONDITIONS, Conditions, DecisionStatus, derive_status
 from bot.services.record.dispute_stage import dispute_before
 from bot.services.record.disputes import dispute_on
+from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached, read_how_reached
 from bot.services.record.meeting_entries import find_entry, is_waiting
 from bot.services.record.outcomes import ended, find_rescinded, opened_again, put_before, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
@@ -96,8 +96,7 @@ class PutBrief:
     spending: SpendingStatus | None = None
     proxies: Mapping[str, str] = field(default_factory=dict)
     """Who held each proxy that was counted, by the seat of the member who gave it."""
-    proxies_set_aside: tuple[str, ...] = ()
-    """The seats whose proxy vote was not cast, because it asks a different question from its item."""
+    reached: HowReached = NOTHING_UNUSUAL
     by_show_of_hands: bool = False
     names_voters: bool = False
     """False for a secret ballot."""
@@ -148,6 +147,8 @@ class ItemBrief:
     """A meeting's answer on ratification, if the answer had to wait for a ruling."""
     dispute: Dispute | None = None
     """The dispute about `about`."""
+    reached: HowReached = NOTHING_UNUSUAL
+    """How `about` was reached."""
     disputed_at: datetime | None = None
     invited: tuple[str, ...] = ()
     """Who was invited for this item."""
@@ -327,7 +328,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         later_outcome=current if outcome and outcome.waiting_for else None,
         conditions=read_conditions(tx, decision, current),
         proxies=_find_counted_proxies(tx, decision, outcome),
-        proxies_set_aside=list_set_aside(tx.proxies(decision.id)) if tx.terms_on(decision).proxies else (),
+        reached=read_how_reached(tx, decision, outcome),
         by_show_of_hands=by_show_of_hands,
         hands=_list_hands(tx, decision, tabled, outcome) if by_show_of_hands else (),
         names_voters=tx.terms_on(decision).ballots.shown != "never",
@@ -454,6 +455,7 @@ def _describe_standing(tx: Transaction, decision: Decision | None) -> dict[str, 
     conditions = read_conditions(tx, decision, outcome)
     return {
         "outcome": outcome,
+        "reached": read_how_reached(tx, decision, outcome),
         "conditions": conditions,
         "is_declined": conditions.is_declined,
         "awaits_signature": derive_status(decision.current_state, outcome, None, conditions).needs_signature,

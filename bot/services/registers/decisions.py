@@ -13,6 +13,7 @@ from bot.services.people.meeting_dates import date_decision, date_ratification, 
 from bot.services.people.room import is_agreed
 from bot.services.record.decision_status import NO_CONDITIONS, Conditions, DecisionStatus, derive_status
 from bot.services.record.disputes import dispute_on, list_successors
+from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached, prefetch_how_reached, read_how_reached
 from bot.services.record.outcomes import get_closing_order
 from bot.services.record.spending_reports import with_cost
 from bot.services.record.status_facts import read_conditions, read_outcome
@@ -54,6 +55,7 @@ class DecisionLine:
     dated_at: datetime | None = None
     ratified_at: datetime | None = None
     conditions: Conditions = NO_CONDITIONS
+    reached: HowReached = NOTHING_UNUSUAL
 
     @property
     def status(self) -> DecisionStatus:
@@ -105,6 +107,7 @@ def decision_lines(tx: Transaction, asked: Asked) -> tuple[DecisionLine, ...]:
 def build_lines(tx: Transaction, asked: Asked, decisions: Collection[Decision]) -> tuple[DecisionLine, ...]:
     """Return the lines for these decisions, whatever their dates, newest first."""
     read_decisions(tx, decisions)
+    prefetch_how_reached(tx, decisions)
     lines = [_build_line(tx, row, asked) for row in decisions]
     return tuple(sorted(lines, key=lambda line: (asked.day(line.at), get_closing_order(line.decision)), reverse=True))
 
@@ -117,7 +120,8 @@ def _build_line(tx: Transaction, decision: Decision, asked: Asked) -> DecisionLi
 def _build_full_line(tx: Transaction, decision: Decision) -> DecisionLine:
     terms = tx.terms_on(decision)
     if decision.state is not DecisionState.CLOSED:
-        return DecisionLine(decision=decision, terms=terms, outcome=None, dated_at=date_decision(tx, decision))
+        day, reached = date_decision(tx, decision), read_how_reached(tx, decision, None)
+        return DecisionLine(decision=decision, terms=terms, outcome=None, dated_at=day, reached=reached)
     tabled, again = tx.tabled(decision.id), list_successors(tx, decision)
     answer, outcome = tx.ratification(decision.id), read_outcome(tx, decision)
     return DecisionLine(
@@ -125,6 +129,7 @@ def _build_full_line(tx: Transaction, decision: Decision) -> DecisionLine:
         terms=terms,
         outcome=outcome,
         conditions=read_conditions(tx, decision, outcome),
+        reached=read_how_reached(tx, decision, outcome),
         dispute=dispute_on(tx, decision),
         meeting=tabled.meeting if tabled is not None else "",
         agreed=tabled is not None and is_agreed(tx, decision, tabled),

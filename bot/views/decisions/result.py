@@ -6,8 +6,8 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.services.people.proxy_instructions import list_set_aside
 from bot.services.record.decision_status import State, has_casting_vote
+from bot.services.record.how_reached import HowReached
 from bot.text import Words, body_words, holder_of, own, own_lines
 from bot.views.components.blocks import (
     Message,
@@ -18,6 +18,7 @@ from bot.views.decisions.actors import name_actor, name_actors
 from bot.views.decisions.consensus import to_next_agenda, to_open_again
 from bot.views.decisions.details import kept
 from bot.views.decisions.entries import list_entry_buttons
+from bot.views.decisions.how_reached import describe_set_aside
 from bot.views.decisions.layout import Quote, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.status import choose_casting_key, get_headline
@@ -238,11 +239,11 @@ def uncounted(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]
         for seat, reason in why.items()
         if reason != "recused" or seat not in mentioned
     ]
-    lines += [
-        words.say("minute-proxy-set-aside", member=holder_of(brief.terms, seat, words))
-        for seat in list_set_aside(brief.proxies)
-    ]
-    rest = [seat for seat in brief.seats if seat.seat not in outcome.refused]
+    listed_seats = {seat for seat, reason in why.items() if reason != "recused" or seat not in mentioned}
+    set_aside = {seat: reason for seat, reason in brief.reached.set_aside.items() if seat not in listed_seats}
+    unlisted = HowReached(set_aside=set_aside)
+    lines += describe_set_aside(unlisted, lambda seat: holder_of(brief.terms, seat, words), words)
+    rest = [seat for seat in brief.seats if seat.seat not in outcome.refused and seat.seat not in set_aside]
     lines += [
         words.say("result-recused", seat=holder_of(brief.terms, seat.seat, words))
         for seat in rest

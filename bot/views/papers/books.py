@@ -112,6 +112,16 @@ def how(line: DecisionLine, words: Words) -> str:
     return words.say(key, **body_words(line.terms))
 
 
+def add_set_aside(description: str, lines: Iterable[DecisionLine], words: Words) -> str:
+    """Add to a table's description the decisions in which votes were set aside. Its cells' words are frozen."""
+    words = for_export(words)
+    counts = {line.decision.ref: len(line.reached.set_aside) for line in lines if line.reached.set_aside}
+    entries = [words.say("log-set-aside.entry", ref=ref, count=count) for ref, count in counts.items()]
+    if not entries:
+        return description
+    return f"{description} {words.say('log-set-aside', decisions=words.listing(entries))}"
+
+
 def add_casting_vote(text: str, line: DecisionLine, words: Words) -> str:
     """Append a mention of the casting vote to `text`, if one was used.
 

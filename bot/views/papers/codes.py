@@ -44,6 +44,7 @@ class Method(StrEnum):
     REMOTE_VOTE = "remote-vote"
     REMOTE_AGREED = "remote-agreed"
     URGENT = "urgent"
+    PLANNED = "planned"
 
 
 _UNDECIDED = (State.INQUORATE, State.NO_CONSENSUS, State.REFERRED, State.DEFERRED, State.DISPUTE_PROCEDURE)
@@ -90,11 +91,18 @@ def classify_method(line: DecisionLine) -> Method:
     channel = line.decision.channel
     if line.terms.channels[channel].alone:
         return Method.URGENT
+    if line.reached.is_planned:
+        return Method.PLANNED
     findings = line.outcome.findings if line.outcome is not None else ()
     is_agreed = line.agreed or any(finding.code == "consensus" and finding.met for finding in findings)
     if channel is Channel.MEETING:
         return Method.MEETING_AGREED if is_agreed else Method.MEETING_VOTE
     return Method.REMOTE_AGREED if is_agreed else Method.REMOTE_VOTE
+
+
+def list_set_aside(line: DecisionLine) -> tuple[str, ...]:
+    """Return the reason for each vote that was set aside."""
+    return tuple(sorted(line.reached.set_aside.values()))
 
 
 def list_waits(line: DecisionLine) -> tuple[str, ...]:

@@ -13,7 +13,7 @@ from bot.text import own, own_lines
 from bot.views.components.earlier import marked
 from bot.views.decisions.funding import add_status, describe_coverage, describe_disputed, describe_unbudgeted, facts_of
 from bot.views.papers import codes
-from bot.views.papers.books import NAME, add_casting_vote, book, days, how, sheet, status, title_of_line
+from bot.views.papers.books import NAME, add_casting_vote, add_set_aside, book, days, how, sheet, status, title_of_line
 from bot.views.papers.log_changes import describe_changes
 
 if TYPE_CHECKING:
@@ -63,12 +63,13 @@ def _build_log_sheet(log: FinancialLog, words: Words) -> Sheet:
         (_make_row(entry, total, log, words) for entry, total in zip(log.lines, totals, strict=True)),
         log.asked,
         words,
-        said=intro,
+        said=add_set_aside(intro, (entry.line for entry in log.lines), words),
         codes={
             "carried_by_code": (codes.classify_method(entry.line) for entry in log.lines),
             "status_code": map(codes.classify_log_status, log.lines),
             "waiting_for": (codes.list_waits(entry.line) for entry in log.lines),
             "may_act_code": (codes.classify_permission(entry.line) for entry in log.lines),
+            "set_aside_codes": (codes.list_set_aside(entry.line) for entry in log.lines),
         },
     )  # fmt: skip
     if log.lines and for_export(words).release is not Compatibility.V0_1:

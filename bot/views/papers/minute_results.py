@@ -19,6 +19,7 @@ from bot.text.marks import plainly
 from bot.text.urgent import choose_urgent_key
 from bot.views.decisions.consulted import who_was
 from bot.views.decisions.hindrances import denied, describe_settling, describe_successor, way_out
+from bot.views.decisions.how_reached import describe_no_vote, describe_set_aside
 from bot.views.decisions.money import all_said
 from bot.views.decisions.result import told_once
 from bot.views.decisions.status import describe_status
@@ -41,6 +42,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief, PutBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.disputes import Dispute
+    from bot.services.record.how_reached import HowReached
     from bot.text import Words
     from storage.facts import Decision, Ratification
 
@@ -74,7 +76,8 @@ def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full:
         sentences = [_add_amount(item.about, words), *_describe_rule_answers(item, item.terms, brief, words)]
         parts += _make_paragraph(sentences, words)
     elif item.about is not None:
-        parts += _make_paragraph(_explain_urgency(item.about, brief, words), words)
+        lead_up = _describe_how_reached(item.reached, item.about, brief, words)
+        parts += _make_paragraph([*_explain_urgency(item.about, brief, words), *lead_up], words)
         parts += _describe_earlier_decision(item, item.about, brief, words)
     if item.answered is not None and _is_held_up(item, brief):
         sentence = words.say("answer-waits-short" if item.answered.waits else "answer-fell-short")
@@ -187,13 +190,16 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     if put.agreed and dispute is not None and dispute.denials:
         details.append(agreed_there(outcome, dispute, brief.terms, words))
     details += [*_explain_outcome(put, outcome, brief, words), *_describe_proxies(put.proxies, brief, words)]
-    details += [
-        words.say("minute-proxy-set-aside", member=name_member(seat, brief, words)) for seat in put.proxies_set_aside
-    ]
+    details += _describe_how_reached(put.reached, decision, brief, words)
     parts: list[Part] = [_quote_decision(label, "", decision, words), *_make_paragraph(details, words)]
     if dispute is not put.dispute:
         parts += _make_paragraph([words.say("minutes-since", said=describe_standing(put, words))], words)
     return parts
+
+
+def _describe_how_reached(reached: HowReached, decision: Decision, brief: MeetingBrief, words: Words) -> list[str]:
+    set_aside = describe_set_aside(reached, lambda seat: name_member(seat, brief, words), words)
+    return [describe_no_vote(reached, decision.plan_line, words), *set_aside]
 
 
 def describe_standing(put: PutBrief, words: Words) -> str:

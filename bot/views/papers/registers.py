@@ -22,6 +22,7 @@ from bot.views.papers.books import (
     REASON,
     TITLE,
     add_casting_vote,
+    add_set_aside,
     book,
     clause,
     days,
@@ -112,13 +113,14 @@ def _build_decisions(data: Registers, words: Words) -> Sheet:
         ),
         data.asked,
         words,
-        said=words.say("decisions-said", days=days(data.asked, words)),
+        said=add_set_aside(words.say("decisions-said", days=days(data.asked, words)), lines, words),
         codes={
             "how_code": (*map(codes.classify_method, lines), *[None] * imported),
             "result_code": (*map(codes.classify_result, lines), *[None] * imported),
             "status_code": (*map(codes.classify_status, lines), *[codes.Status.IMPORTED] * imported),
             "waiting_for": (*map(codes.list_waits, lines), *[()] * imported),
             "may_act_code": (*map(codes.classify_permission, lines), *[None] * imported),
+            "set_aside_codes": (*map(codes.list_set_aside, lines), *[()] * imported),
         },
     )  # fmt: skip
 

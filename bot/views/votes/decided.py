@@ -31,6 +31,7 @@ from bot.views.decisions.conflicts import after_close
 from bot.views.decisions.consensus import all_said
 from bot.views.decisions.details import list_background, render_withheld
 from bot.views.decisions.funding import left_after, list_answers
+from bot.views.decisions.how_reached import describe_lodgers, describe_recorders
 from bot.views.decisions.layout import MAX_NAME, get_cost, get_first_name, get_title, join_facts
 from bot.views.decisions.money import money_said
 from bot.views.decisions.next_steps import NextSteps
@@ -94,7 +95,8 @@ def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> lis
         headline = words.say(
             "decided-not-ratified", date=words.past(brief.ratified_at or brief.ratification.at, brief.zone)
         )
-    by_hands = describe_show_of_hands(brief, words)
+    by_hands = describe_show_of_hands(brief, words)  # It names who recorded them.
+    recording = [*([by_hands] if by_hands else describe_recorders(brief, words)), *describe_lodgers(brief, words)]
     labelled = {
         "result-declared": [_describe_interest(brief, conflict, words) for conflict in brief.conflicts],
         "result-uncounted": uncounted(brief, outcome, words),
@@ -116,7 +118,7 @@ def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> lis
         *([context(words.say("decided-before-refusal"))] if is_refused else ()),
         *_render_tests(brief, outcome, words),
         *_render_votes(brief, outcome, words),
-        *([section(by_hands)] if by_hands else []),
+        *([section(*recording)] if recording else []),
         *(block for key, lines in labelled.items() for block in _render_labelled(words.say(key), lines, words)),
     ]
 

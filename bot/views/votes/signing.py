@@ -14,6 +14,7 @@ from bot.views.components.blocks import Block, Message, actions, asking_first, b
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.hindrances import has_waiting_refusal, in_dispute, is_stopped, nobody_signs, objections
+from bot.views.decisions.how_reached import list_for_signatory
 from bot.views.decisions.layout import MAX_NAME, Heading, Part, Quote, compose_about, get_cost
 from bot.views.decisions.money import how_much, said_by
 from bot.views.decisions.next_steps import NextSteps, compute_signature_due
@@ -21,7 +22,6 @@ from bot.views.decisions.periods import is_veto
 from bot.views.decisions.presence import on_word
 from bot.views.decisions.same_matter import describe_denied_links
 from bot.views.decisions.status import describe_hold, involves_spending, name_status
-from bot.views.decisions.tallies import describe_figures
 from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
@@ -53,6 +53,7 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
         brief,
         words,
         Heading(_describe_deadline(brief, text_of(_data, "asked_at"), words)),
+        *list_for_signatory(brief, words),
         Quote(own_lines(brief.text, NATURE, words.say("cut-here-closed"))),
         *buttons.offer_papers(brief, words),
         *_list_warnings(brief, words),
@@ -81,9 +82,9 @@ def _describe_origin(brief: DecisionBrief, words: Words) -> str:
         return words.say(
             choose_urgent_key("signature-chairs-action", brief.terms), who=by_names(brief, [brief.opened_by], words)
         )
-    carried = words.say("signature-carried-by", body=own(brief.body.name, MAX_NAME))
-    figures = describe_figures(brief, brief.outcome, words, needed=False) if brief.outcome else ""
-    return f"{carried}, {figures}" if figures else carried
+    if brief.reached.is_planned:
+        return words.say("card-proposed", who=by_names(brief, [brief.opened_by], words))
+    return words.say("signature-carried-by", body=own(brief.body.name, MAX_NAME))
 
 
 def _list_warnings(brief: DecisionBrief, words: Words) -> list[str]:

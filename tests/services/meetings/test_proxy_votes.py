@@ -34,7 +34,7 @@ from storage.facts.around_meetings import Denies
 from tests.services.alternates.naming import answer as accept
 from tests.services.alternates.naming import lodge as give_for_period
 from tests.services.deciding import adopt
-from tests.services.meeting_world import list_receipted, HELD, LEAD, close, here, look, put
+from tests.services.meeting_world import HELD, LEAD, close, here, list_receipted, look, put
 from tests.services.meetings.proxy_world import (
     DENTIST,
     GP,
@@ -162,7 +162,8 @@ async def test_setting_a_vote_aside_waits_only_if_it_changes_the_result(world, p
     await start(world, meeting, present)
     decision = await count_hands(world, meeting, first, is_different_question=True)
     assert await get_result(world, decision) == result
-    assert [put.proxies_set_aside for item in (await look(world, meeting)).items for put in item.put] == [("dental",)]
+    motions = [put for item in (await look(world, meeting)).items for put in item.put]
+    assert [put.reached.set_aside for put in motions] == [{"dental": "proxy"}]
     assert await world.look(lambda tx: [proxy.state.value for proxy in tx.proxies(decision)]) == ["ended"]
 
 

@@ -22,7 +22,8 @@ def test_the_signatory_sees_what_is_signed_and_for_how_much():
     assert lines == [
         "Signature needed by Tue 8 Dec 2026",
         TITLE,
-        "£12,500 · Carried by Rhydfelin Cluster, 9 for, 1 against, 1 abstention",
+        "£12,500 · Carried by Rhydfelin Cluster",
+        "9 of 11 members in favour (9 needed), 1 against, 1 abstention.",
         f"> {b.TEXT}",
         "Nothing can be spent until you sign.",
         REF,

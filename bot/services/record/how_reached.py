@@ -1,0 +1,148 @@
+"""Work out what a count does not show about how a decision was reached.
+
+The request to sign, "How this was decided", the minutes and the logs all read it from here. It has no one's choice,
+and nothing about what an interest is.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import TYPE_CHECKING
+
+from bot.rules.decision.rights import ALTERNATE_OVER_LIMIT
+from bot.rules.facts.record import Channel
+from bot.services.people.proxy_instructions import REST, list_set_aside, load_instructions
+from bot.services.people.recusals import recusals
+from bot.services.record.called_votes import can_call_vote
+from bot.services.record.rules_input import load_facts
+from storage.facts import DecisionState, InError, OfferState
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    from bot.rules.facts.findings import Outcome
+    from storage.facts import Conflict, Decision
+    from storage.transaction import Transaction
+
+_RECUSED = "recused"
+_NOT_NEEDED = frozenset({"attending", "alternate-acting", "not-the-lead", ALTERNATE_OVER_LIMIT})
+"""Refusals that set nothing aside: another vote takes this one's place, or the deputy could not cast one."""
+
+
+class SetAside(StrEnum):
+    """Why a vote does not count."""
+
+    INTEREST = "interest"
+    PROXY = "proxy"
+    """The motion asked a different question from the agenda item for which the proxy vote was given."""
+    OTHER = "other"
+    """Never name the member, because some of these reasons apply only to a vote against."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HowReached:
+    is_planned: bool = False
+    """No vote was taken, because the plan had already agreed it."""
+    set_aside: Mapping[str, SetAside] = field(default_factory=dict)
+    """The votes that were given and do not count, by seat."""
+    barred: tuple[str, ...] = ()
+    """The seats that an interest kept from voting, apart from those in `set_aside`."""
+    allowed: tuple[str, ...] = ()
+    """The people who declared an interest and were not ruled out."""
+    recorded: Mapping[str, int] = field(default_factory=dict)
+    """How many of the counted votes each person recorded for others."""
+    lodged: Mapping[str, int] = field(default_factory=dict)
+    """How many of the counted proxy votes each person lodged for others."""
+
+    def list_seats(self, why: SetAside) -> list[str]:
+        return [seat for seat, reason in self.set_aside.items() if reason is why]
+
+
+NOTHING_UNUSUAL = HowReached()
+
+
+def prefetch_how_reached(tx: Transaction, decisions: Collection[Decision]) -> None:
+    """Batch what `read_how_reached` reads of every decision. Call `read_decisions` first."""
+    queries = (tx.conflicts, tx.proxies, tx.unnamed_count, lambda ident: tx.ballots(ident, live_only=False))
+    tx.at_once((decision.id for decision in decisions), *queries)
+
+
+def read_how_reached(tx: Transaction, decision: Decision, outcome: Outcome | None) -> HowReached:
+    """Return how a decision reached `outcome`. Until there is one, say only whether it needs no vote."""
+    if outcome is None:
+        terms = tx.terms_on(decision)
+        may_be_planned = decision.state is DecisionState.OPEN and terms.classes[decision.judged_as].ratification_only
+        return HowReached(is_planned=may_be_planned and can_call_vote(terms, decision, tx.steps(decision.id)))
+    conflicts = tuple(conflict for conflict in tx.conflicts(decision.id) if conflict.in_error is not InError.AGREED)
+    ruled, is_counted = recusals(conflicts), outcome.present is not None
+    set_aside = _find_set_aside(tx, decision, outcome, conflicts) if is_counted else {}
+    interested = (conflict.declared_by for conflict in conflicts if not conflict.raised_by)
+    return HowReached(
+        is_planned=any(finding.code == "planned" for finding in outcome.findings),
+        set_aside=set_aside,
+        barred=tuple(sorted(ruled.seats - set_aside.keys())),
+        allowed=tuple(person for person in dict.fromkeys(interested) if person not in ruled.people),
+        recorded=_count_recorded(tx, decision, outcome) if is_counted else {},
+        lodged=dict(Counter(_list_lodgers(tx, decision, outcome))),
+    )
+
+
+def _find_set_aside(
+    tx: Transaction, decision: Decision, outcome: Outcome, conflicts: tuple[Conflict, ...]
+) -> dict[str, SetAside]:
+    ballots, proxies = tx.ballots(decision.id, live_only=False), tx.proxies(decision.id)
+    standing = {ballot.seat: ballot.cast_by for ballot in ballots if ballot.live}
+    recorded = {vote.ballot for vote in tx.recorded_votes(decision.id)}
+    ruled_at = {row.seat: row.ruled_at for row in conflicts if row.ruling and row.ruling.recuses and row.ruled_at}
+    has_count = decision.channel is Channel.MEETING and tx.unnamed_count(decision.id) is not None
+    set_aside = dict.fromkeys(list_set_aside(proxies), SetAside.PROXY)
+    for seat, proxy in {proxy.grantor: proxy for proxy in proxies}.items():
+        is_ended = proxy.state is OfferState.ENDED and proxy.instruction is not None and seat in ruled_at
+        if is_ended and proxy.answered_at is not None and proxy.answered_at >= ruled_at[seat]:  # The ruling ended it.
+            set_aside.setdefault(seat, SetAside.INTEREST)
+    set_aside = {seat: why for seat, why in set_aside.items() if seat not in standing}
+    for (seat, voter), ballot in {(ballot.seat, ballot.cast_by): ballot for ballot in ballots}.items():
+        if standing.get(seat) == voter or ballot.ended == "superseded":
+            continue
+        is_own = ballot.id not in recorded  # A recorded vote that was taken back was never given.
+        if ballot.ended == _RECUSED or (is_own and seat in ruled_at):
+            set_aside[seat] = SetAside.INTEREST
+        elif is_own and seat not in standing and not has_count:
+            set_aside.setdefault(seat, SetAside.OTHER)
+    for seat, reason in outcome.refused.items():
+        if reason not in _NOT_NEEDED:
+            set_aside[seat] = SetAside.INTEREST if reason == _RECUSED else SetAside.OTHER
+    if ruled_at and decision.channel is Channel.REMOTE:
+        set_aside |= dict.fromkeys(sorted(load_facts(tx, decision).set_aside), SetAside.INTEREST)
+    return set_aside
+
+
+def _count_recorded(tx: Transaction, decision: Decision, outcome: Outcome) -> dict[str, int]:
+    count = tx.unnamed_count(decision.id) if decision.channel is Channel.MEETING else None
+    if count is not None:
+        return {count.recorded_by: outcome.votes_for + outcome.votes_against + outcome.abstentions}
+    votes = [vote for vote in tx.recorded_votes(decision.id) if vote.recorded_by != vote.person]
+    live = {ballot.id for ballot in tx.ballots(decision.id, live_only=False) if ballot.live}
+    if any(vote.proxy for vote in votes):
+        live |= {vote.id for vote in tx.proxy_votes(decision.id)}
+    return dict(Counter(vote.recorded_by for vote in votes if vote.ballot in live and vote.seat not in outcome.refused))
+
+
+def _list_lodgers(tx: Transaction, decision: Decision, outcome: Outcome) -> Iterator[str]:
+    """Yield, for each counted proxy vote that its member did not lodge, the officer who did."""
+    seats = next((finding.facts["seats"] for finding in outcome.findings if finding.code == "proxies-counted"), ())
+    if not seats or not isinstance(seats, tuple | list):
+        return
+    tabled = tx.tabled(decision.id)
+    for proxy in tx.proxies(decision.id):
+        is_counted = proxy.state is OfferState.ACCEPTED and proxy.grantor in seats
+        if not is_counted or not proxy.mandate or (mandate := tx.mandate(proxy.mandate)) is None:
+            continue
+        officer = mandate.recorded_by
+        if tabled is not None and (instructions := load_instructions(tx, mandate, tabled.meeting)).answers:
+            row = instructions.recorded.get(tabled.item if tabled.item in instructions.answers else REST)
+            officer = row.recorded_by if row else None
+        if officer:
+            yield officer

@@ -1,0 +1,31 @@
+## How a decision was reached
+
+reached-count = { $for } o blaid, allan o { $base } { $of ->
+    [organisations] o sefydliadau
+    [votes_cast] o bleidleisiau a fwriwyd
+    [present] a oedd yn bresennol
+   *[other] o aelodau
+ } (angen { $needed }){ $against ->
+    [0] { "" }
+   *[other] , { $against } yn erbyn
+ }{ $abstain ->
+    [0] { "" }
+   *[other] , { $abstain } yn ymatal
+ }.
+reached-consensus = Drwy gonsensws, heb bleidlais: { $figures }.
+reached-casting-vote = { $figures }. Penderfynwyd drwy bleidlais fwrw.
+reached-planned = Ni chynhaliwyd pleidlais, am y nodwyd bod hyn wedi’i gytuno eisoes yn y cynllun.
+    .line = Ni chynhaliwyd pleidlais, am y nodwyd bod hyn wedi’i gytuno eisoes yn y cynllun: “{ $plan }”.
+reached-set-aside-interest = { $count ->
+    [one] Rhoddwyd pleidlais { $who } o’r neilltu oherwydd buddiant.
+   *[other] Rhoddwyd pleidleisiau { $who } o’r neilltu oherwydd buddiant.
+ }
+reached-set-aside-other = Pleidleisiau a roddwyd o’r neilltu o dan y rheolau: { $count }.
+reached-barred = Nid oedd { $who } yn cael pleidleisio oherwydd buddiant.
+reached-allowed = { $count ->
+    [one] Datganodd { $who } fuddiant, ac ni chafodd ei wahardd.
+   *[other] Datganodd { $who } fuddiant, ac ni chawsant eu gwahardd.
+ }
+reached-recorded = Cofnododd { $who } bleidleisiau ar ran aelodau ({ $count }).
+reached-counted = Cofnododd { $who } y cyfrif, heb enwau.
+reached-lodged = Cyflwynodd { $who } bleidleisiau procsi ar ran aelodau ({ $count }).

@@ -1,0 +1,41 @@
+## How a decision was reached
+
+reached-count = { $for } of { $base } { $of ->
+    [organisations] organisations
+    [votes_cast] votes cast
+    [present] present
+   *[other] members
+ } in favour ({ $needed } needed){ $against ->
+    [0] { "" }
+   *[other] , { $against } against
+ }{ $abstain ->
+    [0] { "" }
+    [one] , 1 abstention
+   *[other] , { $abstain } abstentions
+ }.
+reached-consensus = By consensus, without a vote: { $figures }.
+reached-casting-vote = { $figures }. The casting vote decided it.
+reached-planned = No vote was taken, because this was entered as already agreed in the plan.
+    .line = No vote was taken, because this was entered as already agreed in the plan: “{ $plan }”.
+reached-set-aside-interest = { $count ->
+    [one] The vote of { $who } was set aside because of an interest.
+   *[other] The votes of { $who } were set aside because of an interest.
+ }
+reached-set-aside-other = { $count ->
+    [one] 1 vote was
+   *[other] { $count } votes were
+ } set aside under the rules.
+reached-barred = { $who } could not vote because of an interest.
+reached-allowed = { $who } declared an interest and { $count ->
+    [one] was
+   *[other] were
+ } not ruled out.
+reached-recorded = { $count ->
+    [one] { $who } recorded 1 vote on behalf of a member.
+   *[other] { $who } recorded { $count } votes on behalf of members.
+ }
+reached-counted = { $who } recorded the count, without names.
+reached-lodged = { $count ->
+    [one] { $who } lodged 1 proxy vote on behalf of a member.
+   *[other] { $who } lodged { $count } proxy votes on behalf of members.
+ }

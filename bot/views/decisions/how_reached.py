@@ -1,0 +1,93 @@
+"""Say how a decision was reached. No sentence gives anyone's choice, or what an interest is."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.record.decision_status import has_casting_vote
+from bot.services.record.how_reached import SetAside
+from bot.text import holder_of, own
+from bot.views.decisions.tallies import describe_figures, explains_result
+from bot.views.decisions.titles import by_names, some
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from bot.rules.facts.findings import Outcome
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.record.how_reached import HowReached
+    from bot.text import Words
+
+MAX_PLAN_LINE = 200
+
+
+def list_for_signatory(brief: DecisionBrief, words: Words) -> list[str]:
+    """Give the count or say that there was none, then the interests, the votes set aside and who recorded the votes."""
+    reached, outcome = brief.reached, brief.outcome
+
+    def name_member(seat: str) -> str:
+        return holder_of(brief.terms, seat, words)
+
+    barred = [name_member(seat) for seat in reached.barred]
+    allowed = [by_names(brief, [person], words) for person in reached.allowed]
+    interests = {"reached-barred": barred, "reached-allowed": allowed}
+    count = _describe_count(brief, outcome, words) if outcome else ""
+    return [
+        describe_no_vote(reached, brief.plan_line, words) or count,
+        *describe_set_aside(reached, name_member, words),
+        *(words.say(key, who=some(names, words), count=len(names)) for key, names in interests.items() if names),
+        *describe_recorders(brief, words),
+        *describe_lodgers(brief, words),
+    ]
+
+
+def _describe_count(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
+    figures = describe_figures(brief, outcome, words, needed=False)
+    if not figures:
+        return ""
+    if brief.room is not None and brief.room.agreed:
+        return words.say("full-stop", sentence=figures)
+    if brief.consenting or any(finding.code == "consensus" for finding in outcome.findings):
+        return words.say("reached-consensus", figures=figures)
+    if has_casting_vote(outcome):
+        return words.say("reached-casting-vote", figures=figures)
+    if not explains_result(outcome):
+        return words.say("full-stop", sentence=figures)
+    facts = next((finding.facts for finding in outcome.findings if {"for", "of"} <= finding.facts.keys()), {})
+    of = "organisations" if brief.terms.ballots.unit == "organisation" else str(facts.get("of", ""))
+    counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
+    return words.say("reached-count", of=of, base=outcome.base, needed=outcome.needed, **counts)
+
+
+def describe_no_vote(reached: HowReached, plan_line: str, words: Words) -> str:
+    """Say that no one voted on planned spending, and give its line of the plan. Empty for any other decision."""
+    if not reached.is_planned:
+        return ""
+    line = own(plan_line, MAX_PLAN_LINE).removesuffix(".")
+    return words.say("reached-planned.line", plan=line) if line else words.say("reached-planned")
+
+
+def describe_set_aside(reached: HowReached, name_member: Callable[[str], str], words: Words) -> list[str]:
+    lines = []
+    if names := [name_member(seat) for seat in reached.list_seats(SetAside.INTEREST)]:
+        lines.append(words.say("reached-set-aside-interest", who=words.listing(names), count=len(names)))
+    lines += [words.say("minute-proxy-set-aside", member=name_member(s)) for s in reached.list_seats(SetAside.PROXY)]
+    if others := reached.list_seats(SetAside.OTHER):
+        lines.append(words.say("reached-set-aside-other", count=len(others)))
+    return lines
+
+
+def describe_recorders(brief: DecisionBrief, words: Words) -> list[str]:
+    """Say who recorded the counted votes that members did not cast themselves."""
+    return _list_officers(
+        "reached-counted" if brief.counted_by else "reached-recorded", brief.reached.recorded, brief, words
+    )
+
+
+def describe_lodgers(brief: DecisionBrief, words: Words) -> list[str]:
+    """Say who lodged the counted proxy votes that members did not lodge themselves."""
+    return _list_officers("reached-lodged", brief.reached.lodged, brief, words)
+
+
+def _list_officers(key: str, counts: Mapping[str, int], brief: DecisionBrief, words: Words) -> list[str]:
+    return [words.say(key, who=by_names(brief, [person], words), count=count) for person, count in counts.items()]
