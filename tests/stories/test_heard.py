@@ -31,7 +31,8 @@ async def test_a_member_who_is_said_to_have_agreed_hears_of_it_and_says_that_it_
     await console(workspace).next_item("Nothing to declare.")
     put = {"title": "Flu clinics", "text": "That we hold them.", "class": "ordinary", "consensus": "agreed"}
     await fill_in(workspace, "meeting.put", put)
-    await workspace.said("Carried and final: Flu clinics")
+    await workspace.move(seconds=2 * 3600)  # The meeting is still open, so its messages come after two hours.
+    await workspace.said("Flu clinics (item")
     await workspace.answer(GP, "present and agreeing", "vote.object")
     assert (await workspace.slack.submit(GP, {"said": "agreeing", "words": "I asked for a vote."})).errors == {}
     told = await workspace.said("they did not agree.")

@@ -62,6 +62,7 @@ async def test_a_member_votes_on_two_items_and_accepts_that_one_motion_asks_some
     await story.do(screen.submit(different=["yes"]))
     assert "Anita Desai" in screen.text
     assert "confirm" in (await story.read_result(MOTION)).lower()
+    await story.wait(hours=2)  # The meeting is still open, so its messages come after two hours.
     assert not [message for message in story.slack.dms(SIGNATORY) if MOTION in shown(message)]
 
     request = shown(read_last(story, PHARMACIST, "Confirm this result"))
@@ -85,11 +86,11 @@ async def test_the_secretary_lodges_an_emailed_vote_in_her_write_up_and_the_memb
     await story.do(screen.put("That we fund a physiotherapist.", "hands", amount="6000"))
     await story.do(screen.submit(most="For"))
     await story.do(screen.submit())
+    await story.do(screen.close_meeting(confirmed="yes"))
     assert "depends on the proxy vote that was lodged for you: For" in shown(
         read_last(story, PHARMACIST, "Confirm this")
     )
 
-    await story.do(screen.close_meeting(confirmed="yes"))
     minutes = (await story.type(SECRETARY, "/quorate minutes")).text
     assert all(part in minutes for part in (f"@{PHARMACIST} was received by email on", f"lodged by @{SECRETARY}"))
 

@@ -73,7 +73,9 @@ async def a_majority_carries_what_costs_nothing(room):
 async def consensus_is_sought_first(room):
     """A motion can be agreed by consensus, without a vote."""
     await put(room, "Joint newsletter", consensus="agreed")
-    assert "Agreed by consensus, 7 present" in await room.said("Carried and final: Joint newsletter")
+    screen = await room.types("LEAD", "/quorate run")
+    assert "Carried and final" in screen
+    assert "Agreed by consensus, 7 present" in screen
 
 
 @clause("3.2.7")
@@ -104,7 +106,7 @@ async def what_the_plan_has_names_its_line(room):
     asked = await console.put("That the falls classes go on as planned.", "agreed", "4,000", **{"class": "planned"})
     assert "line of the agreed plan (Quorate’s reading of clause 3.2.3)" in asked
     await room.sends("LEAD", plan_line="3.4 Falls")
-    await room.said("That the falls classes go on as planned.")
+    assert "That the falls classes go on as planned." in console.text
     assert "Carried, not yet final" in console.text
 
 

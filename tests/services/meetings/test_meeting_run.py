@@ -53,12 +53,12 @@ async def test_what_was_agreed_by_consensus_is_decided_at_once_without_a_vote(wo
     refused(await world.vote(answer.decision, "gp"), "decision-closed")
 
 
-async def test_what_was_agreed_without_a_vote_is_one_message_in_the_channel_and_a_vote_has_a_card(world):
+async def test_what_was_agreed_without_a_vote_waits_for_the_summary_and_a_vote_has_a_card(world):
     meeting = await gathered(world)
-    agreed = (await put(world, meeting, consensus="agreed")).decision
+    await put(world, meeting, consensus="agreed")
     voted = (await put(world, meeting)).decision
     told = [(one["kind"], one["decision"]) for one in await world.parcels() if one["to"] == CHANNEL and one["decision"]]
-    assert told == [("result", agreed), ("card", voted)]
+    assert told == [("card", voted)]
 
 
 async def test_consensus_comes_before_a_vote(world):

@@ -166,9 +166,11 @@ async def test_two_people_see_the_same_step_and_the_chair_closes_what_the_secret
     await secretary.submit(text=MOTION)
     assert MOTION in await chair.open()
     await chair.submit(how="hands")
+    await chair.press("console.slack")
     # A member's own vote can't wait on an entry that might be refused.
     await workspace.slack.press(GP, CHANNEL, (await workspace.said(MOTION))["ts"], "vote.against")
     await secretary.open()
+    await secretary.press("console.hands")
     await secretary.choose("most", "Against")
     assert "Carys Llewellyn closes the vote" in await secretary.submit()
     assert secretary.submit_label == "Save notes"

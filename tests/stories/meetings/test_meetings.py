@@ -184,8 +184,9 @@ async def test_a_sum_put_to_a_meeting_as_an_ordinary_matter_is_asked_about_and_n
     assert "“£2,400”. Does this involve spending?" in words(workspace.slack.view(LEAD))
     await workspace.slack.submit(LEAD, {"class": "financial", "amount": "2,400", "money": "some"})
     assert workspace.slack.view(LEAD)["callback_id"] == "meeting.run"
-    result = await workspace.said("Carried, not yet final: A fridge, £2,400")
-    assert "Alun Griffiths to sign by" in result["text"]
+    await workspace.move(seconds=2 * 3600)  # The meeting is still open, so its messages come after two hours.
+    await workspace.said("Carried, not yet final: A fridge, £2,400")
+    await workspace.told("U0SIGNATORY", "A fridge")
     assert not any("A fridge" in card["text"] for card in workspace.cards())
 
 

@@ -43,6 +43,7 @@ async def test_a_contested_ratification_names_each_side_and_sends_receipts(works
     assert chair.taps == 5
     answer = await read_answer(workspace)
     assert (answer.ratified, answer.vote.against, answer.vote.not_voting) == (True, ("gp",), ())
+    await workspace.move(seconds=2 * 3600)  # The meeting is still open, so its messages come after two hours.
     await workspace.told(GP, "voting against. The decision was ratified")
 
 
@@ -60,11 +61,11 @@ async def test_a_vote_that_falls_short_is_recorded_as_a_refusal_with_its_votes(w
     assert "enough to ratify" in await chair.try_submit()
     await chair.choose("none", ["nursing"])
     assert "Recorded as not ratified" in await chair.submit()
+    await chair.close_meeting(confirmed="yes")
+    assert "NOT RATIFIED (8 for, 3 against)" in chair.text
     await workspace.told(GP, "voting against. The decision was not ratified")
     await workspace.told("U0AHP", "voting to ratify. The decision was not ratified")
     await workspace.told("U0NURSING", "present but not voting")
-    await chair.close_meeting(confirmed="yes")
-    assert "NOT RATIFIED (8 for, 3 against)" in chair.text
 
 
 @pytest.mark.parametrize(("outcome", "ratified"), [("Ratified by consensus", True), ("Not ratified", False)])
