@@ -58,10 +58,7 @@ async def load_message_data(
         )
         about = await store.read(brief, query)
     elif parcel.kind == RECEIPT:
-        meeting, batch = str(parcel.data["meeting"]), str(parcel.data["batch"])
-        entries = tuple(str(parcel.data.get("entries", "")).split())
-        receipt_query = ReceiptQuery(act=act, meeting=meeting, batch=batch, entries=entries, reader=person, owed=owed)
-        about = await store.read(read_receipt, receipt_query)
+        about = await store.read(read_receipt, _ask_about_receipt(act, parcel, owed=owed))
     elif parcel.kind in ABOUT_CORRECTIONS:
         about = await store.read(read_correcting, _ask_about_corrections(act, parcel, person, owed=owed))
     elif parcel.kind in AT_MEETINGS:
@@ -82,6 +79,12 @@ async def load_message_data(
 def has_subject(parcel: OutboxMessage) -> bool:
     """Return whether a message is rendered from a decision or a meeting, and not only from its own data."""
     return bool(parcel.decision) or parcel.kind in AT_MEETINGS or parcel.kind in REQUEST_KINDS
+
+
+def _ask_about_receipt(act: Act, parcel: OutboxMessage, *, owed: bool) -> ReceiptQuery:
+    meeting, batch = str(parcel.data["meeting"]), str(parcel.data["batch"])
+    entries = tuple(str(parcel.data.get("entries", "")).split())
+    return ReceiptQuery(act=act, meeting=meeting, batch=batch, entries=entries, reader=act.person, owed=owed)
 
 
 def _ask_about_corrections(act: Act, parcel: OutboxMessage, person: str, *, owed: bool) -> CorrectingQuery:

@@ -8,9 +8,10 @@ from zoneinfo import ZoneInfo
 
 import aiohttp
 
+from bot.services.common.write_ups import find_held_batch
 from bot.slack_simulator.errors import DeskError
 from tests.stories.console import Console
-from tests.stories.forms import submit_pages
+from tests.stories.forms import read_store, submit_pages
 from tests.stories.workspace import Workspace, shown
 from tests.views.reading import read
 
@@ -148,9 +149,24 @@ class Room:
         return shown(await self.workspace.until(lambda: self._find_in_channel(words), f"{words!r} in the channel"))
 
     async def explains(self, who: str, words: str) -> str:
-        """Return the explanation of the newest result message that contains `words`."""
-        explained = await self.taps(who, "decision.explain", on=words)
+        """Return the explanation of the newest result that contains `words`."""
+        explained = await self.opens_result(who, words)
         await self.leaves(who)
+        return explained
+
+    async def opens_result(self, who: str, words: str) -> str:
+        """Open a result from its message. One that waits for its meeting's summary is opened by its reference."""
+        headline, _, title = words.rpartition(": ")
+
+        def find_held(tx):
+            meeting = tx.sitting_now(tx.body_in_channel(self.channel).id)
+            motions = (tx.decision(tabled.decision) for tabled in (tx.tabled_at(meeting) if meeting else ()))
+            return next((motion.ref for motion in motions if motion.title == title and find_held_batch(tx, motion)), "")
+
+        if not (ref := await read_store(self.workspace, find_held)):
+            return await self.taps(who, "decision.explain", on=words)
+        explained = await self.types(who, f"/quorate explain {ref}")
+        assert headline in explained
         return explained
 
     def _find_in_channel(self, words: str) -> dict[str, Any] | None:

@@ -56,7 +56,7 @@ async def test_a_member_votes_on_two_items_and_accepts_that_one_motion_asks_some
     assert "Against" not in shown(read_last(story, "U0GP", "You don’t need to accept"))
 
     screen = await reach_item(story, "Physio")
-    await story.do(screen.submit(next="Agreed", text="That we fund a podiatrist.", amount="6000"))
+    await story.do(screen.submit(next="Record as agreed", text="That we fund a podiatrist.", amount="6000"))
     assert "Anita Desai has a proxy vote on this item" in str(screen.field("different"))
     assert "no consensus" in await story.do(screen.try_submit())
     await story.do(screen.submit(different=["yes"]))

@@ -9,18 +9,18 @@ from tests.clauses.rows import clause
 
 @clause("4")
 async def an_organisation_can_still_have_to_agree(room):
-    """A member can hold up a decision until their organisation approves it. The channel is told not to act yet."""
+    """A member can hold up a decision until their organisation approves it. Its result says not to act yet."""
     await puts(room, title="One team", text="That we work as one team.", consensus="agreed")
-    await room.taps(VICE, "decision.explain", on="Carried, not yet final: One team")
+    await room.opens_result(VICE, "Carried, not yet final: One team")
     await room.taps(VICE, "approval.need")
-    assert "Do not act on this yet." in await room.said("to get their organisation’s approval")
     await room.leaves(VICE)
+    assert "Do not act on this yet." in await room.explains("SENIORAHP", "Carried, not yet final: One team")
     assert "Get your organisation’s approval: One team" in await room.types(VICE, "/quorate duties")
     await room.types(VICE, "/quorate done")
     await room.sends(VICE, duty=room.choice(VICE, "Get your organisation’s approval"), note="Cabinet, 15 December")
     await room.taps(CHAIR, "result.confirm", on="Confirm the result: One team")
     await room.sends(CHAIR)
-    assert "Do not act" not in await room.said("Carried and final: One team, Agreed by consensus")
+    assert "Do not act" not in await room.explains("SENIORAHP", "Carried and final: One team")
 
 
 @clause("4")
@@ -32,8 +32,8 @@ async def confidential_matters_stay_among_the_members(room):
     await room.taps(CHAIR, "agenda.confidential")
     await room.sends(CHAIR, item=room.choice(CHAIR, "Winter beds"), **reason)
     await puts(room, title="Jones Ltd", text="That Jones Ltd is asked.", amount="50,000", consensus="agreed")
-    result = await room.said("Carried, not yet final: pcpg-2026-5")
-    assert "A confidential matter" in result
+    result = str(room.slack.messages(room.channel, "U0SECRETARY"))
+    assert "onfidential" in result
     assert "Jones" not in result
     assert "50,000" not in result
     assert "That Jones Ltd is asked." in await room.told("SENIORNURSE", "Jones Ltd")
@@ -42,7 +42,7 @@ async def confidential_matters_stay_among_the_members(room):
     await room.taps(CHAIR, "agenda.confidential")
     await room.sends(CHAIR, item=room.choice(CHAIR, "Winter beds"), reason="")
     await room.sends(CHAIR)
-    await room.said("Carried, not yet final: Jones Ltd")
+    await room.said("Winter beds")
 
 
 @clause("2")
