@@ -5,16 +5,18 @@ from __future__ import annotations
 import json
 import re
 from collections import defaultdict
+from dataclasses import replace
 
 import pytest
 
 from bot.papers.kept import packed, said_in, unpacked
 from bot.rules.facts.findings import Result
+from bot.services.record.how_reached import HowReached, SetAside
 from bot.text import words
 from bot.views.papers.documents import drawn
 from bot.writers import written
 from tests.released.outputs.commands import HERE
-from tests.released.outputs.vocabulary import list_cases
+from tests.released.outputs.vocabulary import list_cases as list_released_cases
 
 MANUAL = HERE.parents[2] / "docs" / "reference" / "files.md"
 EXPECTED = {
@@ -73,6 +75,22 @@ EXPECTED = {
         "withheld": {"note_code": None},
     },
 }
+
+
+def list_cases(briefs):
+    """Add the cases that no release could tell from a plain vote."""
+    planned, set_aside = HowReached(is_planned=True), HowReached(set_aside={why.value: why for why in SetAside})
+    for table, columns, case, brief in list_released_cases(briefs):
+        yield table, columns, case, brief
+        for name, reached in {"planned": planned, "set aside": set_aside}.items() if case == "remote" else ():
+            if table == "decisions":
+                changes = {"decisions": (replace(brief.about.decisions[0], reached=reached),)}
+            elif table == "log":
+                (entry,) = brief.about.lines
+                changes = {"lines": (replace(entry, line=replace(entry.line, reached=reached)),)}
+            else:
+                continue
+            yield table, columns, name, replace(brief, about=replace(brief.about, **changes))
 
 
 def read_sheets(brief, language="en"):

@@ -172,10 +172,6 @@ def _list_methods(line):
         yield "urgent, delegated", replace(urgent, terms=_Changed(line.terms, is_urgent_delegated=True))
     cast = Finding(code="casting-vote", clause="1", met=True, facts={})
     yield "casting vote", _end(line, findings=(cast,))
-    if hasattr(line, "reached"):
-        reasons = import_first("bot.services.record.how_reached").SetAside
-        yield "planned", replace(_end(line, present=None, needed=None), reached=replace(line.reached, is_planned=True))
-        yield "set aside", replace(line, reached=replace(line.reached, set_aside={why.value: why for why in reasons}))
 
 
 class _Changed:
