@@ -82,6 +82,11 @@ def recusals_on_item(tx: Transaction, meeting: MeetingFacts, item: str) -> Recus
     return recusals(as_conflict(meeting, entry) for entry in tx.item_conflicts(meeting.meeting.id, item))
 
 
+def list_declared_on(tx: Transaction, decision: str) -> tuple[Conflict, ...]:
+    """Return the interests in a vote that have not been withdrawn."""
+    return tuple(conflict for conflict in tx.conflicts(decision) if conflict.in_error is not InError.AGREED)
+
+
 def list_unanswered(tx: Transaction, decision: str) -> list[Conflict]:
     """Return the interests in a vote that need a ruling, or an answer to the request to withdraw them."""
     return [entry for entry in tx.conflicts(decision) if awaits_answer(entry)]

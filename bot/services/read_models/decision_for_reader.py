@@ -43,7 +43,7 @@ from bot.services.record.entries import (
 )
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.first_asked import find_first_asked
-from bot.services.record.how_reached import NOTHING_UNUSUAL, read_how_reached
+from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached, read_how_reached
 from bot.services.record.meeting_entries import find_waiting_answer
 from bot.services.record.outcomes import find_rescinded, outcome_now
 from bot.services.record.owing_votes import list_outstanding_votes
@@ -96,8 +96,7 @@ def brief_of(
     names, viewer = names or is_full, reader or (EVERYONE if decision.confidential is None else tx.act.person)
     facts, body, terms = load_facts(tx, decision), get_body(tx, decision), tx.terms_on(decision)
     outcome, presiding, recorded = outcome_now(tx, facts), presider(tx, decision, terms), _recorded(tx, facts, reader)
-    signing = _describe_signing(tx, facts, terms, outcome)
-    reached = read_how_reached(tx, decision, outcome) if outcome else NOTHING_UNUSUAL
+    signing, reached = _describe_signing(tx, facts, terms, outcome), _read_reached(tx, decision, outcome)
     brief = DecisionBrief(
         **_describe_opening(tx, decision, terms),
         funding=funding_of(tx, decision, reader=viewer),
@@ -127,11 +126,15 @@ def brief_of(
         **_describe_entry(tx, facts, reader) | (_describe_unchecked(tx, facts, reader) if terms.unchecked else {}),
         **_find_later_meetings(tx, facts, outcome),
         ratified_by=_name_ratifiers(tx, facts.ratification) if names and facts.ratification else {},
-        room=facts.room,
         reached=reached,
         periods=_describe_periods(tx, facts, outcome, now, in_full=reckon),
     )
     return decision_shown(tx, brief, decision, reader or tx.act.person)
+
+
+def _read_reached(tx: Transaction, decision: Decision, outcome: Outcome | None) -> HowReached:
+    """An open vote's brief is read after every ballot, so it reads nothing more."""
+    return read_how_reached(tx, decision, outcome) if outcome else NOTHING_UNUSUAL
 
 
 def _describe_periods(
@@ -193,6 +196,7 @@ def _describe_stage(facts: DecisionFacts) -> dict[str, Any]:
         "needs_no_vote": facts.needs_no_vote,
         "statements": facts.statements,
         "steps": facts.steps,
+        "room": facts.room,
     }
 
 

@@ -9,15 +9,16 @@ from __future__ import annotations
 from collections import Counter
 from dataclasses import dataclass, field
 from enum import StrEnum
+from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.rights import ALTERNATE_OVER_LIMIT
 from bot.rules.facts.record import Channel
 from bot.services.people.proxy_instructions import REST, list_set_aside, load_instructions
-from bot.services.people.recusals import recusals
+from bot.services.people.recusals import list_declared_on, recusals
 from bot.services.record.called_votes import can_call_vote
 from bot.services.record.rules_input import load_facts
-from storage.facts import DecisionState, InError, OfferState
+from storage.facts import DecisionState, OfferState
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -65,7 +66,7 @@ NOTHING_UNUSUAL = HowReached()
 
 def prefetch_how_reached(tx: Transaction, decisions: Collection[Decision]) -> None:
     """Batch what `read_how_reached` reads of every decision. Call `read_decisions` first."""
-    queries = (tx.conflicts, tx.proxies, tx.unnamed_count, lambda ident: tx.ballots(ident, live_only=False))
+    queries = (partial(list_declared_on, tx), tx.proxies, tx.unnamed_count, partial(tx.ballots, live_only=False))
     tx.at_once((decision.id for decision in decisions), *queries)
 
 
@@ -75,7 +76,7 @@ def read_how_reached(tx: Transaction, decision: Decision, outcome: Outcome | Non
         terms = tx.terms_on(decision)
         may_be_planned = decision.state is DecisionState.OPEN and terms.classes[decision.judged_as].ratification_only
         return HowReached(is_planned=may_be_planned and can_call_vote(terms, decision, tx.steps(decision.id)))
-    conflicts = tuple(conflict for conflict in tx.conflicts(decision.id) if conflict.in_error is not InError.AGREED)
+    conflicts = list_declared_on(tx, decision.id)
     ruled, is_counted = recusals(conflicts), outcome.present is not None
     set_aside = _find_set_aside(tx, decision, outcome, conflicts) if is_counted else {}
     interested = (conflict.declared_by for conflict in conflicts if not conflict.raised_by)

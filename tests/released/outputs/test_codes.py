@@ -37,7 +37,7 @@ EXPECTED = {
         "waits for signature, ratification": {"status_code": "awaiting", "waiting_for": ["ratification", "signature"]},
         "declined, waits for signature": {"status_code": "signature-declined", "waiting_for": ["signature"]},
         "to be confirmed": {"status_code": "awaiting", "waiting_for": ["confirmation"]},
-        "meeting": {"how_code": "meeting-vote", "set_aside_codes": []},
+        "meeting": {"how_code": "meeting-vote"},
         "planned": {"how_code": "planned"},
         "set aside": {"how_code": "remote-vote", "set_aside_codes": ["interest", "other", "proxy"]},
         "meeting, agreed": {"how_code": "meeting-agreed"},

@@ -26,6 +26,12 @@ WARNINGS_KEPT = {
 }
 """0.1 did not mark a confidential table. The mark stays under either setting."""
 
+SET_ASIDE = re.compile(
+    r" (Votes that were set aside are not in the figures: 1 in"
+    r"|Nid yw’r ffigurau’n cynnwys pleidleisiau a roddwyd o’r neilltu: 1 yn) cluster-2026-1\."
+)
+"""A ruling voided one vote in the sample. A table's description, which programs may not parse, now says so."""
+
 
 def correct_released(row):
     """Apply the two corrections of fact to a line that a release before 0.3.0 wrote."""
@@ -77,6 +83,7 @@ def correct_statuses(lines):
 
 def assert_vocabulary(today, release):
     released = read_samples(release, "vocabulary")
+    today = {section: [SET_ASIDE.sub("", line) for line in lines] for section, lines in today.items()}
     correct_statuses(released["decisions.status"])
     if release != "0.1":
         assert today == released
@@ -106,7 +113,9 @@ def test_commands_write_the_files_of_the_release(database, tmp_path, release):
         released = {line: list(map(correct_released, rows)) for line, rows in released.items()}
     codes = set(CODE.findall(str(released)))
     today = record_files(tmp_path, database)
-    assert {line: [remove_new_codes(row, codes) for row in rows] for line, rows in today.items()} == released
+    assert {
+        line: [remove_new_codes(SET_ASIDE.sub("", row), codes) for row in rows] for line, rows in today.items()
+    } == released
 
 
 def test_cases_that_0_1_could_not_tell_apart_get_its_values(briefs, monkeypatch):
