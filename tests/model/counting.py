@@ -29,6 +29,15 @@ PMG_OFFICERS = (
     "chief-operating-officer", "council-s151-officer", "director-of-better-care", "director-of-quality",
     "deputy-director-of-social-care",
 )  # fmt: skip
+PMG_PARTNERS = dict(zip(PMG_VOTERS, ("ccg", "council"), strict=True))
+"""The partner for which each voting member votes."""
+PMG_EMPLOYERS = {seat: (partner,) for seat, partner in PMG_PARTNERS.items()} | {
+    "chief-operating-officer": ("ccg", "council"),
+    "council-s151-officer": ("council",),
+    "director-of-better-care": ("ccg", "council"),
+    "director-of-quality": ("ccg",),
+    "deputy-director-of-social-care": ("council",),
+}
 
 
 @dataclass(frozen=True)
@@ -38,8 +47,6 @@ class Committee:
     voters: tuple[str, ...]
     chair: str
     vice_chair: str | None = None
-    chair_confirms: bool = False
-    """Its terms ask the Chair to confirm each result. No sequence does that, so no spending starts."""
 
 
 CLUSTER = Committee("cluster", CLUSTER_SEATS, CLUSTER_SEATS, "lead")
@@ -49,7 +56,6 @@ PCPG = Committee(
     PCPG_VOTERS,
     "director-of-public-health",
     "county-director",
-    chair_confirms=True,
 )
 PMG = Committee("pmg", (*PMG_VOTERS, *PMG_OFFICERS), PMG_VOTERS, "chief-operating-officer", "council-chief-executive")
 COMMITTEES = {committee.name: committee for committee in (CLUSTER, PCPG, PMG)}

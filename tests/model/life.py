@@ -30,6 +30,7 @@ from bot.services.decisions.casting_vote import (
 )
 from bot.services.decisions.closing import CloseDecision, close_decision
 from bot.services.decisions.committed import RecordCommitted, record_committed
+from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
 from bot.services.decisions.money import SayMoney, say_money
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.decisions.opening import WithdrawDecision, open_decision, withdraw_decision
@@ -55,7 +56,7 @@ from bot.services.votes.show_of_hands import RecordHands
 from bot.services.votes.statements import LackAuthority, lack_authority
 from storage.facts import ItemKind, ItemState, PresenceState
 from tests.model import product
-from tests.model.comparing import DisagreementError, check, compare_agenda, compare_money
+from tests.model.comparing import DisagreementError, check, compare_agenda, compare_decision, compare_money
 from tests.model.counting import AGAINST, CLUSTER, COMMITTEES, FOR, PMG
 from tests.model.money import WITHDRAWN
 from tests.model.product import MEETING_TIMES, SECRETARY, SIGNATORY
@@ -109,6 +110,7 @@ def step(method):
             self.steps.pop()
             return False
         self.model.note_requests(self.meeting)
+        self.confirm_results()
         self.compare_money_if_affected()
         self.seen[f"step: {method.__name__}"] += 1
         return True
@@ -193,6 +195,20 @@ class Life:
         if not is_in_order:
             self.seen[f"refused: {act}"] += 1
         return response
+
+    def confirm_results(self) -> None:
+        """Check that each result which rests on one person's word waits, and then confirm it if anyone can."""
+        for label, decision in self.decisions.items():
+            if not self.model.is_to_be_confirmed(decision) or self.model.is_superseded(decision):
+                continue
+            tx, confirmers = self.database.read(), sorted(self.model.list_confirmers(decision))
+            compare_decision(self, tx, label, decision)
+            check("who confirms", confirmers, product.read_confirmers(tx, self.ids[decision]))
+            for person in (*sorted(decision.entered_by), *confirmers[:1]):
+                fields = {"decisions": (self.ids[decision],), "is_correct": True}
+                response = self.database.run(answer_entries, AnswerEntries, person, **fields)
+                self.expect("confirmation", self.model.confirm(decision, person), response)
+            self.seen["outcome: confirmed by a second person"] += bool(confirmers)
 
     def compare_money_if_affected(self) -> None:
         """Compare after any step that opens, decides, signs, ends or moves something on a matter with a cost."""
@@ -580,7 +596,7 @@ class Life:
         if by == SECRETARY or is_complete:
             check("a show of hands closes the vote", by != SECRETARY, bool(response.result))
         if response.result:
-            self.model.close(decision)
+            self.model.close(decision, by)
 
     @step
     def dispute_hand(self, seat: str) -> None:
@@ -654,7 +670,7 @@ class Life:
             )
             self._move_clock(self.database.read().decision(self.ids[decision]).closes_at)
             self.run(close_decision, CloseDecision, "", decision=self.ids[decision])
-        self.model.close(decision)
+        self.model.close(decision, chair if self.meeting else "")
 
     @step
     def give_casting_vote(self, label: str, person: str, choice: str) -> None:
@@ -795,7 +811,7 @@ class Life:
             decision := self._propose(label, matter, MEETING, form, submit, earlier, rescinds=rescinds)
         ) and by_consensus:
             decision.objectors = set()
-            self.model.close(decision)
+            self.model.close(decision, by)
 
     @step
     def put_motion(self, label: str, matter: str, amount: int | None, by_consensus: bool) -> None:
@@ -850,6 +866,7 @@ class Life:
         chair = self.model.get_item_chair(self.meeting, decision.matter)
         seats = [self.model.get_seat(person) for person in self.model.list_voters_on(decision.matter)]
         require(chair and {*against, *abstaining} <= {*seats})
+        chair = SECRETARY if chair in self.model.get_rulings(decision.matter) else chair
         votes = dict.fromkeys(seats, FOR) | dict.fromkeys(against, AGAINST) | dict.fromkeys(abstaining, "abstain")
         result = None if is_counted or against or abstaining else self.model.ratify(decision, None)
         if result in (None, "no-consensus"):

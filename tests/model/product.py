@@ -14,6 +14,7 @@ from bot.services.people.addresses import give_address
 from bot.services.people.at_meeting import load_meeting
 from bot.services.read_models.items import items_of
 from bot.services.record.budgets import budgets_of
+from bot.services.record.entries import list_confirmers
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.registers.asked import Asked
@@ -95,6 +96,10 @@ def prepare(name: str) -> Prepared:
 
 def read_outcome(tx, decision: str):
     return outcome_now(tx, load_facts(tx, tx.decision(decision)))
+
+
+def read_confirmers(tx, decision: str) -> list[str]:
+    return sorted(list_confirmers(tx, load_facts(tx, tx.decision(decision))))
 
 
 def find_hands(database: Database, decision: str, person: str = SECRETARY):

@@ -16,6 +16,8 @@ from tests.model.counting import (
     PCPG,
     PCPG_ORGANISATIONS,
     PMG,
+    PMG_EMPLOYERS,
+    PMG_PARTNERS,
     Committee,
     Count,
     Roll,
@@ -97,6 +99,8 @@ class Decision:
     is_withdrawn: bool = False
     casting: str | None = None
     ratified: bool | None = None
+    entered_by: set[str] = field(default_factory=set)
+    """Those on whose word the result rests, until a second person confirms it."""
 
 
 class Model:
@@ -548,7 +552,8 @@ class Model:
         decision.closed, decision.is_withdrawn = next(self.clock), True
         return True
 
-    def close(self, decision: Decision) -> bool:
+    def close(self, decision: Decision, by: str = "") -> bool:
+        """`by` closes a motion, or records that it was agreed."""
         if decision.closed:
             return False
         rulings = self.get_rulings(decision.matter)
@@ -562,6 +567,68 @@ class Model:
             decision.counts.append((assumed, self._count(decision, rulings | assumed)))
         decision.without_authority = self._take_roll(decision, rulings).without_authority
         decision.closed = next(self.clock)
+        if decision.meeting:
+            decision.entered_by = self._list_unchecked_authors(decision, by)
+        self._enter_if_carried(decision)
+        return True
+
+    # A second person (procedure.md, "One way to record a meeting")
+
+    def _list_unchecked_authors(self, decision: Decision, closer: str) -> set[str]:
+        """Apply conditions 1 and 2. Every meeting here is called in Quorate, and none is reopened or backdated."""
+        authors, results = self._list_authors(decision, closer), {counted.result for _, counted in decision.counts}
+        may_carry = len(results) > 1 or not results.isdisjoint({"carried", "tied"})
+        is_unsigned = self.committee is not CLUSTER and decision.amount and not decision.rescinds
+        if may_carry and (is_unsigned or self.committee is PMG):
+            return authors
+        is_interested = not authors.isdisjoint(self.get_rulings(decision.matter))
+        return authors if is_interested and results != {"inquorate"} else set()
+
+    def _list_authors(self, decision: Decision, closer: str) -> set[str]:
+        """List who entered something for others that the result rests on. Members' own votes need no one's word."""
+        live = {ballot.seat: ballot for ballot in decision.ballots if not ballot.is_void}.values()
+        own = [ballot for ballot in live if ballot.recorded_by in (None, ballot.person)]
+        recorded = [ballot for ballot in live if ballot not in own]
+        holders = {proxy.seat: self.get_holder(proxy.holder) for proxy in self.list_proxies(decision)}
+        proxies = {
+            seat: by for seat, by in decision.recorded_proxies.items() if seat in decision.proxy_votes
+            if by != holders[seat]
+        }  # fmt: skip
+        recorders = {*(ballot.recorded_by for ballot in recorded), *proxies.values()}
+        if not recorders:  # It is the closer's word that everyone agreed, or that no one else wished to vote.
+            return {closer} if {ballot.person for ballot in own} <= {closer} else set()
+        results = {counted.result for _, counted in decision.counts}
+        for choice in (FOR, AGAINST, None):
+            ballots = [*own, *(replace(ballot, choice=choice) for ballot in recorded if choice)]
+            votes = decision.proxy_votes | dict.fromkeys(proxies, choice)
+            supposed = replace(decision, ballots=ballots, proxy_votes=votes)
+            for assumed, _ in decision.counts:
+                results.add(self._count(supposed, self.get_rulings(decision.matter) | assumed).result)
+        return recorders if len(results) > 1 or results == {"tied"} else set()
+
+    def is_to_be_confirmed(self, decision: Decision) -> bool:
+        """A ruling or a casting vote comes first."""
+        return bool(decision.entered_by) and self._get_counted(decision) not in ("undetermined", "tied")
+
+    def list_confirmers(self, decision: Decision) -> set[str]:
+        """The person who chaired, or else the next officer, or else any member who was present (corrections.md)."""
+        meeting, rulings = decision.meeting, self.get_rulings(decision.matter)
+        objectors = {meeting.attendance.get(seat) for seat in decision.disputed_hands}
+        partners = {PMG_PARTNERS.get(self.get_seat(person)) for person in decision.entered_by} - {None}
+        able = {
+            person
+            for seat, person in meeting.attendance.items()
+            if person == self.get_holder(seat) and person not in {*decision.entered_by, *objectors, *rulings}
+            if partners.isdisjoint(PMG_EMPLOYERS.get(seat, ()))
+        }
+        offices = (self.committee.chair, self.committee.vice_chair)
+        order = (meeting.item_chairs.get(decision.matter, meeting.presiding), *map(meeting.attendance.get, offices))
+        return next(({person} for person in order if person in able), able)
+
+    def confirm(self, decision: Decision, person: str) -> bool:
+        if not self.is_to_be_confirmed(decision) or person not in self.list_confirmers(decision):
+            return False
+        decision.entered_by = set()
         self._enter_if_carried(decision)
         return True
 
@@ -570,6 +637,9 @@ class Model:
             return "withdrawn"
         if not decision.closed:
             return "open"
+        return "undetermined" if self.is_to_be_confirmed(decision) else self._get_counted(decision)
+
+    def _get_counted(self, decision: Decision) -> str:
         results = {counted.result for _, counted in decision.counts}
         if len(results) > 1:
             return "undetermined"
@@ -627,6 +697,8 @@ class Model:
 
     def list_waits(self, decision: Decision) -> set[str]:
         result = self.get_result(decision)
+        if self.is_to_be_confirmed(decision):
+            return {"confirmation"}
         if result != "carried":
             return {"tied": {"casting-vote"}, "undetermined": {"ruling"}}.get(result, set())
         waits = set()
