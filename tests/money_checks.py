@@ -1,7 +1,8 @@
-"""Two checks on money that need no model of the rules. The reference model, explorer and simulation all use them.
+"""Three checks on money that need no model of the rules. The reference model, explorer and simulation all use them.
 
 The books balance: every commitment is in one budget or is listed as having none, and every screen and document gives
-a reader the same sums. Spending is earned: a screen allows it only where the stored facts do.
+a reader the same sums. Spending is earned: a screen allows it only where the stored facts do. And it never
+starts on the acts of one person alone, except by a chair's action.
 """
 
 from __future__ import annotations
@@ -33,6 +34,7 @@ from bot.views.decisions.result import result
 from bot.views.papers.financial_log import financial_log as render_log
 from bot.writers import tables
 from storage.facts import Body, Decision, DecisionState
+from storage.facts.stating import CONSENSUS_ANSWERS
 from storage.transaction import Transaction
 
 CAN_START = "Spending can start"
@@ -57,12 +59,35 @@ def allows_spending(tx: Transaction, decision: Decision) -> bool:
 
 
 def check_spending(tx: Transaction, body: Body) -> list[str]:
-    """Report each result that allows spending which was not earned."""
-    return [
-        f"spending is not earned: {reason} ({decision.ref})"
-        for decision in list_closed(tx, body)
-        if (reason := find_bar_to_spending(tx, decision)) and allows_spending(tx, decision)
-    ]
+    """Report each result that allows spending which was not earned, or which rests on one person alone."""
+    problems = []
+    for decision in list_closed(tx, body):
+        if reason := find_bar_to_spending(tx, decision):
+            problem = f"spending is not earned: {reason}"
+        else:
+            problem = "spending starts on one person's acts" if _is_one_persons_act(tx, decision) else ""
+        if problem and allows_spending(tx, decision):
+            problems.append(f"{problem} ({decision.ref})")
+    return problems
+
+
+def _is_one_persons_act(tx: Transaction, decision: Decision) -> bool:
+    """Return whether only one person voted, recorded, closed, confirmed or signed. A recorded vote is its recorder's."""
+    if tx.terms_on(decision).channels[decision.channel].alone:
+        return False  # The other bars cover whatever more the terms ask of a chair's action.
+    recorders = {vote.ballot: vote.recorded_by for vote in tx.recorded_votes(decision.id)}
+    people = {recorders.get(ballot.id, ballot.cast_by) for ballot in tx.ballots(decision.id)}
+    people |= {said.person for said in tx.statements(decision.id) if said.kind in CONSENSUS_ANSWERS}
+    people |= {step.person for step in tx.steps(decision.id)}
+    people |= {count.recorded_by} if (count := tx.unnamed_count(decision.id)) else set()
+    people |= {signature.person} if (signature := tx.signature(decision.id)) else set()
+    closes = (json.loads(event.bytes) for event in tx.entries_of(decision.body, "slack:vote:closed"))
+    people |= {event["actor"]["user"] for event in closes if event["data"].get("decision") == decision.id}
+    if decision.channel is not Channel.MEETING:
+        people.add(decision.opened_by)
+    if decision.correction and (correction := tx.record_correction(decision.correction)):
+        people |= {correction.author, *correction.agreed_by.split()}
+    return len(people - {""}) < 2
 
 
 def find_bar_to_spending(tx: Transaction, decision: Decision) -> str:

@@ -6,7 +6,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.services.common.permissions import not_met
-from bot.services.people.meeting_hours import before_its_time
+from bot.services.people.meeting_hours import TOGETHER, before_its_time
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Meeting
+    from storage.facts import Meeting, Sitting
 
 TAKEN_DOWN = timedelta(days=14)
 
@@ -27,3 +27,8 @@ def long_past(terms: Terms, meeting: Meeting, now: datetime) -> Finding | None:
     if now <= meeting.held_at + TAKEN_DOWN:
         return None
     return not_met(terms, "meeting-long-past", "meeting", held_at=meeting.held_at.isoformat())
+
+
+def is_write_up(meeting: Meeting, sitting: Sitting, now: datetime) -> bool:
+    """Return whether any of a meeting is entered afterwards: it was not called in Quorate, or it must have ended."""
+    return sitting.outside_notice is not None or (sitting.closed_at or now) > meeting.held_at + TOGETHER

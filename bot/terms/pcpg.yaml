@@ -340,7 +340,6 @@ channels:
     opened_by: [member, secretariat]
   remote: {allowed: false, clause: "5", words: Meetings of the PCPG will take place every two months., reading: only-in-meetings}
   urgent: {allowed: false, clause: "5", words: Additional meetings may be required from time to time in order that any urgent matters are dealt with promptly., reading: only-in-meetings}
-confirmation: {clause: "6", words: The chair will be responsible for ensuring any voting is undertaken appropriately.}
 approval: {clause: "4", words: Authorise joint work and where required gaining appropriate authorisation within their own organisations for such.}
 tie: {casting_vote: true, clause: "6", words: "If voting is tied, then the chair will have the deciding vote.", reading: casting-vote-of-whoever-presides}
 

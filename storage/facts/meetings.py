@@ -142,9 +142,9 @@ class Sitting:
     approved_outside_at: datetime | None = None
     """When a meeting approved minutes that were kept outside Quorate. Quorate's own draft is then never approved."""
     approving_meeting_at: datetime | None = None
-    """When the meeting that approved the minutes was held, if that was entered afterwards."""
+    """When the meeting that approved the minutes was held. Earlier releases stored it only for a write-up."""
     has_entries: bool | None = None
-    """Something was entered as to be confirmed while the meeting was run live."""
+    """It has a `MeetingEntry`."""
 
     @property
     def lacks_notice(self) -> bool:

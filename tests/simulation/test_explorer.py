@@ -10,17 +10,27 @@ from unittest.mock import AsyncMock, patch
 import pytest
 
 from bot.handlers import ACTIONS
+from bot.services.console.commands import FinishItem, finish_item
+from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.decisions.budgets import BudgetsQuery
+from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.show_of_hands import record_show_of_hands
+from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.people.seated import SeatedQuery
+from bot.services.record import entries
 from bot.services.registers.financial_log import LogLine
+from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from bot.views.components.blocks import actions, button
 from bot.views.decisions import register
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.papers import codes
+from storage.facts import Act, ItemKind
 from tests.money_checks import CAN_START
 from tests.simulation.checked_steps import open_checked_workspace
 from tests.simulation.curious_users import CuriousUsers
 from tests.simulation.explore import describe_reach
 from tests.simulation.finishing import finish_everything
+from tests.simulation.invariants import check_money
 from tests.simulation.memory import Memory
 from tests.simulation.repeatable import run_repeatably
 from tests.simulation.screens import list_buttons
@@ -188,3 +198,39 @@ async def test_a_screen_or_file_that_disagrees_with_the_card_is_reported(steps):
     steps.slack.world.channels[request.place].messages[request.id].blocks = request.blocks
     await steps.check_money()
     assert "disagrees with the card: a sent signature-request, asks for a signature" in take_faults(steps)
+
+
+@with_steps
+async def test_spending_that_starts_on_one_persons_acts_is_reported(steps):
+    body, store = steps.parts.bodies["pmg"], steps.desk.store
+    act = Act(team=steps.slack.world.team_id, person="U0SECRETARY", request="", via="story")
+
+    async def run(service, command, **fields):
+        return await store.run(service, command(act=act, **fields))
+
+    async def read(ask):
+        return await store.read(lambda tx, _: ask(tx), BudgetsQuery(act=act, body=body))
+
+    when = {"date": str(steps.now().date() + timedelta(days=1)), "time": "10:00", "place": "Town hall"}
+    meeting = (
+        await run(call_meeting, CallMeeting, body=body, kind="ordinary", matters="Falls\nStroke", **when)
+    ).meeting
+    await steps.pass_time((await read(lambda tx: tx.meeting(meeting))).held_at - steps.now())
+    seats = tuple(seat for seat, person in (await read(lambda tx: tx.holders(body))).items() if person)
+    await run(start_meeting, StartMeeting, meeting=meeting, present=seats)
+    items = [item for item in await read(lambda tx: tx.items(meeting)) if item.kind is ItemKind.MATTER]
+
+    async def agree(item):
+        motion = {"title": item.title, "text": f"That we fund {item.title}.", "amount": "250000", "declared": "Aloud."}
+        put = await run(put_decision, PutDecision, item=item.id, decision_class="ordinary", **motion)
+        hands = await store.read(find_show_of_hands, HandsQuery(act=act, decision=put.decision))
+        entered = HandsEntered(fingerprint=hands.fingerprint, most="for", names_shown=True)
+        await run(record_show_of_hands, RecordHands, decision=put.decision, entered=entered, closes_for_chair=True)
+        await run(finish_item, FinishItem, item=item.id)
+        await steps.pass_time(timedelta(hours=2, minutes=1))  # Spending waits for the receipts.
+        steps.faults.clear()
+        return [problem.partition(" (")[0] for problem in await check_money(steps.workspace)]
+
+    assert await agree(items[0]) == []
+    with patch.object(entries, "find_motion_doubt", return_value=None):
+        assert await agree(items[1]) == ["spending starts on one person's acts"]

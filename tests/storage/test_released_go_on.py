@@ -45,6 +45,8 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_mi
 from bot.services.petitions.joining import Join, join
 from bot.services.read_models.asking import owed_file
 from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.record.entries import is_answerable
+from bot.services.record.meeting_entries import list_entries
 from bot.services.setup.activation import AnswerDraft, answer_draft
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import AnswerProxy, answer_proxy
@@ -373,3 +375,17 @@ async def test_a_log_that_the_release_confirmed_keeps_its_figures(world):
     row = rows(await read_log(world, 2026), "meetings")[0]
     assert (row["decisions"], row["amount"]) == (1, 12_500_00)
     assert row["note"].endswith("it counted £12,500, and now counts £0.")
+
+
+@pytest.mark.parametrize("reader", since("0110"), indirect=True, ids="-".join)
+async def test_what_a_second_person_confirmed_in_the_release_is_still_found_and_nothing_new_waits(reader):
+    def read(tx):
+        meetings = [meeting for committee in tx.bodies() for meeting in tx.meetings(committee.id)]
+        stored = [entry for meeting in meetings for entry in tx.meeting_entries(meeting.id)]
+        closed = [row for committee in tx.bodies() for row in tx.decisions(committee.id) if row.outcome]
+        found = [entry for meeting in meetings for entry in list_entries(tx, meeting)]
+        return stored, found, [row.ref for row in closed if is_answerable(tx, row)]
+
+    stored, found, waiting = await reader.look(read)
+    assert stored
+    assert (found, waiting) == (stored, [])

@@ -112,13 +112,13 @@ async def test_spending_is_not_final_while_a_members_organisation_has_to_approve
     chair = await start_meeting(story, "pcpg", PCPG_CHAIR, PCPG)
     await chair.go_to("Flu clinics")
     await story.do(chair.put("That we fund flu clinics.", "agreed", "40000"))
-    await story.press(PCPG_CHAIR, "result.confirm")
-    await story.do(chair.submit())
+    assert "Do not spend yet." in await story.read_result(ref, PCPG)
+    await story.do(chair.close_meeting())
+    await story.press(COUNCIL, "entry.confirm")
     assert "Carried and final" in await story.read_result(ref, PCPG)
 
     await story.type(COUNCIL, f"/quorate approval {ref}", PCPG)
     assert "Carried, not yet final · £40,000\nDo not spend yet." in await story.read_result(ref, PCPG)
-    await story.do(chair.close_meeting())
     assert "approval" in (await story.type(SECRETARY, "/quorate minutes", PCPG)).text.partition("RESOLVED")[2][:400]
 
     await story.type(COUNCIL, "/quorate duties", PCPG)

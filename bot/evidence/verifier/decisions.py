@@ -280,7 +280,7 @@ class Decisions:
     def follow_entry(self, kind: str, ident: str, said: Any) -> None:
         """Check that a result was confirmed once, not by its author, and as the votes that were recorded give it."""
         if kind in TO_CONFIRM:
-            self.authors.setdefault(ident, set()).add(said["actor"]["user"])
+            self.authors.setdefault(ident, set()).add(said["data"].get("by") or said["actor"]["user"])
         if kind != "slack:entry:confirmed" or ident not in self.closed:
             return
         known, person, data = self.closed[ident], said["actor"]["user"], said["data"]

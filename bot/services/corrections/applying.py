@@ -21,10 +21,11 @@ from bot.services.decisions.amounts import money_named
 from bot.services.matters.interests import has_interest
 from bot.services.people.confidence import decision_told
 from bot.services.record.disputes import changes_result
-from bot.services.record.entries import choose_meeting_confirmers, has_avoided_rule
+from bot.services.record.entries import choose_meeting_confirmers
 from bot.services.record.outcomes import list_motions
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.rules_input import load_facts
+from bot.services.record.second_person import has_avoided_rule
 from bot.services.record.spending_reports import is_spending
 from storage.facts import DecisionState, ItemState
 from storage.facts.around_meetings import Denies

@@ -17,7 +17,6 @@ from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.minutes.minutes import approved_already
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import decision_told
-from bot.services.record.meeting_entries import is_approval_waiting
 from bot.services.record.ratification_roll import load_as_held
 from storage.facts.record_corrections import (
     AttendanceChange,
@@ -97,11 +96,8 @@ class CorrectionsSaved:
 
 
 def check_correctable(tx: Transaction, meeting: MeetingFacts, person: str) -> Finding | None:
-    """Return why a person can't correct these minutes. What a meeting approved can't change while that is confirmed."""
-    finding = unfit_at(tx, "minutes-noting", meeting, person) or approved_already(meeting)
-    if finding is None and is_approval_waiting(tx, meeting.meeting):
-        return not_met(meeting.terms, "approval-unconfirmed", "meeting")
-    return finding
+    """Return why a person can't correct these minutes. They can until their approval is confirmed."""
+    return unfit_at(tx, "minutes-noting", meeting, person) or approved_already(meeting)
 
 
 def load_for_correction(tx: Transaction, ident: str) -> MeetingFacts | Refusal:

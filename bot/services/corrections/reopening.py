@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
@@ -14,14 +14,16 @@ from bot.services.corrections.waiting import list_waiting
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.people.at_meeting import announce_at, change, refuse_at, unsettled
 from bot.services.people.held_meetings import list_held
-from storage.facts import MinutesState, SittingState
+from bot.services.record.meeting_entries import find_entry, is_waiting
+from storage.facts import ItemKind, ItemState, MinutesState, SittingState
 from storage.facts.record_corrections import CorrectionState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Act
+    from storage.facts import Act, Meeting
+    from storage.facts.meeting_entries import MeetingEntry
     from storage.transaction import Transaction
 
 
@@ -60,6 +62,7 @@ def reopen_meeting(tx: Transaction, command: ReopenMeeting) -> MeetingReopened |
         return FieldErrors(errors={"reason": error})
     for draft in tx.record_corrections(command.meeting, CorrectionState.DRAFT):
         tx.delete_draft_correction(draft.id)
+    reopen_refused_items(tx, meeting.meeting)
     left = unsettled(tx.items(command.meeting))
     opened = {"state": SittingState.SITTING, "closed_at": None, "reopened_at": tx.now(), "financial_log": None}
     meeting = change(tx, meeting, **opened, minutes=MinutesState.NONE, item=left[0].id if left else "")
@@ -67,3 +70,17 @@ def reopen_meeting(tx: Transaction, command: ReopenMeeting) -> MeetingReopened |
     update_agendas(tx, meeting.body.id)
     announce_at(tx, "meeting-reopened", meeting, tx.new_id(), by=tx.act.person)
     return MeetingReopened(meeting=command.meeting)
+
+
+def reopen_refused_items(tx: Transaction, meeting: Meeting) -> None:
+    """Let a meeting in progress take again each approval of minutes or ratification whose record was refused."""
+    for item in tx.items(meeting.id):
+        is_done = item.kind in (ItemKind.MINUTES, ItemKind.RATIFICATION) and item.state is ItemState.DONE
+        entry = find_entry(tx, meeting, item.decision) if is_done else None
+        if entry is not None and entry.is_correct is False and not _is_answered(tx, entry):
+            tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None)
+
+
+def _is_answered(tx: Transaction, entry: MeetingEntry) -> bool:
+    """Return whether a refused entry's business has since been recorded in a way that needed no confirmation."""
+    return not is_waiting(tx, replace(entry, is_correct=None))

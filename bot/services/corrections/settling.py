@@ -31,7 +31,7 @@ from bot.services.minutes.corrections import WORDS_LIMIT, amended
 from bot.services.minutes.minutes import update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import decision_told
-from bot.services.people.meeting_hours import before_its_time, is_write_up
+from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.stays import ARRIVED
 from bot.services.record.disputes import is_disputed
 from bot.services.record.entries import are_partners_unanimous, is_answerable, list_authors
@@ -145,9 +145,7 @@ def count_doubts(tx: Transaction, ident: str, reader: str) -> int:
 
 
 def check_settler(tx: Transaction, current: MeetingFacts, person: str) -> Finding | None:
-    """In a write-up, whoever recorded the attendance can't also record these answers, which can release money."""
-    if not is_write_up(current.meeting, current.sitting, tx.now()):
-        return None
+    """Whoever recorded the attendance can't also record these answers, which can release money."""
     history = list_history(tx, current.meeting.id)
     recorders = {row.recorded_by for row in history if row.state in ARRIVED and row.recorded_by != row.person}
     return not_met(current.terms, "settling-second-person", "meeting") if person in recorders else None

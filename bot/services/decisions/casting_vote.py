@@ -148,7 +148,7 @@ def ask_to_confirm(tx: Transaction, decision: Decision, terms: Terms, outcome: O
         request_rule_confirmations(tx, tx.decision(decision.id) or decision)
     elif is_waiting and (tabled := tx.tabled(decision.id)):
         request_confirmations(tx, tabled.meeting)
-    elif is_waiting and terms.channels[decision.channel].alone:
+    elif is_waiting:
         request_action_confirmation(tx, tx.decision(decision.id) or decision)
     elif awaits_chair(tx, decision, terms, outcome) and (presiding := presider(tx, decision, terms)) is not None:
         send_request(tx, "confirmation-request", decision, [presiding.person])

@@ -12,9 +12,9 @@ from bot.services.decisions.papers import with_files_stored
 from bot.services.decisions.proposal import as_kept, as_typed
 from bot.services.decisions.signature import signatories
 from bot.services.record.disputes import waits_for
-from bot.services.record.entries import has_avoided_rule
 from bot.services.record.outcomes import ended
 from bot.services.record.rules_input import load_facts
+from bot.services.record.second_person import has_avoided_rule
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:

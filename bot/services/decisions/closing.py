@@ -30,6 +30,7 @@ from bot.services.decisions.successors import reseat_interests
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.early_close import compute_wait_end, find_last_answer
+from bot.services.record.entries import hold_vote_if_unchecked
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import ended
@@ -170,6 +171,8 @@ def close_and_announce(
         apply_to_decision(tx, decision)
     if decision.channel is Channel.REMOTE:  # A predecessor's proxy may have ended since the successor declared.
         reseat_interests(tx, decision)
+    if decision.channel is not Channel.MEETING:
+        hold_vote_if_unchecked(tx, decision, closed_at)
     facts = load_facts(tx, replace(decision, closed_at=closed_at))
     for nomination in facts.nominations if facts.room is not None else ():
         if nomination.person in facts.unconfirmed:

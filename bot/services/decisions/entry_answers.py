@@ -91,9 +91,9 @@ def _confirm_in_part(tx: Transaction, meeting: MeetingFacts, facts: DecisionFact
 
 
 def _answer_action(tx: Transaction, command: AnswerEntries) -> EntriesAnswered | Refusal:
-    """Confirm or refuse the cost of a chair's action."""
+    """Confirm or refuse the cost of a chair's action, or the votes that were recorded between meetings."""
     action = tx.lock_decision(command.decisions[0], exclusive=True) if command.decisions else None
-    if action is None or not tx.terms_on(action).channels[action.channel].alone:
+    if action is None:
         return refuse_unknown("no-such-decision")
     facts = load_facts(tx, action)
     if tx.act.person not in list_confirmers(tx, facts):

@@ -12,11 +12,12 @@ from bot.rules.facts.findings import Fact, Finding
 from bot.rules.terms.by_class import as_for
 from bot.services.common.messages import notify
 from bot.services.common.permissions import not_met
+from bot.services.matters.interests import has_interest
 from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.record.entries import has_personal_votes, needs_second_person
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
+from bot.services.record.second_person import has_personal_votes
 from bot.services.record.unnamed_counts import map_count_voters
 from storage.facts import DecisionState
 
@@ -61,8 +62,8 @@ def check_may_close(tx: Transaction, meeting: MeetingFacts, decision: Decision, 
     finding = unfit_at(tx, "vote-closing", meeting, person)
     if finding is not None or person == meeting.presider:
         return finding
-    # Members' own votes must not depend on an entry that could be refused.
-    is_unchecked = needs_second_person(tx, meeting, decision, person) and has_personal_votes(tx, decision)
+    # No one confirms members' own votes, so someone with an interest must not choose when they stop.
+    is_unchecked = has_interest(tx, decision.matter, person) and has_personal_votes(tx, decision)
     return not_met(meeting.terms, "chair-must-close", "meeting") if meeting.presider is None or is_unchecked else None
 
 

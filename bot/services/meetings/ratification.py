@@ -24,7 +24,7 @@ from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, actors, offices
 from bot.services.people.presiding import in_the_chair
 from bot.services.record.disputes import disputed, list_successors
-from bot.services.record.entries import is_answer_unchecked, list_answer_givers
+from bot.services.record.entries import list_answer_givers
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials, is_undermined, ratified_since
 from bot.services.record.ratification_meetings import days, find_acting_chair, may_be_asked, meeting_since, no_meeting
@@ -42,6 +42,7 @@ from bot.services.record.ratification_votes import (
 )
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
+from bot.services.record.second_person import is_answer_unchecked
 from bot.services.votes.show_of_hands import CONSENSUS_FIELD, ConsensusReply
 from storage.facts import Act, DecisionState, Ratification, SittingState
 from storage.queries.inbox import service_result
@@ -259,7 +260,7 @@ def store_answer(tx: Transaction, checked: Checked) -> Ratified:
         if judged_there(tx, decision, without, ratified=answer.ratified).met:
             answer, awaits_nomination = replace(answer, vote=without, waits=False), False
     is_unconfirmed = held is not None and (
-        awaits_nomination or is_answer_unchecked(tx, held) or bool(list_answer_givers(tx, decision, answer))
+        awaits_nomination or is_answer_unchecked(tx, held, answer) or bool(list_answer_givers(tx, decision, answer))
     )
     if held is not None and is_unconfirmed:
         hold_answer(tx, decision, held, answer)

@@ -12,7 +12,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.casting_vote import end_tie, follow_step
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
-from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
+from bot.services.record.entries import ENTRY_EVENTS, add_entry_step, list_authors
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.ties import (
@@ -74,6 +74,7 @@ def find_voter_to_record(
     """Return whose casting vote a person may record, or why they can't.
 
     It is recorded only once. A deputy gives it themselves, because their cover may end before they could confirm it.
+    So does someone whose record of the votes is to be confirmed, because they can't confirm both.
     """
     motion, room = facts.decision, facts.room
     if (finding := unfit_at(tx, "vote-closing", meeting, person)) is not None:
@@ -83,7 +84,7 @@ def find_voter_to_record(
     was_recorded = any(step.kind is StepKind.CASTING_RECORDED for step in facts.steps)
     if voter is None or room is None or was_recorded or is_item_hidden(tx, room.item, person):
         return not_met(meeting.terms, "casting-not-recordable", "tie")
-    is_recordable = voter.person != person and voter.seat not in room.sent
+    is_recordable = voter.person not in (person, *list_authors(facts)) and voter.seat not in room.sent
     if not is_recordable or is_awaiting_ruling(tx, facts, voter):
         return not_met(meeting.terms, "casting-not-recordable", "tie")
     return voter

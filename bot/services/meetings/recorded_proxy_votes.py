@@ -35,7 +35,6 @@ from bot.services.people.at_meeting import change, load_meeting, open_at, refuse
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.proxy_instructions import REST, Instructions, load_instructions
 from bot.services.people.proxy_vote_receipts import end_receipt, send_receipt
-from bot.services.record.meeting_entries import is_approval_waiting
 from bot.services.record.rules_input import load_facts
 from storage.facts import (
     Act,
@@ -154,7 +153,7 @@ def check_may_record(tx: Transaction, meeting: MeetingFacts, person: str) -> Fin
     if meeting.terms.proxies is None:
         return not_met(meeting.terms, "no-proxies", "membership")
     finding = unfit_at(tx, "proxy-recording", meeting, person)
-    if finding is None and (meeting.sitting.has_approved_minutes or is_approval_waiting(tx, meeting.meeting)):
+    if finding is None and meeting.sitting.has_approved_minutes:
         return _build_error("proxy-in-minutes")
     return finding
 

@@ -47,7 +47,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, check_times, record_times
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.record.entries import hold_appointments, request_confirmations
+from bot.services.record.entries import request_confirmations
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import A_WORD, decided_under, ended, led_to, list_motions
 from bot.services.record.ratification_meetings import name_next_meeting
@@ -278,7 +278,6 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     meeting = record_times(tx, meeting, command.times)
     _complete_items(tx, meeting, taken=command.taken)
     _record_absentees(tx, meeting, now)
-    hold_appointments(tx, meeting)
     meeting = change(
         tx, meeting, state=SittingState.CLOSED, closed_at=now, financial_log=log if command.confirmed else None, item=""
     )

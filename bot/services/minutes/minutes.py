@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -28,10 +28,11 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.covered_business import map_meeting_deputies
 from bot.services.people.items_done import tick
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_hours import before_its_time, is_write_up
+from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.meeting_notices import list_members_and_deputies
 from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import find_entry
+from bot.services.record.second_person import find_meeting_doubt, list_newcomer_seats
 from storage.facts import Act, ItemKind, MinutesState
 from storage.facts.meeting_entries import EntryKind
 from storage.facts.record_corrections import CorrectionState
@@ -119,7 +120,7 @@ def name_draft(meeting: MeetingFacts) -> str:
 def approved_already(house: MeetingFacts) -> Finding | None:
     """Return a finding if the minutes are approved and so can no longer change, or None."""
     if house.sitting.has_approved_minutes:
-        return not_met(house.terms, "minutes-not-due", "meeting")
+        return Finding(code="minutes-not-due", met=False, reading="state")
     return None
 
 
@@ -131,9 +132,9 @@ def approve_minutes(
 ) -> MinutesApproved | Refusal:
     """Record that the quorate meeting in progress approved the minutes, and complete its agenda item for them.
 
-    In a write-up, they stay a draft until a second person confirms it, and if the quorum rests on a recorded
-    nomination, until the Chair confirms that. Without `store_copies`, the approved text is stored when Quorate next
-    starts. With `count_doubts`, whatever the meeting can settle about them comes first.
+    They stay a draft until the person in the chair confirms it, if someone else records it, and until the Chair
+    confirms any nomination that the quorum rests on. Without `store_copies`, the approved text is stored when Quorate
+    next starts. With `count_doubts`, whatever the meeting can settle about them comes first.
     """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
@@ -149,7 +150,7 @@ def approve_minutes(
     if count_doubts is not None and count_doubts(tx, command.meeting, tx.act.person):
         return refuse_at(tx, "minutes-approval", not_met(meeting.terms, "record-unsettled", "minutes"), meeting)
     nominee = _find_awaited_nominee(tx, approving)
-    is_unconfirmed = nominee is not None or is_write_up(approving.meeting, approving.sitting, tx.now())
+    is_unconfirmed = nominee is not None or is_approval_unchecked(tx, approving, tx.act.person)
     save_meeting_drafts(tx, meeting)  # Minutes that were read outside Quorate have never been sent.
     tick(tx, approving.meeting.id, ItemKind.MINUTES, meeting.meeting.id, tx.now())
     _tell_approvers(tx, approving, meeting)
@@ -176,12 +177,22 @@ def _tell_approvers(tx: Transaction, approving: MeetingFacts, meeting: MeetingFa
     queue_receipts(tx, batch, members.difference(checked_in, {tx.act.person}))
 
 
+def is_approval_unchecked(tx: Transaction, meeting: MeetingFacts, author: str) -> bool:
+    """Return whether a meeting's approval of minutes needs a second person. Signing them is its Chair's own act."""
+    if author != meeting.presider or find_meeting_doubt(meeting):
+        return True
+    seats = list_newcomer_seats(tx, meeting)
+    there = {seat: person for seat, person in meeting.there.items() if seat not in seats}
+    without = replace(meeting, there=there, holders={**meeting.holders, **dict.fromkeys(seats)})
+    return bool(seats) and inquorate_there(without) is not None
+
+
 def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: MeetingFacts) -> Finding | None:
     if not takes_other_business(approving) or approving.meeting.held_at <= meeting.meeting.held_at:
         return not_met(meeting.terms, "minutes-next-meeting", "meeting")
     entry = find_entry(tx, approving.meeting, meeting.meeting.id)
     if entry is not None and entry.is_correct is None:
-        return not_met(meeting.terms, "approval-unconfirmed", "meeting")
+        return Finding(code="approval-unconfirmed", met=False, reading="state")
     if tx.record_corrections(meeting.meeting.id, CorrectionState.WAITING):
         return not_met(meeting.terms, "corrections-waiting", "minutes")
     return before_its_time(approving, tx.now()) or inquorate_there(without_unsent_deputies(tx, approving))
@@ -197,12 +208,11 @@ def record_approval(
 ) -> None:
     """Fix a meeting's minutes as approved or, if those that were approved are outside Quorate, only note that."""
     now, data = tx.now(), {"meeting": meeting.meeting.id, "by_meeting": approving.meeting.id}
-    is_late = is_write_up(approving.meeting, approving.sitting, now)
     if is_outside:
         meeting = change(tx, meeting, approved_outside_at=approving.meeting.held_at)
         tx.log(meeting.body.id, "slack:minutes:approved-outside", data)
     else:
-        dated_at = approving.meeting.held_at if is_late else None
+        dated_at = approving.meeting.held_at
         meeting = change(
             tx, meeting, minutes=MinutesState.APPROVED, minutes_approved_at=now, approving_meeting_at=dated_at
         )

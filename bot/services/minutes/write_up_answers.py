@@ -8,25 +8,26 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Refusal
 from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import PERMISSIONS, not_met
+from bot.services.corrections.reopening import reopen_refused_items
 from bot.services.decisions.entry_answers import AnswerEntries, EntriesAnswered, answer_entries
 from bot.services.decisions.meeting_denials import confirm_proxy_vote
 from bot.services.decisions.ratification import release_answer
 from bot.services.meetings.alternate_confirmations import AnswerSending, SendingAnswered, answer_sending
-from bot.services.minutes.minutes import record_approval, update_draft
+from bot.services.minutes.minutes import is_approval_unchecked, record_approval, update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, roles_at, tell_at
-from bot.services.people.meeting_hours import is_write_up
 from bot.services.record.entries import (
     can_take_effect,
-    is_answer_unchecked,
     list_entry_confirmers,
     list_entry_givers,
     list_requests,
     map_other_entries,
     request_confirmations,
 )
-from bot.services.record.meeting_entries import is_waiting, list_entries
-from storage.facts import ItemKind, ItemState, SittingState
+from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
+from bot.services.record.second_person import is_answer_unchecked
+from storage.facts import SittingState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
+from storage.facts.record_corrections import CorrectionState
 
 if TYPE_CHECKING:
     from bot.services.minutes.stored import StoreCopies
@@ -52,6 +53,10 @@ def answer_write_up(
     if not entries and not motions:
         code = "not-asked-to-confirm" if any(is_waiting(tx, entry) for entry in listed) else "nothing-to-confirm"
         return refuse_at(tx, "confirmation", not_met(meeting.terms, code, "meeting"), meeting)
+    if command.is_correct and (early := [entry for entry in entries if _awaits_corrections(tx, entry)]):
+        entries = [entry for entry in entries if entry not in early]
+        if not entries and not motions:
+            return refuse_at(tx, "confirmation", not_met(meeting.terms, "corrections-waiting", "minutes"), meeting)
     if refused := {entry.about for entry in entries if entry.kind is EntryKind.APPOINTMENT and not command.is_correct}:
         entries += [entry for entry in _list_relying(tx, meeting, refused) if entry not in entries]
         motions += [motion for motion in _list_own_motions(tx, meeting) if refused.intersection(motion.newcomers)]
@@ -95,9 +100,9 @@ def _release(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, store_
     tx.clear_entry_nominee(entry.id)
     decision = tx.decision(entry.about) if entry.is_ratification else None
     if decision is None:
-        needs_more = is_write_up(meeting.meeting, meeting.sitting, entry.at)
+        needs_more = is_approval_unchecked(tx, meeting, entry.recorded_by) or _awaits_corrections(tx, entry)
     else:
-        needs_more = is_answer_unchecked(tx, meeting) or bool(list_entry_givers(tx, entry))
+        needs_more = is_answer_unchecked(tx, meeting, read_held_answer(entry)) or bool(list_entry_givers(tx, entry))
     if not needs_more and can_take_effect(tx, entry):
         tx.answer_meeting_entry(entry.id, tx.act.person, is_correct=True)
         about = decision.id if decision else None
@@ -107,12 +112,17 @@ def _release(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, store_
         refresh_result(tx, decision)
 
 
+def _awaits_corrections(tx: Transaction, entry: MeetingEntry) -> bool:
+    """Approved minutes never change, so corrections to them are answered before their approval is confirmed."""
+    return entry.is_approval and bool(tx.record_corrections(entry.about, CorrectionState.WAITING))
+
+
 def _confirm_in_part(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) -> bool:
     """Store an absent member's word on their proxy vote. Return whether the answer then still waits for someone."""
     decision = tx.decision(entry.about) if entry.is_ratification else None
     if decision is None or not confirm_proxy_vote(tx, decision, entry.meeting, list_entry_givers(tx, entry)):
         return False
-    return is_answer_unchecked(tx, meeting) or bool(list_entry_givers(tx, entry))
+    return is_answer_unchecked(tx, meeting, read_held_answer(entry)) or bool(list_entry_givers(tx, entry))
 
 
 def _list_own_motions(tx: Transaction, meeting: MeetingFacts) -> list[WaitingEntry]:
@@ -146,7 +156,7 @@ def _follow_answer(
     tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, store_copies: StoreCopies | None, *, is_correct: bool
 ) -> None:
     if not is_correct and meeting.sitting.state is SittingState.SITTING:
-        _reopen_item(tx, entry)
+        reopen_refused_items(tx, meeting.meeting)
     if entry.is_ratification:
         release_answer(tx, meeting.meeting, entry, is_correct=is_correct)
     elif entry.is_approval and is_correct and (earlier := load_meeting(tx, entry.about)) is not None:
@@ -155,11 +165,3 @@ def _follow_answer(
         data = {"by": tx.act.person, "what": entry.kind.value, "member": entry.about}
         data |= {"nominee": entry.nominee} if entry.nominee else {}
         tell_at(tx, "write-up-refused", meeting, entry.recorded_by, entry.id, **data)
-
-
-def _reopen_item(tx: Transaction, entry: MeetingEntry) -> None:
-    """Let the outcome be entered again while the write-up is still open."""
-    for item in tx.items(entry.meeting):
-        is_own = item.kind in (ItemKind.MINUTES, ItemKind.RATIFICATION) and item.decision == entry.about
-        if is_own and item.state is ItemState.DONE:
-            tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None)

@@ -53,11 +53,6 @@ def was_observed(meeting: Meeting, sitting: Sitting, entered_at: datetime) -> bo
     return is_prompt and entered_at < meeting.held_at + LONGEST
 
 
-def is_write_up(meeting: Meeting, sitting: Sitting, now: datetime) -> bool:
-    """Return whether any of a meeting is entered afterwards: it was not called in Quorate, or it must have ended."""
-    return sitting.outside_notice is not None or (sitting.closed_at or now) > meeting.held_at + TOGETHER
-
-
 def is_agenda_past(meeting: Meeting, sitting: Sitting, now: datetime) -> bool:
     """Return whether an agenda only records what a past meeting took, so that no one has to agree to it."""
     is_unstarted = sitting.state is SittingState.CALLED and now > meeting.held_at + PROMPT

@@ -1,23 +1,19 @@
-"""Results that are to be confirmed: which need a second person's word, whose word that is, and asking for it."""
+"""Hold a result for a second person, choose who that is, and ask them. `second_person` says which results need one."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.money import is_rule_avoided
 from bot.rules.decision.stages import needs_unanimity
-from bot.rules.engine.decide import decide
-from bot.rules.facts.findings import OPEN_QUESTIONS, Result
+from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel, Choice, Entry
 from bot.services.common.write_ups import add_to_batch, list_held_batches
 from bot.services.matters.interests import has_interest
 from bot.services.people.away import find_away
-from bot.services.people.meeting_hours import dispersed, is_write_up
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presides_there
-from bot.services.people.room import is_agreed
-from bot.services.people.seats import list_backdated, seated_under, terms_on
+from bot.services.people.seats import seated_under, terms_on
 from bot.services.record.disputes import is_disputed
 from bot.services.record.facts import ENTRY_STEPS, get_entry
 from bot.services.record.first_asked import send_request
@@ -25,8 +21,17 @@ from bot.services.record.meeting_entries import is_waiting, list_entries, read_h
 from bot.services.record.outcomes import is_unconfirmed, opened_again, outcome_now
 from bot.services.record.proxy_doubts import list_awaited_on_answer, list_awaited_on_motion
 from bot.services.record.ratification_votes import on_record
-from bot.services.record.rules_input import build_record, load_facts
+from bot.services.record.rules_input import load_facts
+from bot.services.record.second_person import (
+    Doubt,
+    find_motion_doubt,
+    find_vote_doubt,
+    has_avoided_rule,
+    has_personal_votes,
+    list_recorders,
+)
 from bot.services.record.ties import find_casting_voter, is_awaiting_ruling, is_tie_in_doubt
+from bot.services.record.who_counts import map_newcomers
 from storage.facts import SittingState, Step, StepKind
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
@@ -73,52 +78,49 @@ class WaitingEntry:
     casting: Choice | None
     is_disputed: bool = False
     newcomers: tuple[str, ...] = ()
-    """Those present whose appointments were entered after the meeting."""
+    """Those present whose appointments were entered after the meeting began."""
     notice_at: datetime | None = None
     """When notice is said to have been given, if the meeting was not called in Quorate."""
     own_proxy: OwnProxy | None = None
 
 
 def add_entry_step(
-    tx: Transaction, decision: Decision, kind: StepKind, *, seat: str = "", choice: Choice | None = None
+    tx: Transaction, decision: Decision, kind: StepKind, *, seat: str = "", choice: Choice | None = None, by: str = ""
 ) -> None:
-    step = Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=tx.act.person, at=tx.now())
+    step = Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=by or tx.act.person, at=tx.now())
     tx.add_step(replace(step, choice=choice))
 
 
 def hold_if_unchecked(tx: Transaction, meeting: MeetingFacts, motion: Decision, closes_at: datetime) -> None:
-    """Mark a motion that is being closed as to be confirmed, if the actor's word is not enough for its result."""
+    """Mark a motion that is being closed as to be confirmed, if one person's word is not enough for its result."""
     if meeting.sitting.lacks_notice:
         return
-    closing, seat = replace(motion, closed_at=closes_at), ""
-    if _is_unchecked(tx, meeting, motion, closes_at):
-        why = _find_doubt(tx, meeting, motion, tx.act.person)
-    else:
-        has_doubt = any(proxy.set_aside_by or proxy.unconfirmed_from for proxy in tx.proxies(motion.id))
-        awaited = list_awaited_on_motion(tx, load_facts(tx, closing)) if has_doubt else {}
-        seat = next((seat for seat, member in awaited.items() if member != tx.act.person), "")
-        why = "proxy" if seat else ""
-    if why:
-        add_entry_step(tx, motion, StepKind.TO_CONFIRM, seat=seat)
-        tx.log(motion.body, ENTRY_EVENTS[StepKind.TO_CONFIRM], {"seat": seat, "why": why}, decision=motion.id)
-        hold_appointments(tx, meeting)
-
-
-def _is_unchecked(tx: Transaction, meeting: MeetingFacts, motion: Decision, closes_at: datetime) -> bool:
-    """Return whether someone else who was at the meeting must confirm the result."""
-    person, terms = tx.act.person, tx.terms_on(motion)
-    if not needs_second_person(tx, meeting, motion, person):
-        return False
-    is_interested = has_interest(tx, motion.matter, person)
-    is_unwitnessed = meeting.sitting.outside_notice is not None or is_reopened_late(meeting)
     facts = load_facts(tx, replace(motion, closed_at=closes_at))
-    recorded = (*tx.recorded_votes(motion.id), tx.unnamed_count(motion.id))
-    has_recorded = any(votes is not None and votes.recorded_by == person for votes in recorded)
-    if person == meeting.presider and not (is_unwitnessed or has_recorded or (facts.room and facts.room.agreed)):
-        return False  # Other people gave or recorded every vote.
-    outcome = decide(terms, build_record(facts, at_close=True), at=closes_at)
-    may_carry = outcome.result is Result.CARRIED or not outcome.waiting_for.isdisjoint(OPEN_QUESTIONS)
-    return may_carry or ((is_interested or is_unwitnessed) and outcome.result is not Result.INQUORATE)
+    if (doubt := find_motion_doubt(tx, meeting, facts)) is not None:
+        _hold(tx, motion, doubt)
+        hold_appointments(tx, meeting)
+        return
+    awaited = list_awaited_on_motion(tx, facts)
+    if seat := next((seat for seat, member in awaited.items() if member != tx.act.person), ""):
+        _hold(tx, motion, Doubt(why="proxy", author=tx.act.person), seat=seat)
+
+
+def hold_vote_if_unchecked(tx: Transaction, vote: Decision, closes_at: datetime) -> None:
+    """Mark a vote between meetings that is closing as to be confirmed, if the votes recorded for others need that."""
+    if (doubt := find_vote_doubt(tx, load_facts(tx, replace(vote, closed_at=closes_at)))) is not None:
+        _hold(tx, vote, doubt)
+
+
+def hold_action_if_unchecked(tx: Transaction, action: Decision) -> None:
+    """Mark a chair's action that is being taken as to be confirmed, if the answer about its cost needs that."""
+    if has_avoided_rule(tx, action):
+        _hold(tx, action, Doubt(why="cost", author=tx.act.person))
+
+
+def _hold(tx: Transaction, decision: Decision, doubt: Doubt, *, seat: str = "") -> None:
+    add_entry_step(tx, decision, StepKind.TO_CONFIRM, seat=seat, by=doubt.author)
+    data = {"seat": seat, "why": doubt.why} | ({} if doubt.author == tx.act.person else {"by": doubt.author})
+    tx.log(decision.body, ENTRY_EVENTS[StepKind.TO_CONFIRM], data, decision=decision.id)
 
 
 def list_awaited_givers(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
@@ -144,86 +146,6 @@ def needs_witness(facts: DecisionFacts) -> bool:
     return any(step.kind is not StepKind.TO_CONFIRM or not step.seat for step in steps)
 
 
-def hold_action_if_unchecked(tx: Transaction, action: Decision) -> None:
-    """Mark a chair's action that is being taken as to be confirmed, if the answer about its cost needs that."""
-    if has_avoided_rule(tx, action):
-        add_entry_step(tx, action, StepKind.TO_CONFIRM)
-        tx.log(action.body, ENTRY_EVENTS[StepKind.TO_CONFIRM], {"seat": "", "why": "cost"}, decision=action.id)
-
-
-def has_avoided_rule(tx: Transaction, decision: Decision) -> bool:
-    """Return whether someone's answer about a decision's cost avoids a signature or a higher majority."""
-    return decision.cost_confirmed_by is not None and is_rule_avoided(
-        tx.terms_on(decision), decision.judged_as, decision.channel, decision.named_pence
-    )
-
-
-def has_personal_votes(tx: Transaction, motion: Decision) -> bool:
-    recorded = {vote.ballot for vote in tx.recorded_votes(motion.id)}
-    return any(ballot.id not in recorded for ballot in tx.ballots(motion.id))
-
-
-def needs_second_person(tx: Transaction, meeting: MeetingFacts, motion: Decision, person: str) -> bool:
-    return bool(_find_doubt(tx, meeting, motion, person))
-
-
-def _find_doubt(tx: Transaction, meeting: MeetingFacts, motion: Decision, person: str) -> str:
-    """Return why one person's word is not enough for a result, or "" if it is.
-
-    They have an interest, or the meeting was not called in Quorate or was reopened late. Or, after the meeting, they
-    count a member who was appointed since or enter spending that no signatory will see. Or an answer about the cost
-    avoids a rule, and no member could report spending because it was a consensus or is entered afterwards.
-    """
-    if has_interest(tx, motion.matter, person):
-        return "interest"
-    if meeting.sitting.outside_notice is not None:
-        return "uncalled"
-    if is_reopened_late(meeting):
-        return "reopened"
-    terms = tx.terms_on(motion)
-    is_late = dispersed(terms, meeting.meeting, tx.now()) is not None
-    if has_avoided_rule(tx, motion) and (is_late or _is_agreed(tx, motion)):
-        return "cost"
-    return _find_late_doubt(tx, meeting, motion, person) if is_late else ""
-
-
-def _is_agreed(tx: Transaction, motion: Decision) -> bool:
-    """Return whether a motion that is being closed is a consensus, as put or in place of its show of hands."""
-    tabled = tx.tabled(motion.id)
-    return tabled is not None and is_agreed(tx, replace(motion, closed_at=tx.now()), tabled)
-
-
-def _find_late_doubt(tx: Transaction, meeting: MeetingFacts, motion: Decision, person: str) -> str:
-    terms = tx.terms_on(motion)
-    if not _list_newcomers(tx, meeting.meeting, terms).isdisjoint(meeting.there.values()):
-        return "appointment"
-    kind = terms.decision_class(motion.judged_as)
-    is_signed_for = kind.needs_signature and terms.signature is not None
-    if (kind.financial or motion.amount_pence) and not (is_signed_for or motion.rescinds):
-        return "spending"
-    # The terms want the chair's word on each result anyway. This way, one tap gives it for the whole write-up.
-    return "terms" if terms.confirmation is not None and person != meeting.presider else ""
-
-
-def is_reopened_late(meeting: MeetingFacts) -> bool:
-    """Return whether a meeting was reopened once its members had gone, so that its new business is a correction."""
-    at = meeting.sitting.reopened_at
-    return at is not None and dispersed(meeting.terms, meeting.meeting, at) is not None
-
-
-def _list_newcomers(tx: Transaction, meeting: Meeting, terms: Terms) -> set[str]:
-    """Return the members whose appointments were backdated to a meeting after it had ended."""
-    posts = list_backdated(tx, meeting, terms, tx.now())
-    return {post.person for post in posts if dispersed(terms, meeting, post.entered_at) is not None}
-
-
-def is_answer_unchecked(tx: Transaction, meeting: MeetingFacts) -> bool:
-    """Return whether a meeting's answer on a ratification needs a second person."""
-    newcomers = _list_newcomers(tx, meeting.meeting, meeting.terms)
-    is_unwitnessed = meeting.sitting.outside_notice is not None or is_reopened_late(meeting)
-    return is_unwitnessed or not newcomers.isdisjoint(meeting.there.values())
-
-
 def hold_entry(
     tx: Transaction,
     meeting: MeetingFacts,
@@ -245,14 +167,11 @@ def hold_entry(
 
 
 def hold_appointments(tx: Transaction, meeting: MeetingFacts) -> None:
-    """List as to be confirmed each member who is present under an appointment that was entered afterwards."""
-    newcomers = _list_newcomers(tx, meeting.meeting, meeting.terms)
-    if not newcomers:
-        return
-    listed = {entry.about for entry in tx.meeting_entries(meeting.meeting.id)}
-    authors = {post.person: post.entered_by for post in list_backdated(tx, meeting.meeting, meeting.terms, tx.now())}
-    for person in sorted(newcomers.intersection(meeting.there.values()) - listed):
-        _store_entry(tx, meeting, _build_entry(tx, meeting, EntryKind.APPOINTMENT, person, authors[person]))
+    """List as to be confirmed each member who is present under a backdated appointment, once something else waits."""
+    newcomers = map_newcomers(tx, meeting.meeting, meeting.terms)
+    listed = {entry.about for entry in tx.meeting_entries(meeting.meeting.id)} if newcomers else set()
+    for person in sorted(set(newcomers).intersection(meeting.there.values()) - listed):
+        _store_entry(tx, meeting, _build_entry(tx, meeting, EntryKind.APPOINTMENT, person, newcomers[person]))
 
 
 def _build_entry(tx: Transaction, meeting: MeetingFacts, kind: EntryKind, about: str, author: str) -> MeetingEntry:
@@ -264,8 +183,7 @@ def _build_entry(tx: Transaction, meeting: MeetingFacts, kind: EntryKind, about:
 
 def _store_entry(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) -> None:
     tx.add_meeting_entry(entry)
-    if not is_write_up(meeting.meeting, meeting.sitting, tx.now()):
-        tx.update_sitting(entry.meeting, has_entries=True)
+    tx.update_sitting(entry.meeting, has_entries=True)
     data = {"entry": entry.id, "meeting": entry.meeting, "kind": entry.kind.value, "about": entry.about}
     details = {"note": tx.text(entry.note) if entry.note else None, "vote": on_record(entry.vote)}
     details |= {"nominee": entry.nominee} if entry.nominee else {}
@@ -283,7 +201,7 @@ def list_authors(facts: DecisionFacts) -> tuple[str, ...]:
 def list_withdrawers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
     """Return the authors who can withdraw an entry. No one can withdraw votes that members cast themselves."""
     if facts.room is None:
-        return ()  # A chair's action has its own way of being withdrawn.
+        return ()  # A chair's action has its own way of being withdrawn, and a vote has its members' own votes.
     if not has_personal_votes(tx, facts.decision):
         return list_authors(facts)
     is_only_casting = all(step.kind is not StepKind.TO_CONFIRM for step in facts.steps)
@@ -303,7 +221,7 @@ def list_confirmers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
     """
     if not is_answerable(tx, facts.decision):
         return ()
-    if facts.room is None:
+    if tx.terms_on(facts.decision).channels[facts.decision.channel].alone:
         return _list_action_confirmers(tx, facts)
     if givers := list_awaited_givers(tx, facts):
         return tuple(givers.values())
@@ -329,7 +247,7 @@ def _list_action_confirmers(tx: Transaction, facts: DecisionFacts) -> tuple[str,
 
 
 def list_action_request(tx: Transaction, facts: DecisionFacts) -> list[WaitingEntry]:
-    """Return a chair's action that is to be confirmed, as the only entry in its request."""
+    """Return a decision between meetings that is to be confirmed, as the only entry in its request."""
     outcome = outcome_now(tx, facts.as_confirmed)
     return (
         [] if outcome is None else [WaitingEntry(decision=facts.decision, outcome=outcome, agreed=False, casting=None)]
@@ -337,7 +255,7 @@ def list_action_request(tx: Transaction, facts: DecisionFacts) -> list[WaitingEn
 
 
 def request_action_confirmation(tx: Transaction, action: Decision) -> None:
-    """Ask for the cost of a chair's action to be confirmed, and update the requests that were already sent."""
+    """Ask for a decision between meetings to be confirmed, and update the requests that were already sent."""
     send_request(tx, REQUEST, action, list_confirmers(tx, load_facts(tx, action)))
     tx.changed(decision=action.id)
 
@@ -348,6 +266,8 @@ def list_entry_confirmers(tx: Transaction, entry: MeetingEntry) -> tuple[str, ..
     decision = tx.decision(entry.about) if entry.is_ratification else None
     if meeting is None or sitting is None or entry.nominee or not can_take_effect(tx, entry):
         return ()
+    if entry.is_approval and (chair := _find_signing_chair(tx, meeting, entry)):
+        return (chair,)
     return tuple(list_entry_givers(tx, entry).values()) or choose_meeting_confirmers(
         tx,
         meeting,
@@ -368,6 +288,14 @@ def can_take_effect(tx: Transaction, entry: MeetingEntry) -> bool:
     return not (opened_again(tx, decision) or (entry.kind is EntryKind.RATIFIED and is_disputed(tx, decision)))
 
 
+def _find_signing_chair(tx: Transaction, meeting: Meeting, entry: MeetingEntry) -> str:
+    """Return the Chair whose signing of minutes someone else recorded, or "" if they can't confirm it."""
+    chair = tx.present_seats(meeting.id, until=entry.at).get(tx.presided(meeting.id, entry.at), "")
+    terms = tx.terms(terms_on(tx, meeting.body, meeting.held_at))
+    unable = {entry.recorded_by, *map_newcomers(tx, meeting, terms)}
+    return chair if chair in tx.holders(meeting.body).values() and chair not in unable else ""
+
+
 def choose_meeting_confirmers(
     tx: Transaction,
     meeting: Meeting,
@@ -380,7 +308,7 @@ def choose_meeting_confirmers(
     """Choose among the members who were present `at` a moment, or at the close, and who have no stake in an entry."""
     terms = tx.terms(terms_on(tx, meeting.body, meeting.held_at))
     there, holders = tx.present_seats(meeting.id, until=at), seated_under(tx, meeting.body, terms)
-    excluded = {*authors, *_list_newcomers(tx, meeting, terms)}
+    excluded = {*authors, *map_newcomers(tx, meeting, terms)}
     excluded |= {denial.person for denial in tx.denials_at(meeting.id)}
     own_seats = [seat for seat, person in (*holders.items(), *there.items()) if person in authors]
     own_partners = _find_partners(terms, own_seats) if are_partners_unanimous(terms) else set()
@@ -416,19 +344,21 @@ def _list_casting_confirmer(tx: Transaction, facts: DecisionFacts, casting: Step
 
 
 def _map_eligible(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
-    """Return, by seat, the members who were present, are still in post, and have no stake in the entry."""
+    """Return, by seat, the members in post who have no stake in the entry. For a motion, they were present."""
     decision, terms = facts.decision, tx.terms_on(facts.decision)
-    holders, authors = seated_under(tx, decision.body, terms), list_authors(facts)
+    holders, authors = seated_under(tx, decision.body, terms), (*list_authors(facts), *list_recorders(tx, facts))
+    members = facts.room.there if facts.room else {seat: person for seat, person in holders.items() if person}
     objectors = {vote.person for vote in tx.recorded_votes(decision.id) if vote.disowned}
     excluded = {*authors, *objectors, *(denial.person for denial in tx.denials(decision.id))}
     if decision.cost_confirmed_by and has_avoided_rule(tx, decision):
         excluded.add(decision.cost_confirmed_by)
     if facts.room is not None and (meeting := tx.meeting(facts.room.meeting)) is not None:
-        excluded |= _list_newcomers(tx, meeting, terms)
+        newcomers = map_newcomers(tx, meeting, terms)
+        excluded |= {*newcomers, *(newcomers[who] for who in facts.room.there.values() if who in newcomers)}
     own_partners = _find_own_partners(terms, facts, authors)
     return {
         seat: person
-        for seat, person in (facts.room.there if facts.room else {}).items()
+        for seat, person in members.items()
         if holders.get(seat) == person and person not in excluded and not has_interest(tx, decision.matter, person)
         if own_partners.isdisjoint(terms.seat(seat).organisations)
     }
@@ -461,7 +391,7 @@ def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingE
         if facts is None or facts.room is None or outcome is None:
             continue
         held, sitting = tx.meeting(meeting), tx.sitting(meeting)
-        newcomers = _list_newcomers(tx, held, tx.terms_on(motion)) if held else set()
+        newcomers = map_newcomers(tx, held, tx.terms_on(motion)) if held else {}
         casting = facts.recorded_casting.choice if facts.recorded_casting else None
         entry = WaitingEntry(
             decision=motion,

@@ -1,10 +1,9 @@
-"""Look up a write-up's ratifications, approvals of minutes and appointments that need a second person. Read-only."""
+"""Look up a meeting's ratifications, approvals of minutes and appointments that need a second person. Read-only."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.people.meeting_hours import is_write_up
 from storage.facts import Ratification
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
@@ -14,10 +13,9 @@ if TYPE_CHECKING:
 
 
 def list_entries(tx: Transaction, meeting: Meeting) -> tuple[MeetingEntry, ...]:
-    """Return a meeting's entries, oldest first. Few live meetings have any, which saves a query for the rest."""
+    """Return a meeting's entries, oldest first. Not all meetings have any, which saves a query for the rest."""
     sitting = tx.sitting(meeting.id)
-    may_have_any = sitting is not None and (sitting.has_entries or is_write_up(meeting, sitting, tx.now()))
-    return tx.meeting_entries(meeting.id) if may_have_any else ()
+    return tx.meeting_entries(meeting.id) if sitting is not None and sitting.has_entries else ()
 
 
 def find_entry(tx: Transaction, meeting: Meeting | None, about: str) -> MeetingEntry | None:
@@ -34,13 +32,6 @@ def is_waiting(tx: Transaction, entry: MeetingEntry) -> bool:
         return all(answer.at < entry.at for answer in tx.meeting_answers(entry.about))
     earlier = tx.sitting(entry.about) if entry.is_approval else None
     return earlier is None or not earlier.has_approved_minutes
-
-
-def is_approval_waiting(tx: Transaction, meeting: Meeting) -> bool:
-    """Return whether a later meeting is said to have approved these minutes, and that is still to be confirmed."""
-    held = (later for later in tx.meetings(meeting.body, after=meeting.held_at) if later.held_at <= tx.now())
-    entries = filter(None, (find_entry(tx, later, meeting.id) for later in held))
-    return any(is_waiting(tx, entry) for entry in entries)
 
 
 def find_waiting_answer(tx: Transaction, decision: Decision) -> MeetingEntry | None:

@@ -512,7 +512,7 @@ entry-intro = { $count ->
    *[other] Cofnodwyd y rhain ar gyfer y cyfarfod ar { $date }. Ni fyddant mewn grym nes i chi eu cadarnhau.
 }
 entry-casting = Eich pleidlais fwrw: { $choice }
-entry-newcomers = Yn cyfrif { $who }, y cofnodwyd y penodiad ar ôl y cyfarfod
+entry-newcomers = Yn cyfrif { $who }, y cofnodwyd y penodiad ar ôl i’r cyfarfod ddechrau
 entry-result = Os caiff ei gadarnhau: { $result }
 button-entry-confirm = { $count ->
     [one] Cadarnhau’r canlyniad

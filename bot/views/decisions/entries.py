@@ -27,14 +27,17 @@ def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
     entries = brief.to_confirm
     day = words.past(brief.dated_at or brief.opened_at, brief.zone)
     intro = words.say("entry-intro", who=by_names(brief, brief.entered_by, words), date=day, count=len(entries))
-    if brief.room is None:
+    if is_about_cost(brief):
         return _render_action_request(brief, entries[0], words)
+    if brief.room is None:
+        intro = words.say("entry-intro-vote", who=by_names(brief, brief.entered_by, words))
     value = " ".join(entry.decision.id for entry in entries)
     confirm = primary(button("entry.confirm", words.say("button-entry-confirm", count=len(entries)), value))
     lead = Heading(words.say("entry-asked", count=len(entries)))
     notice = describe_outside_notice(entries[0].notice_at, brief.zone, words)
     if len(entries) == 1:
-        row = actions("entry", confirm, render_refusal(entries[0].decision.id, "refuse", words))
+        warning = "entry-refuse-sure" if brief.room else "entry-refuse-vote-sure"
+        row = actions("entry", confirm, render_refusal(entries[0].decision.id, "refuse", words, warning))
         facts = _describe(entries[0], words)
         return compose_about(
             brief,
@@ -50,6 +53,18 @@ def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
     parts: list[Part] = [intro, notice, *list_motion_parts(entries, words)]
     shown = compose(lead, own(brief.body.name, MAX_NAME), *parts, actions("entry", confirm))
     return Message(compose(lead, own(brief.body.name, MAX_NAME), intro).text, shown.blocks)
+
+
+def is_about_cost(brief: DecisionBrief) -> bool:
+    """Return whether only a cost is to be confirmed, because one person took the decision."""
+    return brief.terms.channels[brief.channel].alone
+
+
+def choose_refusal_key(brief: DecisionBrief) -> str:
+    """Return the key of the message that says what follows from a refused entry."""
+    if brief.room is not None:
+        return "next-not-confirmed"
+    return "next-cost-refused" if is_about_cost(brief) else "next-vote-not-confirmed"
 
 
 def _render_action_request(brief: DecisionBrief, entry: WaitingEntry, words: Words) -> Message:
@@ -132,8 +147,6 @@ def list_entry_buttons(brief: DecisionBrief, words: Words) -> list[Block]:
 
 def render_entry_refused(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the person who recorded a result that it was not confirmed."""
-    lead = words.say("entry-refused", who=person(text_of(data, "by")))
-    effect = words.say("entry-refused-casting" if brief.entry is None else "next-not-confirmed")
-    if brief.room is None:
-        lead, effect = words.say("cost-refused", who=person(text_of(data, "by"))), words.say("next-cost-refused")
+    lead = words.say("cost-refused" if is_about_cost(brief) else "entry-refused", who=person(text_of(data, "by")))
+    effect = words.say("entry-refused-casting" if brief.room and brief.entry is None else choose_refusal_key(brief))
     return compose_about(brief, words, lead, effect, actions("explain", buttons.how_decided(brief, words)))

@@ -10,6 +10,7 @@ from bot.interview.summary import list_left_to_people
 from bot.rules.facts.findings import Result, Waiting
 from bot.services.record.decision_status import RECEIPTS, MayAct, State, derive_status
 from bot.text import body_words, holder_of, strong
+from bot.views.decisions.entries import choose_refusal_key, is_about_cost
 from bot.views.decisions.hindrances import nobody_signs, objections
 from bot.views.decisions.layout import get_committee_word
 from bot.views.decisions.periods import left_to_above
@@ -169,13 +170,7 @@ class NextSteps:
             return (
                 words.say("next-count-unusable", why=words.finding(problem, brief.terms))
                 if problem
-                else words.say(
-                    "corrected-refused-why"
-                    if brief.hold
-                    else "next-not-confirmed"
-                    if brief.room
-                    else "next-cost-refused"
-                )
+                else words.say("corrected-refused-why" if brief.hold else choose_refusal_key(brief))
             )
         if state is State.INVALID:
             unmet = next((finding for finding in self.outcome.findings if finding.met is False), None)
@@ -237,7 +232,8 @@ class NextSteps:
         if not brief.confirmers:
             return words.say("step-confirm-entry-none")
         who = by_names(brief, brief.confirmers, words, of_choices=True)
-        step = "step-confirm-cost" if brief.room is None else "step-confirm-entry"
+        step = "step-confirm-cost" if is_about_cost(brief) else "step-confirm-votes"
+        step = "step-confirm-entry" if brief.room else step
         key = f"{step}-any" if len(brief.confirmers) > MAX_CONFIRMERS else step
         return words.say(key, who=who, author=by_names(brief, brief.entered_by, words))
 

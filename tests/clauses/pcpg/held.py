@@ -39,7 +39,7 @@ async def puts(room, **facts):
 async def consensus_is_tried_first(room):
     """Consensus is sought before a vote. Any member can still object afterwards."""
     await puts(room, title="Ten beds", text="That ten more beds open in January.", consensus="agreed")
-    result = await room.explains("SENIORAHP", "Carried, not yet final: Ten beds")
+    result = await room.explains("SENIORAHP", "Carried and final: Ten beds")
     assert "If you did not agree, type" in result
     assert "Consensus: 7 members took part, and no one objected" in result
 
@@ -49,8 +49,8 @@ async def each_organisation_has_one_vote(room):
     """Each organisation has one vote, cast by its lead. Its other members' votes are shown but not counted."""
     await puts(room, title="Night nurses", text="That two nurses are there at night.", consensus="vote")
     for_it = dict.fromkeys((VICE, "DIRECTOROFSOCIALSERVICES", "LEAD", "CVCCHIEFOFFICER", CHAIR), "for")
-    await _vote(room, "two nurses are there at night", {**for_it, "DIRECTOROFPLANNING": "against"})
-    result = await room.explains("SENIORAHP", "Carried, not yet final: Night nurses")
+    await vote(room, "two nurses are there at night", {**for_it, "DIRECTOROFPLANNING": "against"})
+    result = await room.explains("SENIORAHP", "Carried and final: Night nurses")
     assert "another member casts the organisation’s vote" in result
     assert "5 of 5 organisations in favour" in result
     assert "Against (" not in result
@@ -66,7 +66,7 @@ async def joint_posts_have_no_vote_of_their_own(room):
     assert "Your vote was not recorded. In your role you can speak but not vote (clause 6)." in refusal
 
 
-async def _vote(room, words, votes):
+async def vote(room, words, votes):
     """Cast these votes, then close the vote as the Chair."""
     for who, choice in votes.items():
         await room.taps(who, f"vote.{choice}", on=words)
@@ -86,14 +86,6 @@ async def the_chair_decides_a_tie(room):
     """The Chair has a casting vote, in addition to their organisation's vote."""
     for_it = dict.fromkeys((VICE, "DIRECTOROFPLANNING", "DIRECTOROFSOCIALSERVICES"), "for")
     against = dict.fromkeys(("LEAD", "CVCCHIEFOFFICER"), "against")
-    await _vote(room, "the day ward closes in May", {**for_it, **against, CHAIR: "abstain"})
+    await vote(room, "the day ward closes in May", {**for_it, **against, CHAIR: "abstain"})
     await room.taps(CHAIR, "casting.against", on="You have the casting vote")
     assert "Not carried: Day ward" in await room.said("Decided on the Chair’s casting vote.")
-
-
-@clause("6")
-async def the_chair_confirms_that_the_vote_was_proper(room):
-    """The Chair is asked to confirm that each decision was properly taken."""
-    await room.taps(CHAIR, "result.confirm", on="Confirm the result: Day ward")
-    await room.sends(CHAIR, note="Counted by hand as well")
-    assert "Counted by hand as well" in await room.types("SENIORAHP", "/quorate explain pcpg-2026-3")

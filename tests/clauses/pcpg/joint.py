@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tests.clauses.pcpg.called import CHAIR, VICE
-from tests.clauses.pcpg.held import puts
+from tests.clauses.pcpg.held import puts, vote
 from tests.clauses.rows import clause
 
 
@@ -11,15 +11,13 @@ from tests.clauses.rows import clause
 async def an_organisation_can_still_have_to_agree(room):
     """A member can hold up a decision until their organisation approves it. Its result says not to act yet."""
     await puts(room, title="One team", text="That we work as one team.", consensus="agreed")
-    await room.opens_result(VICE, "Carried, not yet final: One team")
+    await room.opens_result(VICE, "Carried and final: One team")
     await room.taps(VICE, "approval.need")
     await room.leaves(VICE)
     assert "Do not act on this yet." in await room.explains("SENIORAHP", "Carried, not yet final: One team")
     assert "Get your organisation’s approval: One team" in await room.types(VICE, "/quorate duties")
     await room.types(VICE, "/quorate done")
     await room.sends(VICE, duty=room.choice(VICE, "Get your organisation’s approval"), note="Cabinet, 15 December")
-    await room.taps(CHAIR, "result.confirm", on="Confirm the result: One team")
-    await room.sends(CHAIR)
     assert "Do not act" not in await room.explains("SENIORAHP", "Carried and final: One team")
 
 
@@ -53,8 +51,9 @@ async def delegated_budgets_are_watched(room):
     year = {"begins": "2026-04-01", "ends": "2027-03-31", "source": "Health Board"}
     await room.sends(CHAIR, name="Joint equipment", amount="80,000", **year)
     await room.sends(CHAIR)
-    await puts(room, title="Hoists", text="That we buy hoists.", amount="30,000", consensus="agreed")
-    explained = await room.explains("SENIORAHP", "Carried, not yet final: Hoists")
+    await puts(room, title="Hoists", text="That we buy hoists.", amount="30,000", consensus="vote")
+    await vote(room, "we buy hoists", dict.fromkeys((VICE, "LEAD", CHAIR), "for"))
+    explained = await room.explains("SENIORAHP", "Carried and final: Hoists")
     assert "Joint equipment: £50,000 left after this" in explained
 
 
@@ -66,5 +65,5 @@ async def commissioning_principles_are_read_and_answered(room):
         room, title="Night sitters", text="That we ask for night sitters.", consensus="agreed", consulted="Carers"
     )
     await room.sends(CHAIR, money="none")  # The motion before it under this item had a cost.
-    explanation = await room.explains("SENIORAHP", "Carried, not yet final: Night sitters")
+    explanation = await room.explains("SENIORAHP", "Carried and final: Night sitters")
     assert "Consulted under “Commissioning Principles” (Appendix 2): Carers" in explanation

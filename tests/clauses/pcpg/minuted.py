@@ -17,6 +17,7 @@ async def minutes_and_actions_are_one_record(room):
     await room.told("LEAD", "Find the ten beds")
     await room.taps(CHAIR, "meeting.close")
     await room.sends(CHAIR)
+    await room.taps(VICE, "entry.confirm", on="Jones Ltd")
     minutes = await room.types("SECRETARY", "/quorate minutes")
     for noted in (
         "Present: @U0DIRECTOROFPUBLICHEALTH (Director of Public Health; Chair)",

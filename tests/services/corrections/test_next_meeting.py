@@ -219,11 +219,12 @@ async def test_the_next_meeting_settles_a_result_that_no_one_confirmed(world, tm
     assert await audit(world, tmp_path) == ""
 
 
-async def test_whoever_writes_up_the_next_meeting_cannot_also_settle_the_record(world):
+@pytest.mark.parametrize("days", [42, 44], ids=["live", "later"])
+async def test_whoever_records_the_next_meetings_attendance_cannot_also_settle_the_record(world, days):
     meeting, motion = await hold_meeting(world)
     accepted(await object_to(world, motion, claim="against"))
     following = await called(world, date="2027-01-14", kind="ordinary")
-    world.now = HELD + timedelta(days=44)
+    world.now = HELD + timedelta(days=days)
     accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=following, present=("lead", *TEN)))
     refused(await settle(world, meeting, accepts=False, votes=9), "settling-second-person")
     assert await check_disputed(world, motion)

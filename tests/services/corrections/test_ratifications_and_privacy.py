@@ -10,7 +10,7 @@ from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services import past_meeting_world as past
 from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, draft, never_there, read, voted
 from tests.services.meeting_world import gathered, matters
-from tests.services.meetings.test_past_meetings import approve, carry_vote, hold_earlier_meeting, record_ratification
+from tests.services.meetings.test_past_meetings import carry_vote, record_ratification
 from tests.services.meetings.test_ratification_interests import records
 from tests.services.meetings.test_ratification_roll import carry, convene
 from tests.services.secrecy.months import accepted
@@ -78,14 +78,6 @@ async def test_an_answer_that_was_missed_at_a_past_meeting_is_added_with_a_secon
     accepted(await confirm(world, meeting))
     assert await get_result(world, decision) == ("carried",)
     assert await audit(world, tmp_path) == ""
-
-
-async def test_minutes_cannot_be_corrected_while_their_approval_is_to_be_confirmed(world):
-    await past.set_up(world)
-    earlier = await hold_earlier_meeting(world)
-    await past.write_up(world)
-    accepted(await approve(world, earlier))
-    refused(await draft(world, earlier, never_there("gp")), "approval-unconfirmed")
 
 
 async def test_a_message_shows_nothing_of_a_confidential_correction(world):

@@ -59,18 +59,29 @@ async def test_a_co_opted_member_counts_from_the_next_motion(world, tmp_path, de
     accepted(await tick(world, meeting))
     following = await enter_motion(world, meeting, 1)
     await finish_meeting(world, meeting)
-    if delay == LATER:
-        assert await get_result(world, following) == ("undetermined", "confirmation")
-        (request,) = await Inbox(world, "confirmation-request", "write-up-request").texts(LEAD)
-        assert "whose appointment was entered after the meeting" in request
-        assert "Took part as a new member." in request
-        accepted(await answer(world, "lead", following))
+    assert await past.list_entry_ids(world, meeting) == []  # It is carried without them, so nothing waits.
     assert [await get_figures(world, motion) for motion in (election, following)] == [(6, 11), (7, 12)]
     assert {await get_result(world, motion) for motion in (election, following)} == {("carried",)}
     brief = await look(world, meeting, SECRETARY)
     attendance = " ".join(run.words for part in list_attendance(brief, words()) for run in part.runs)
     assert brief.holders[VACANT] == COLLEAGUE
     assert "Vacant" not in attendance
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("delay", [LATER, LIVE], ids=["later", "live"])
+async def test_a_result_that_depends_on_the_appointment_is_to_be_confirmed(world, tmp_path, delay):
+    meeting = await start(world, delay)
+    await co_opt(world)
+    accepted(await tick(world, meeting))
+    motion = await enter_motion(world, meeting, against=[VACANT])  # Six is a majority of 11, but not of 12.
+    await finish_meeting(world, meeting)
+    assert await get_result(world, motion) == ("undetermined", "confirmation")
+    (request,) = await Inbox(world, "confirmation-request", "write-up-request").texts(LEAD)
+    assert "whose appointment was entered after the meeting began" in request
+    assert "Took part as a new member." in request
+    accepted(await answer(world, "lead", motion))
+    assert await get_result(world, motion) == ("lost",)
     assert await audit(world, tmp_path) == ""
 
 
@@ -100,7 +111,7 @@ async def test_the_newcomer_is_never_asked_to_confirm(world):
     meeting = await start(world, LATER)
     await co_opt(world)
     accepted(await tick(world, meeting))
-    motion = await enter_motion(world, meeting, by=LEAD)
+    motion = await enter_motion(world, meeting, against=[VACANT], by=LEAD)
     assert set((await world.brief(motion)).confirmers) == {PEOPLE[seat] for seat in PRESENT}
 
 
@@ -123,9 +134,9 @@ async def test_a_refused_appointment_takes_with_it_the_results_that_counted_the_
     election = await enter_motion(world, meeting, 0)
     await co_opt(world)
     accepted(await tick(world, meeting))
-    following = await enter_motion(world, meeting, 1)
+    following = await enter_motion(world, meeting, 1, against=[VACANT])
     await finish_meeting(world, meeting)
-    assert "after the meeting, and is to be confirmed." in await past.read_minutes(world, meeting)
+    assert "after the meeting began, and is to be confirmed." in await past.read_minutes(world, meeting)
     (appointment,) = await past.list_entry_ids(world, meeting)
     accepted(await past.answer(world, "lead", appointment, is_correct=is_correct))
     assert [await get_result(world, motion) for motion in (election, following)] == [("carried",), result]

@@ -253,15 +253,21 @@ async def test_a_refused_approval_can_be_entered_again_until_the_meeting_is_clos
     accepted(await approve(world, earlier))
 
 
-@pytest.mark.parametrize(("hours", "state"), [(17.99, "approved"), (18.01, "draft")])
-async def test_any_meetings_approval_waits_if_it_is_entered_afterwards(world, hours, state):
+@pytest.mark.parametrize("hours", [0.1, 17.99, 18.01])
+@pytest.mark.parametrize(("by", "state"), [(LEAD, "approved"), (SECRETARY, "draft")])
+async def test_an_approval_waits_for_the_chair_whenever_someone_else_records_it(world, hours, by, state):
     await set_up(world)
     meeting = await called(world, kind="ordinary", date="2026-12-07")
     earlier = await hold_earlier_meeting(world)
     world.now = HELD + timedelta(days=4, hours=hours)
     await start(world, meeting)
-    accepted(await approve(world, earlier))
+    accepted(await world.do(approve_and_store, ApproveMinutes, by, meeting=earlier))
     assert await get_minutes_state(world, earlier) == state
+    for entry in await list_entry_ids(world, meeting):
+        refused(await answer(world, "gp", entry), "not-asked-to-confirm")
+        world.now += timedelta(days=3)
+        accepted(await answer(world, "lead", entry))
+    assert (await look(world, earlier)).sitting.approval_dated_at == HELD + timedelta(days=4)
 
 
 async def test_approving_a_draft_from_outside_never_approves_quorates_text(world, tmp_path):

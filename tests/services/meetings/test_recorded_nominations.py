@@ -157,10 +157,16 @@ async def test_the_auditor_rejects_a_ratification_whose_nomination_was_not_confi
 
 
 @pytest.mark.parametrize(
-    ("days_late", "sent", "state"), [(0, True, "approved"), (0, False, "draft"), (2, True, "draft")]
+    ("days_late", "by", "sent", "state"),
+    [
+        (0, "gp", True, "approved"),
+        (2, "gp", True, "approved"),
+        (0, "gp", False, "draft"),
+        (0, SECRETARY, True, "draft"),
+    ],
 )
 async def test_an_approval_of_minutes_waits_for_the_lead_and_for_anyone_else_it_needs(
-    world, tmp_path, days_late, sent, state
+    world, tmp_path, *, days_late, by, sent, state
 ):
     earlier = await gathered(world)
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=earlier, confirmed=True)
@@ -169,11 +175,11 @@ async def test_an_approval_of_minutes_waits_for_the_lead_and_for_anyone_else_it_
     world.now = MEETING + timedelta(days=days_late)
     await chaired_by_the_gp(world, meeting)
     await record(world, meeting)
-    assert (await world.do(approve_minutes, ApproveMinutes, SECRETARY, meeting=earlier)).awaits_nomination
+    assert (await world.do(approve_minutes, ApproveMinutes, PEOPLE.get(by, by), meeting=earlier)).awaits_nomination
     assert (await look(world, earlier)).sitting.minutes == "draft"
     await answer(world, meeting, sent=sent)
     assert (await look(world, earlier)).sitting.minutes == state
-    assert list(await world.look(lambda tx: map_other_entries(tx, meeting))) == [PEOPLE["gp"]] * bool(days_late)
+    assert list(await world.look(lambda tx: map_other_entries(tx, meeting))) == [PEOPLE["gp"]] * (by == SECRETARY)
     assert await audit(world, tmp_path) == ""
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.decisions.casting_vote import ConfirmResult, confirm_result
 from bot.services.duties.owed import to_do
 from bot.services.duties.settled import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
 from bot.services.meetings.attendance import NoteOthers, note_others
@@ -48,8 +47,6 @@ async def following(world, decision, reader=CHAIR):
 
 async def test_what_all_agreed_to_is_not_carried_out_before_an_organisation_has_agreed(world):
     _, decision = await agreed(world)
-    assert "Do not act on this yet." in await following(world, decision)
-    await world.do(confirm_result, ConfirmResult, CHAIR, decision=decision)
     assert "The decision can be carried out." in await following(world, decision)
     before = (await world.brief(decision)).outcome
     await world.do(need_approval, NeedApproval, COUNTY, decision=decision)

@@ -24,7 +24,7 @@ MEETING = (
     Step(who=CHAIR, at=OPEN, taps="meeting.put", keeps=True, shows=("Title",)),
     Step(who=CHAIR, at=OPEN, taps="put.more", keeps=True, shows=("Evidence considered",)),
     Step(who=CHAIR, at=OPEN, fills=PUT, shows=("One team",)),
-    Step(who=VICE, at="pcpg", on=("Carried, not yet final",), taps="decision.explain", keeps=True, shows=("One team",)),
+    Step(who=VICE, at="pcpg", on=("Carried and final",), taps="decision.explain", keeps=True, shows=("One team",)),
     Step(who=VICE, at=OPEN, taps="approval.need"),
     Step(who=VICE, at=MESSAGES, sees=("your organisation must approve this",)),
     Step(who=PLANNER, at="pcpg", sees=("to get their organisation’s approval",)),
