@@ -60,3 +60,8 @@ FIRST_HELP_BUTTONS = {
     "alternate": "decision.chosen",
 }
 WELCOME_STEPS = ("vote", "others", "clock")
+
+OBJECTION_ANSWERS = {"gone": ("agreeing", "nothing"), "unnamed": ("absent", "nothing")}
+RATIFICATION_VOTES = frozenset(
+    {"against", "abstained", "no-vote", "refused-agreed", "refused-against", "refused-abstained"}
+)

@@ -86,6 +86,25 @@ class Denies(StrEnum):
     NOTHING = "nothing"
 
 
+class Claim(StrEnum):
+    """What a member who was present says was true."""
+
+    FOR = "for"
+    AGAINST = "against"
+    ABSTAIN = "abstain"
+    NONE = "none"
+    """They did not vote."""
+    OTHER = "other"
+    """They voted, but not as recorded. The ballot is secret, so they are not asked how."""
+    COUNT = "count"
+    """The numbers in a count without names are wrong."""
+    PRESENT = "present"
+    """They had not left. This follows from their objection on another decision, and says nothing of their vote."""
+
+
+VOTE_CLAIMS = (Claim.FOR, Claim.AGAINST, Claim.ABSTAIN, Claim.NONE)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Denial:
     """A member's objection to how they were counted on a decision at a meeting. The latest row applies."""
@@ -105,12 +124,16 @@ class Denial:
     """If set, this row ends the seat's earlier ones: the ID of the correction or the meeting that settled them."""
     of_proxy: bool | None = None
     """The member was absent, and this is about their proxy vote. `nothing` then also confirms that vote."""
+    claim: str | None = None
+    """A `Claim`, if `said` is `agreeing`. Without one, the member did not agree with the recorded answer."""
 
     @property
     def kind(self) -> str:
-        """What the member said, "proxy" if they object to their proxy vote, or "corrected" if an officer said it."""
+        """What the member objects to, as messages name it, or "corrected" if an officer said that they were absent."""
         if self.of_proxy and self.said is not Denies.NOTHING:
             return "proxy"
+        if self.claim:  # Messages say that a vote is disputed, and never which way.
+            return self.claim if self.claim in (Claim.COUNT, Claim.PRESENT) else "vote"
         return "corrected" if self.recorded_by else self.said.value
 
 

@@ -60,6 +60,7 @@ class Denials(Row, table=True):
     recorded_by: str | None = None
     settled_by: str | None = None
     of_proxy: bool | None = None
+    claim: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("decisions", "decision"),

@@ -27,6 +27,8 @@ NEVER_RENDERED = {
     "button-casting-{}": {"abstain"},
     "consensus-receipt-{}": {"lacks-authority", "position", "view"},  # These use statement-receipt.
     "correct-declared-{}": {"send-alternate"},  # A correction can't give this ruling.
+    "correct-objects-{}": {"other"},  # It uses correct-objects-unsaid.
+    "object-claim-{}": {"present"},  # It follows from another answer, and is never offered.
     "correct-was-{}": {"counted"},  # It lists the votes.
     "paper-status-reopened-{}": {"approved"},
     "step-confirm-{}": {"refused"},  # Nothing is left to confirm.

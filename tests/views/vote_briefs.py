@@ -11,6 +11,7 @@ from bot.services.votes.my_votes import MyVote
 from bot.views.decisions.card import card
 from bot.views.votes import statement_forms
 from bot.views.votes.my_votes import my_votes
+from bot.views.votes.objection import render_objection
 from bot.views.votes.receipts import render_own_vote
 from bot.views.votes.requests import reminder
 from bot.views.votes.vote_details import render_details
@@ -86,5 +87,6 @@ def views(own, words):
         brief = in_state(state, title=own, text=own, reader=VOTER, presiding="U0LEAD")
         yield f"vote details ({state})", render_details(brief, words)
     brief = b.opened(title=own, reader=b.reader(), decision_class="ordinary", recorded=(b.recorded(),))
-    for form in ("concern", "against", "money", "record", "objection", "confirm_result"):
+    for form in ("concern", "against", "money", "record", "confirm_result"):
         yield f"{form} form", getattr(statement_forms, form)(brief, words)
+    yield "objection form", render_objection(brief, words)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import make_modal_handler, respond_to_form
+from dataclasses import replace
+
+from bot.handlers.core.answers import make_modal_handler, respond_to_form, show_outcome
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral, make_decision_command
@@ -11,8 +13,9 @@ from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, o
 from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from bot.services.votes.recorded_votes import RecordVote, record_vote
-from bot.views.votes import presence_denied, statement_forms
+from bot.views.votes import statement_forms
 from bot.views.votes.my_votes import my_votes as message_of
+from bot.views.votes.objection import ON_COUNT, ON_VOTE, VOTE, render_objection
 from storage.facts import ReceivedBy
 from storage.facts.around_meetings import Denies
 
@@ -32,18 +35,19 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Record a member's objection to a vote, or to other facts, that someone else recorded for them."""
-    denied, _, chosen_vote = tap.entered("said").partition(presence_denied.VOTE)
-    if denied:
-        denial = Deny(act=tap.act, decision=tap.value, said=Denies(denied), words=tap.entered("words"))
-        return await respond_to_form(desk, tap, await desk.run(deny, denial), "not-so-done")
+    """Record what a member says was true. Forms from earlier releases, which may lack an answer, are read too."""
+    answer, ballot, words = tap.entered(ON_COUNT) or tap.entered(ON_VOTE), tap.entered("ballot"), tap.entered("words")
+    if answer.startswith(VOTE):
+        ballot, _, answer = answer.removeprefix(VOTE).partition(":")
+    elif answer == Denies.NOTHING or tap.entered(ON_COUNT):
+        said, claim = (Denies(answer), "") if answer in set(Denies) else (Denies.AGREEING, answer)
+        result = await desk.run(deny, Deny(act=tap.act, decision=tap.value, said=said, claim=claim, words=words))
+        return await respond_to_form(
+            desk, tap, result, "object-confirmed-done" if said is Denies.NOTHING else "objected-done"
+        )
+    was_absent = answer == Denies.ABSENT or bool(tap.entered("absent"))
     command = ObjectToVote(
-        act=tap.act,
-        decision=tap.value,
-        words=tap.entered("words"),
-        ballot=chosen_vote or tap.entered("ballot"),
-        was_absent=bool(tap.entered("absent")) or tap.entered("claim") == "absent",
-        claim=tap.entered("claim"),
+        act=tap.act, decision=tap.value, words=words, ballot=ballot, was_absent=was_absent, claim=answer
     )
     return await respond_to_form(desk, tap, await desk.run(object_to_vote, command), "objected-done")
 
@@ -51,7 +55,10 @@ async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
 async def withdraws(desk: HandlerContext, tap: Interaction) -> Answer:
     """Withdraw a member's objection to a recorded vote."""
     decision, _, ballot = tap.value.partition(" ")
-    await desk.run(withdraw_objection, WithdrawObjection(act=tap.act, decision=decision, ballot=ballot))
+    command = WithdrawObjection(act=tap.act_on_page, decision=decision, ballot=ballot)
+    result = await desk.run(withdraw_objection, command)
+    if command.act.on_page:
+        await show_outcome(desk, replace(tap, value=decision), result, "object-withdrawn-done")
     return None
 
 
@@ -62,7 +69,7 @@ async def votes(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 ask = make_modal_handler(statement_forms.record)
-ask_objection = make_modal_handler(presence_denied.objection)
+ask_objection = make_modal_handler(render_objection)
 
 ACTIONS = {"vote.record": ask, "vote.object": ask_objection, "objection.withdraw": withdraws}
 VIEWS = {"vote.record": record, "vote.object": objects}

@@ -286,6 +286,11 @@ class MeetingVote:
         return tuple(seat for seat in self.present if seat not in self.barred)
 
     @property
+    def is_counted(self) -> bool:
+        """Whether each seat's vote is on record. Early releases did not set `voted`."""
+        return self.voted or bool(self.against or self.abstained)
+
+    @property
     def in_doubt(self) -> tuple[str, ...]:
         """The seats whose member, alternate or proxy a missing ruling could still bar."""
         alternates = (alternate.seat for alternate in self.alternates if alternate.unruled)

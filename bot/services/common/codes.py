@@ -406,6 +406,7 @@ CODES: Mapping[str, str] = {
     "nobody-in-seat": "The seat was vacant when the vote started. Facts: seat.",
     "no-recorded-vote": "No one has recorded a vote for this person.",
     "votes-themselves": "The member objected to a vote recorded for them, so must now vote themselves. Facts: seat.",
+    "objection-stale": "A correction changed how the member is recorded while their form was open.",
     "already-objected": "The member has already objected to the recorded vote. Facts: ballot.",
     "no-objection": "The member has no objection to withdraw.",
     "counted-in-minutes": "The attendance is final, because the minutes have been approved. Facts: ref.",

@@ -35,7 +35,7 @@ _PUBLIC_FIELDS = {
         team id body meeting item seat declared_by kind declared_at ruling ruled_by ruled_at asked raised_by
         interest in_error
     """,
-    "Denial": "team id meeting decision seat person said at of_proxy",
+    "Denial": "team id meeting decision seat person said at of_proxy claim",
     "DutyDone": "team id body key name due_on person at needed undone_by undone_at",
     "LodgedProxy": """
         team id decision grantor holder holder_person instruction lodged_by lodged_at state answered_at mandate
@@ -89,9 +89,9 @@ _PUBLIC_FIELDS = {
     "ConflictBrief": """
         id seat declared_by kind declared_at ruling ruled_by ruled_at asked asked_as of_member raised_by in_error rulers
     """,
-    "Counted": "meeting seat person by how held_at answer about",
+    "Counted": "meeting seat person by how held_at answer about other_answers",
     "DeputyVote": "id person",
-    "Dispute": "seats stands refused ratifiable again overtaken rescinded denials fallen",
+    "Dispute": "seats stands refused ratifiable again overtaken rescinded denials fallen is_left_to_new_vote",
     "HowReached": "is_planned",
     "InDispute": "decision noticed ended",
     "Naming": "body people",

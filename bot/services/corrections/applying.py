@@ -12,10 +12,10 @@ from bot.services.agenda.items import AFTER_A_VOTE
 from bot.services.agenda.order import is_listed
 from bot.services.corrections.business import Edits, Recount, find_standing, list_closed_motions
 from bot.services.corrections.interests import correct_interest
-from bot.services.corrections.motions import is_reworded, recount_motion, take_poll
+from bot.services.corrections.motions import Poll, is_reworded, recount_motion, take_poll
 from bot.services.corrections.objections import list_objections, list_overridden
 from bot.services.corrections.proxies import add_proxy_edits
-from bot.services.corrections.ratifications import list_questions, recount_ratification
+from bot.services.corrections.ratifications import Question, list_questions, recount_ratification
 from bot.services.corrections.timeline import correct_attendance, correct_chair, find_chair, load_timeline
 from bot.services.decisions.amounts import money_named
 from bot.services.matters.interests import has_interest
@@ -28,7 +28,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import has_avoided_rule
 from bot.services.record.spending_reports import is_spending
 from storage.facts import DecisionState, ItemState
-from storage.facts.around_meetings import Denies
+from storage.facts.around_meetings import Claim, Denies
 from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
@@ -88,8 +88,9 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     for correction in corrections:
         tx.update_record_correction(correction.id, state=CorrectionState.APPLIED)
     changed = [decision for decision in decisions if recounts[decision.id].is_changed]
+    earlier: dict[str, Poll | Question] = {**{row.decision.id: row for row in questions}, **polls}
     for decision in changed:
-        _settle_denials(tx, held.id, decision.id, last)
+        _settle_denials(tx, held.id, decision.id, last, earlier[decision.id])
         _update_item(tx, decision)
     for objection in list_overridden(tx, meeting, objections):
         recount = recounts[objection.decision]
@@ -161,12 +162,42 @@ def list_taken_order(tx: Transaction, meeting: MeetingFacts) -> list[str]:
     return [item for item in dict.fromkeys((*corrected, *taken)) if item in listed]
 
 
-def _settle_denials(tx: Transaction, meeting: str, ident: str, correction: str) -> None:
+def _settle_denials(tx: Transaction, meeting: str, ident: str, correction: str, earlier: Poll | Question) -> None:
     """End each objection that the record now agrees with."""
     decision = tx.decision(ident)
     for denial in tx.denials(ident) if decision else ():
-        if decision and denial.meeting == meeting and _is_met(tx, decision, denial):
+        if decision is None or denial.meeting != meeting:
+            continue
+        if _is_claim_met(tx, decision, denial, earlier) if denial.claim else _is_met(tx, decision, denial):
             tx.add_denial(replace(denial, id=tx.new_id(), words="", at=tx.now(), settled_by=correction))
+
+
+def _is_claim_met(tx: Transaction, decision: Decision, denial: Denial, earlier: Poll | Question) -> bool:
+    """Return whether the record now says what a member claimed. If they did not say what, it must have changed."""
+    facts = load_facts(tx, decision)
+    if decision.state is DecisionState.WITHDRAWN:
+        return True
+    if isinstance(earlier, Poll):
+        if denial.claim == Claim.COUNT:
+            before, after = (row.unnamed and row.unnamed.figures for row in (earlier.facts, facts))
+            return after != before
+        if facts.room is None or facts.room.there.get(denial.seat) != denial.person:
+            return False
+        if facts.unnamed is not None or denial.claim == Claim.PRESENT:
+            return True
+        ballot = facts.answered.get(denial.seat)
+        return denial.claim in (
+            (Claim.FOR, Claim.NONE) if facts.room.agreed else (ballot.choice if ballot else Claim.NONE,)
+        )
+    vote = facts.ratification.vote if facts.ratification else None
+    if vote is None or denial.seat not in vote.present:
+        return vote is None
+    choice = None if denial.seat in vote.not_voting else vote.get_choice(denial.seat)
+    if denial.claim == Claim.OTHER:
+        return choice is not None and choice is not earlier.choices.get(denial.seat)
+    if not vote.is_counted and not (facts.ratification and facts.ratification.ratified):
+        return denial.claim != Claim.FOR  # A refusal without a count records no votes.
+    return denial.claim in (Claim.PRESENT, choice or Claim.NONE)
 
 
 def _is_met(tx: Transaction, decision: Decision, denial: Denial) -> bool:

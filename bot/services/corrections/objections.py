@@ -16,12 +16,13 @@ from bot.services.record.disputes import dispute_of
 from bot.services.record.presence_denials import denials
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, PresenceState
-from storage.facts.around_meetings import Denies
+from storage.facts.around_meetings import Claim, Denies
 from storage.facts.record_corrections import AttendanceChange, SeatVote, VotesChange
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
+    from bot.rules.facts.findings import Result
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
     from storage.facts.around_meetings import Denial
@@ -35,7 +36,7 @@ ABSENT, PRESENT, DISAGREED, PROXY = "absent", "present", "disagreed", "proxy"
 class Objection:
     """What one person says was true. `decision` is empty if it is about their attendance.
 
-    `claim` is one of the four names above, a `Choice`, "none" if they did not vote, or empty if they did not say.
+    `claim` is one of the four names above, a `Claim`, or empty if they did not say.
     """
 
     person: str
@@ -47,6 +48,8 @@ class Objection:
     is_decisive: bool = False
     """A result is disputed because of it."""
     words: str = ""
+    result: Result | None = None
+    """The result of the count that they say is wrong."""
 
     @property
     def key(self) -> str:
@@ -84,6 +87,8 @@ def _is_upheld(tx: Transaction, objection: Objection) -> bool:
     facts = load_facts(tx, decision) if decision and decision.state is DecisionState.CLOSED else None
     if facts is None or facts.room is None or objection.person not in facts.room.there.values():
         return True
+    if objection.claim == Claim.COUNT:  # Other numbers with the same result may not be what they saw.
+        return facts.decision.outcome is not None and facts.decision.outcome.result is not objection.result
     if objection.seat in facts.recused or facts.unnamed is not None:
         return objection.seat in facts.recused
     choice = Choice.FOR if facts.room.agreed else map_choices(facts).get((objection.seat, objection.person))
@@ -115,6 +120,9 @@ def _describe_denial(tx: Transaction, meeting: MeetingFacts, facts: DecisionFact
     objection = Objection(person=denial.person, seat=denial.seat, decision="", claim=ABSENT)
     if denial.of_proxy:
         return replace(objection, decision=denial.decision, claim=PROXY)
+    if denial.claim == Claim.COUNT:
+        outcome = facts.decision.outcome
+        return replace(objection, decision=denial.decision, claim=Claim.COUNT, result=outcome and outcome.result)
     own = (row for row in list_attendance(tx, meeting) if (row.seat, row.person) == (denial.seat, denial.person))
     listed = next(own, None)
     attendance = AttendanceChange(seat=denial.seat, person=denial.person, state=PresenceState.EXPECTED)
@@ -126,8 +134,21 @@ def _describe_denial(tx: Transaction, meeting: MeetingFacts, facts: DecisionFact
     counted = facts.room.there.keys() if facts.room is not None else vote.present if vote else ()
     if listed is not None and denial.seat not in counted:
         return replace(objection, claim=PRESENT, change=replace(attendance, state=listed.arrives_as))
-    objection = replace(objection, decision=denial.decision, claim=DISAGREED)
-    if facts.room is None or facts.room.agreed or facts.unnamed is not None:
-        return objection  # It does not say how the others voted.
-    against = SeatVote(decision=denial.decision, seat=denial.seat, choice=Choice.AGAINST)
-    return replace(objection, claim=Choice.AGAINST, change=VotesChange(votes=(against,)))
+    return _describe_vote(facts, denial, replace(objection, decision=denial.decision))
+
+
+def _describe_vote(facts: DecisionFacts, denial: Denial, objection: Objection) -> Objection:
+    """A correction follows only from a named vote, since an objection does not say how the others voted."""
+    if denial.claim in (Claim.OTHER, Claim.PRESENT):
+        return replace(objection, claim="")
+    if facts.room is not None and facts.room.meeting == denial.meeting:
+        is_named, claim = not facts.room.agreed and facts.unnamed is None, denial.claim or Claim.AGAINST
+    else:
+        vote = facts.ratification.vote if facts.ratification else None
+        is_named, claim = vote is not None and vote.is_counted and bool(denial.claim), denial.claim or DISAGREED
+    if not is_named:
+        return replace(objection, claim=denial.claim or DISAGREED)
+    claimed = SeatVote(
+        decision=denial.decision, seat=denial.seat, choice=None if claim == Claim.NONE else Choice(claim)
+    )
+    return replace(objection, claim=claim, change=VotesChange(votes=(claimed,)))

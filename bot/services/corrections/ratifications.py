@@ -136,7 +136,7 @@ def recount_ratification(tx: Transaction, before: Question, after: Question, edi
 def find_how(answer: Ratification | None) -> HowDecided:
     if answer is None or answer.vote is None:
         return HowDecided.NOT_PUT
-    if answer.vote.voted or answer.vote.against or answer.vote.abstained:
+    if answer.vote.is_counted:
         return HowDecided.COUNTED
     return HowDecided.AGREED if answer.ratified else HowDecided.REFUSED
 

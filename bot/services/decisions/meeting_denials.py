@@ -15,7 +15,7 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
-from storage.facts.around_meetings import Denial, Denies
+from storage.facts.around_meetings import Claim, Denial, Denies
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -63,8 +63,13 @@ def _has_voted_personally(tx: Transaction, facts: DecisionFacts, person: str) ->
 
 
 def copy_denial(tx: Transaction, denial: Denial, decision: str, seat: str) -> Denial:
-    """Store a denial for another decision. Its explanation is left out, because the first may be confidential."""
-    copy = replace(denial, id=tx.new_id(), decision=decision, seat=seat, words="")
+    """Store a denial for another decision. Its explanation is left out, because the first may be confidential.
+
+    A vote is claimed on one decision only. On the others, a member who was not against says only that they had stayed.
+    """
+    has_stayed = denial.said is Denies.AGREEING and denial.claim not in (None, Claim.AGAINST)
+    claim = Claim.PRESENT.value if has_stayed else None
+    copy = replace(denial, id=tx.new_id(), decision=decision, seat=seat, words="", claim=claim)
     tx.add_denial(copy)
     return copy
 
@@ -96,6 +101,7 @@ def log_denial(tx: Transaction, body: str, denial: Denial, *, disputed: bool | N
     effect: dict[str, object] = {} if disputed is None else {"disputed": disputed}
     effect |= {"of": denial.person} if disputed is None or denial.recorded_by else {}
     effect |= {"of_proxy": True} if denial.of_proxy else {}
+    effect |= {"about": denial.kind} if denial.claim else {}
     words = tx.text(denial.words) if denial.words else None
     tx.log(body, DENIED, {**data, **effect, "words": words}, decision=denial.decision)
 

@@ -20,7 +20,7 @@ from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presider
-from bot.services.record.disputes import dispute_of, is_stopped, list_successors
+from bot.services.record.disputes import check_withdrawable, dispute_of, is_stopped
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
@@ -167,7 +167,7 @@ def _announce_objection(tx: Transaction, decision: Decision, vote: RecordedVote,
 def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> ObjectionWithdrawn | Refusal:
     """Permanently withdraw an objection made after the close, and resume whatever it had held up.
 
-    This is refused once the matter has been reopened, because two decisions on it would then be in force.
+    This is refused once a new vote has taken the disputed result's place, because both would then be in force.
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
@@ -178,11 +178,9 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
     finding = check_permission("objection-end", roles, decision=decision, terms=terms, now=tx.now())
     counted = facts.live_votes
     vote = next((vote for vote in votes if vote.disowned and vote.ballot in counted), None)
-    successors = list_successors(tx, decision)
     if finding is None and vote is None:
         finding = not_met(terms, "no-objection", "membership")
-    elif finding is None and successors:
-        finding = not_met(terms, "opened-again", "membership", ref=successors[0].ref)
+    finding = finding or check_withdrawable(tx, decision)
     if finding is not None or vote is None:
         return refuse(tx, "objection-end", finding or not_met(terms, "no-objection", "membership"), decision)
 

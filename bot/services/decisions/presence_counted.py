@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import partial
 from typing import TYPE_CHECKING
@@ -21,7 +21,7 @@ from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import asked_at
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, OfferState, StepKind
-from storage.facts.around_meetings import Denial, Denies
+from storage.facts.around_meetings import VOTE_CLAIMS, Claim, Denial, Denies
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 SAID = (Denies.ABSENT, Denies.AGREEING)
+_RATIFIERS_CHOICES = {"agreed": Claim.FOR, "against": Claim.AGAINST, "abstained": Claim.ABSTAIN, "no-vote": Claim.NONE}
 
 
 class Counts(StrEnum):
@@ -72,6 +73,15 @@ class Counted:
     """For a ratification, how the member voted, or `refused` if it was refused with no votes recorded."""
     about: str = ""
     """The deduplication key for a notice that covers several decisions. If empty, it covers only this one."""
+    other_answers: tuple[str, ...] = ()
+    """What the member can say was true instead: each is a `Denies` or a `Claim`. Only `counted_as` sets it."""
+
+    @property
+    def choice(self) -> str:
+        """The `Claim` that says what the record does, or "" if it has no vote for the member."""
+        if self.how is Counts.RATIFIED:
+            return _RATIFIERS_CHOICES.get(self.answer.removeprefix("refused-"), "")
+        return {Counts.AGREED: Claim.FOR, Counts.SILENT: Claim.NONE, Counts.PROXIED: Claim.NONE}.get(self.how, "")
 
 
 def counted_as(tx: Transaction, facts: DecisionFacts, person: str) -> Counted | None:
@@ -79,7 +89,32 @@ def counted_as(tx: Transaction, facts: DecisionFacts, person: str) -> Counted | 
 
     The meeting that ratified the decision takes precedence over the one that took it.
     """
-    return next((counted for counted in _list_all(tx, facts) if counted.person == person), None)
+    counted = next((counted for counted in _list_all(tx, facts) if counted.person == person), None)
+    if counted is None or counted.how.is_of_proxy:
+        return counted
+    votes = [answer for answer in _list_possible_votes(tx, facts, counted) if answer != counted.choice]
+    return replace(counted, other_answers=tuple(votes if counted.how is Counts.GONE else [*votes, Denies.ABSENT]))
+
+
+def _list_possible_votes(tx: Transaction, facts: DecisionFacts, counted: Counted) -> tuple[str, ...]:
+    """Return what a member who was present could have done, given how the meeting decided."""
+    answer = facts.ratification
+    vote = answer.vote if answer is not None and answer.meeting == counted.meeting else None
+    if counted.how is Counts.UNNAMED:
+        return (Claim.COUNT,)
+    if answer is not None and vote is not None and counted.how in (Counts.RATIFIED, Counts.GONE):
+        if _has_no_vote(tx, facts.decision, vote, counted.seat):
+            return (Claim.NONE,) if counted.how is Counts.GONE else ()
+        if not (vote.is_counted or answer.ratified):  # A refusal without a count records no one as for or against.
+            return (Claim.FOR, Claim.NONE) if counted.how is Counts.GONE else (Claim.FOR,)
+        is_counted = vote.is_counted
+    elif counted.seat in facts.recused:
+        return (Claim.NONE,) if counted.how is Counts.GONE else ()
+    else:
+        is_counted = facts.room is not None and not facts.room.agreed
+    if not is_counted:
+        return Claim.FOR, Denies.AGREEING, Claim.ABSTAIN
+    return (Claim.OTHER, Claim.NONE) if tx.terms_on(facts.decision).ballots.shown == "never" else VOTE_CLAIMS
 
 
 def list_counted_at(tx: Transaction, facts: DecisionFacts, meeting: str, person: str) -> list[Counted]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Refusal, Waiting
+from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, notify, refresh_notification, refresh_result
@@ -20,23 +20,23 @@ from bot.services.decisions.meeting_denials import (
     list_covered_seats,
     log_denial,
 )
-from bot.services.decisions.presence_counted import counted_as, list_counted_at, said_of, told_of
+from bot.services.decisions.presence_counted import Counted, Counts, counted_as, list_counted_at, said_of, told_of
 from bot.services.decisions.ratification import settle_answer
 from bot.services.decisions.signatory_notices import update_signatories
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
-from bot.services.record.disputes import dispute_of, is_stopped, list_successors
+from bot.services.record.disputes import check_withdrawable, dispute_of, is_stopped
 from bot.services.record.entries import request_confirmations
 from bot.services.record.outcomes import outcome_now
+from bot.services.record.presence_denials import denials
 from bot.services.record.rules_input import apply_denials, load_facts
 from storage.facts import Act, MinutesState
 from storage.facts.around_meetings import Denial, Denies
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from bot.rules.facts.findings import Finding, Outcome
-    from bot.services.decisions.presence_counted import Counted
+    from bot.rules.facts.findings import Outcome
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision
     from storage.transaction import Transaction
@@ -50,6 +50,8 @@ class Deny:
     decision: str
     said: Denies
     words: str = ""
+    claim: str = ""
+    """With `agreeing`, the `Claim` that says what was true."""
 
 
 @service_result
@@ -73,7 +75,8 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
     if decision is None:
         return refuse_unknown("no-such-decision")
     facts, person = load_facts(tx, decision), command.act.person
-    counted = counted_as(tx, facts, person)
+    recorded = counted_as(tx, facts, person)
+    counted = recorded or (_find_objector(tx, decision) if command.said is Denies.NOTHING else None)
     roles = frozenset({Role.RECORDED_FOR} if counted else ())
     finding = check_permission("objection", roles, decision=decision, terms=tx.terms_on(decision), now=tx.now())
     if finding is not None or counted is None:
@@ -81,33 +84,52 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
     awaited = counted.seat in apply_denials(facts).presence_unsure
     if not awaited and (finding := _check_in_time(tx, decision, counted, command.said)) is not None:
         return refuse(tx, "objection", finding, decision)
+    if command.claim and (command.said is not Denies.AGREEING or command.claim not in counted.other_answers):
+        is_same = command.claim == counted.choice
+        error = Finding(code="objection-same" if is_same else "objection-stale", met=False, reading="entry")
+        return FieldErrors(errors={"said": error})
     words = clean_text(command.words, lines=True)
     if (problem := check_words(words, name="words", limit=REASON_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"words": problem})
 
-    denial = Denial(
-        team=decision.team,
-        id=tx.new_id(),
-        meeting=counted.meeting,
-        decision=decision.id,
-        seat=counted.seat,
-        person=person,
-        said=Denies.AGREEING if counted.how.is_of_proxy and command.said is Denies.ABSENT else command.said,
-        words=words,
-        at=tx.now(),
-        of_proxy=counted.how.is_of_proxy or None,
-    )
+    denial = _build_denial(tx, replace(command, decision=decision.id, words=words), counted)
     if awaited or _is_new(tx, denial):
         was_stopped, before = is_stopped(tx, facts), outcome_now(tx, facts)
         tx.add_denial(denial)
         facts = load_facts(tx, decision)
         _process_denial(tx, facts, [denial], before, was_stopped=was_stopped, is_news=True)
-        refresh_notification(tx, "counted", decision, person, told_of(decision, counted), data=said_of(counted))
+        if recorded is not None:
+            refresh_notification(tx, "counted", decision, person, told_of(decision, counted), data=said_of(counted))
     if denial.of_proxy:
         request_confirmations(tx, denial.meeting)
     else:
         apply_to_meeting(tx, denial)
     return Denied(decision=decision.id, ref=decision.ref, seat=counted.seat, disputed=_is_disputed(tx, facts))
+
+
+def _find_objector(tx: Transaction, decision: Decision) -> Counted | None:
+    """Find the actor's objection on a decision that has a vote for them, or no longer counts them, to withdraw it."""
+    for denial in denials(tx, decision.id):
+        if denial.person == tx.act.person:
+            how = Counts.BY_PROXY if denial.of_proxy else Counts.SILENT
+            return Counted(meeting=denial.meeting, seat=denial.seat, person=denial.person, by="", how=how, held_at="")
+    return None
+
+
+def _build_denial(tx: Transaction, command: Deny, counted: Counted) -> Denial:
+    return Denial(
+        team=tx.team,
+        id=tx.new_id(),
+        meeting=counted.meeting,
+        decision=command.decision,
+        seat=counted.seat,
+        person=counted.person,
+        said=Denies.AGREEING if counted.how.is_of_proxy and command.said is Denies.ABSENT else command.said,
+        words=command.words,
+        at=tx.now(),
+        of_proxy=counted.how.is_of_proxy or None,
+        claim=str(command.claim) or None,
+    )
 
 
 def apply_to_meeting(tx: Transaction, denial: Denial) -> None:
@@ -139,7 +161,7 @@ def _list_changes(tx: Transaction, facts: DecisionFacts, denial: Denial, *, is_l
             return {}  # Replacing the objection that stops a decision could release its money.
     else:
         withdrawn = [row.seat for row in rows if _is_withdrawn_by(tx, row, denial)]
-        if withdrawn and not list_successors(tx, facts.decision):
+        if withdrawn and check_withdrawable(tx, facts.decision) is None:
             changes = dict.fromkeys(withdrawn, Denies.NOTHING) | changes
     return {seat: said for seat, said in changes.items() if said is not current.get(seat, Denies.NOTHING)}
 
@@ -213,8 +235,7 @@ def _check_in_time(tx: Transaction, decision: Decision, counted: Counted, kind: 
     """Return a finding if it is too late to deny (minutes approved) or to retract a denial (matter reopened)."""
     terms = tx.terms_on(decision)
     if kind is Denies.NOTHING:
-        successors = list_successors(tx, decision)
-        return not_met(terms, "opened-again", "membership", ref=successors[0].ref) if successors else None
+        return check_withdrawable(tx, decision)
     settled = (row for row in tx.settled_denials(counted.meeting) if (row.person, row.said) == (counted.person, kind))
     overruled = [row for row in settled if tx.meeting(row.settled_by or "") is not None]
     if any(kind is Denies.ABSENT or row.decision == decision.id for row in overruled):
@@ -235,7 +256,7 @@ def _is_new(tx: Transaction, denial: Denial) -> bool:
     )
     if last is None or last.person != denial.person:
         return denial.said is not Denies.NOTHING
-    return (last.said, last.words) != (denial.said, denial.words or last.words)
+    return (last.said, last.claim, last.words) != (denial.said, denial.claim, denial.words or last.words)
 
 
 def _is_disputed(tx: Transaction, facts: DecisionFacts) -> bool:

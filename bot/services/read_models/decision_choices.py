@@ -11,6 +11,7 @@ from bot.services.people.on_decision import right_to_vote
 from bot.services.people.presiding import presider
 from bot.services.read_models.register import may_open_in
 from bot.services.record.consensus_sought import at_consensus
+from bot.services.record.presence_denials import denials
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.my_votes import MeantQuery, check_officer, meant_here
 from storage.facts import Decision
@@ -43,4 +44,5 @@ def _check_choice(tx: Transaction, query: MeantQuery, decision: Decision) -> Fin
 
 def _is_recorded_for(tx: Transaction, decision: Decision, person: str) -> bool:
     has_vote = any(vote.decision == decision.id for vote in tx.recorded_for(person))
-    return has_vote or bool(counted_as(tx, load_facts(tx, decision), person))
+    has_objected = any(denial.person == person for denial in denials(tx, decision.id))
+    return has_vote or has_objected or bool(counted_as(tx, load_facts(tx, decision), person))

@@ -107,6 +107,8 @@ class ReaderBrief:
     deputy_vote: DeputyVote | None = None
     proxies_cast: tuple[tuple[str, Choice], ...] = ()
     """For each free proxy that the reader has cast, the name of the member who gave it and the choice."""
+    own_votes: tuple[tuple[str, Choice], ...] = ()
+    """The reference and choice of each of the reader's live votes, including those cast as a proxy."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -181,7 +183,13 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         deputy_vote=_find_deputy_vote(tx, facts, terms, reader, frozenset(seats) - barred),
         proxies_to_cast=_list_proxies_to_cast(tx, facts, reader) if is_open else (),
         proxies_cast=_list_proxies_cast(tx, facts, reader),
+        own_votes=_list_own_votes(facts, reader),
     )
+
+
+def _list_own_votes(facts: DecisionFacts, reader: str) -> tuple[tuple[str, Choice], ...]:
+    kinds = (facts.ballots, facts.proxy_votes)
+    return tuple((vote.id, vote.choice) for votes in kinds for vote in votes if vote.cast_by == reader)
 
 
 def _explain_acting(facts: DecisionFacts, terms: Terms, acting: tuple[str, ...]) -> Finding | None:

@@ -6,17 +6,19 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Outcome, Result, Waiting
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Choice, UnnamedCount
 from bot.services.common.permissions import not_met
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.meeting_entries import has_waiting_refusal
 from bot.services.record.outcomes import has_later_version, is_rescinded_by, list_later_votes, opened_again, outcome_now
-from bot.services.record.presence_denials import denials, is_undermined, without
+from bot.services.record.presence_denials import denials, is_undermined, list_readings, without
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
+from storage.facts.around_meetings import Claim, Denies
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator
+    from datetime import datetime
 
     from bot.rules.facts.findings import Finding
     from storage.facts import Decision
@@ -46,6 +48,8 @@ class Dispute:
     """The statements of members who deny how they were counted at a meeting."""
     fallen: str = ""
     """The meeting whose answer on ratification fails without those members, so that the next one is asked."""
+    is_left_to_new_vote: bool = False
+    """A new vote began during the dispute, and ends it. Withdrawing an objection would revive this result."""
 
     @property
     def stops_action(self) -> bool:
@@ -108,18 +112,12 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
     if outcome.result is Result.NOT_RATIFIED and facts.ratification is not None:
         stands = not is_undermined(tx, facts.decision, facts.ratification)
     else:
-        by_others = {vote.ballot for vote in recorded if vote.recorded_by != vote.person}
-        entered = facts.as_confirmed  # An objection matters if it would change the result that is to be confirmed.
-        expected = outcome if entered is facts else outcome_now(tx, entered)
-        readings = (
-            without(reading, denied, by_others)
-            for proxied in _list_proxy_readings(entered, denied)
-            for reading in _list_corrections(proxied, objected.keys())
-        )
-        stands = not gone and not any(changes_result(expected, outcome_now(tx, reading)) for reading in readings)
+        stands = not gone and not _could_change(tx, facts, outcome, denied, objected.keys())
+    is_left_to_new_vote = False
     if not stands and not again:  # A disputed decision is not in force, so any new vote takes its place.
         again = list_later_votes(tx, facts.decision)
         gone = bool(again and outcome.waiting_for)
+        is_left_to_new_vote = any(_was_objected_by(tx, facts.decision, meetings, vote.opened_at) for vote in again)
     return Dispute(
         seats=tuple(objected.values()),
         stands=stands,
@@ -130,7 +128,50 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
         rescinded=gone and is_rescinded_by(facts.decision, again),
         denials=denied,
         fallen=facts.ratification.meeting if facts.ratification and facts.fallen else "",
+        is_left_to_new_vote=is_left_to_new_vote,
     )
+
+
+def _could_change(
+    tx: Transaction, facts: DecisionFacts, outcome: Outcome, denied: Collection[Denial], objected: Collection[str]
+) -> bool:
+    """Return whether upholding any of the objections could change the result, or the one that is to be confirmed."""
+    by_others = {vote.ballot for vote in tx.recorded_votes(facts.decision.id) if vote.recorded_by != vote.person}
+    entered = facts.as_confirmed
+    expected = outcome if entered is facts else outcome_now(tx, entered)
+    at_motion = [denial for denial in denied if facts.room is not None and denial.meeting == facts.room.meeting]
+    readings = (
+        without(reading, upheld, by_others)
+        for counted in _list_count_readings(entered, at_motion)
+        for proxied in _list_proxy_readings(counted, denied)
+        for reading in _list_corrections(proxied, objected)
+        for upheld in list_readings(at_motion)
+    )
+    return any(changes_result(expected, outcome_now(tx, reading)) for reading in readings)
+
+
+def _was_objected_by(tx: Transaction, decision: Decision, meetings: Iterable[str], moment: datetime) -> bool:
+    denied = (denial for meeting in meetings for denial in tx.denials_at(meeting) if denial.decision == decision.id)
+    earlier = {(denial.meeting, denial.seat): denial.said for denial in denied if denial.at <= moment}
+    votes = (vote.objected_at for vote in tx.recorded_votes(decision.id) if vote.disowned)
+    return any(said is not Denies.NOTHING for said in earlier.values()) or any(at and at <= moment for at in votes)
+
+
+def check_withdrawable(tx: Transaction, decision: Decision) -> Finding | None:
+    """Return a finding if an objection can't be withdrawn, because a new vote has taken the disputed result's place."""
+    dispute = dispute_on(tx, decision)
+    if dispute is None or not dispute.is_left_to_new_vote:
+        return None
+    return not_met(tx.terms_on(decision), "opened-again", "membership", ref=dispute.again)
+
+
+def _list_count_readings(facts: DecisionFacts, denied: Iterable[Denial]) -> Iterator[DecisionFacts]:
+    """Yield the facts as they are and, if someone says that the count is wrong, with every hand for or against."""
+    yield facts
+    if facts.unnamed is not None and any(denial.claim == Claim.COUNT for denial in denied):
+        hands = max(facts.unnamed.total, len(facts.count_voters))
+        for count in (UnnamedCount(votes_for=hands), UnnamedCount(votes_against=hands)):
+            yield replace(facts, unnamed=replace(count, set_aside=facts.unnamed.set_aside))
 
 
 def _list_proxy_readings(facts: DecisionFacts, denied: Iterable[Denial]) -> Iterator[DecisionFacts]:

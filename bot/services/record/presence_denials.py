@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from itertools import product
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity, Choice
 from bot.services.people.unconfirmed_alternates import latest
 from bot.services.record.ratification_votes import judged_there
 from storage.facts import CastBallotFact
-from storage.facts.around_meetings import Denies
+from storage.facts.around_meetings import Claim, Denies
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator
+    from collections.abc import Callable, Collection, Hashable, Iterable, Iterator
 
     from bot.rules.facts.record import MeetingVote
     from bot.services.people.room import Room
@@ -39,50 +40,77 @@ def _is_unsent(tx: Transaction, denial: Denial) -> bool:
     return word is not None and word.sent is False
 
 
-def without(facts: DecisionFacts, said: Iterable[Denial], recorded: Collection[str] = ()) -> DecisionFacts:
-    """Return the facts as they would be if these denials were true: each person was absent, or was against.
+def list_readings(
+    said: Iterable[Denial], get_recorded: Callable[[str], Hashable] = lambda _: None
+) -> Iterator[tuple[Denial, ...]]:
+    """Yield each way in which some of these objections could be upheld, so that opposite ones do not cancel out.
 
-    `recorded` has the references of the votes that others recorded. Only those are lost by being absent.
+    Those that change the same recorded vote in the same way pull together, and are tried as one. So are those that
+    claim no vote. `get_recorded` gives the vote that is recorded for a seat.
+    """
+    groups: dict[Hashable, list[Denial]] = {}
+    for denial in said:
+        groups.setdefault(denial.claim and (denial.claim, get_recorded(denial.seat)), []).append(denial)
+    if not any(groups):
+        yield tuple(groups.get(None, ()))
+        return
+    for parts in product(*([[], *_list_meanings(group)] for group in groups.values())):
+        yield tuple(denial for part in parts for denial in part)
+
+
+def _list_meanings(group: list[Denial]) -> list[list[Denial]]:
+    if group[0].claim != Claim.OTHER:
+        return [group]
+    return [[replace(denial, claim=choice.value) for denial in group] for choice in Choice]
+
+
+def without(facts: DecisionFacts, said: Iterable[Denial], recorded: Collection[str] = ()) -> DecisionFacts:
+    """Return the facts as they would be if these denials were true: each person was absent, or voted as they say.
+
+    `recorded` has the references of the votes that others recorded. Only those can be lost or replaced.
     """
     room = facts.room
     said = [denial for denial in said if room is not None and denial.meeting == room.meeting and not denial.of_proxy]
+    said = [denial for denial in said if denial.claim != Claim.COUNT]
     if room is None or not said:
         return facts
     absent = {denial.person for denial in said if denial.said is Denies.ABSENT}
     objectors = {denial.person for denial in said}
+    revoted = {denial.seat for denial in said if denial.claim and denial.claim != Claim.PRESENT}
+    lost = (vote for vote in facts.ballots if vote.cast_by in absent or vote.seat in revoted)
+    lost_ballots = {vote.id for vote in lost if vote.id in recorded}
     in_count = frozenset(seat for seat, person in facts.count_voters.items() if person in objectors)
     facts = replace(
         facts,
         unnamed=facts.unnamed and replace(facts.unnamed, set_aside=in_count),
-        ballots=tuple(vote for vote in facts.ballots if vote.cast_by not in absent or vote.id not in recorded),
+        ballots=tuple(vote for vote in facts.ballots if vote.id not in lost_ballots),
         proxy_votes=tuple(vote for vote in facts.proxy_votes if vote.cast_by not in absent or vote.id not in recorded),
     )
     voters = {ballot.cast_by for ballot in facts.ballots}
     room = _correct_room(facts, room, [denial for denial in said if denial.person not in absent & voters])
     if room.agreed:
         return replace(facts, room=room)
-    heard = (
-        ballot
-        for ballot in facts.ballots
-        if ballot.seat not in room.objecting or room.there[ballot.seat] == ballot.cast_by
-    )
+    present = _find_seats(said, Denies.AGREEING)
+    heard = (vote for vote in facts.ballots if vote.seat not in present or room.there.get(vote.seat) == vote.cast_by)
     left = replace(facts, room=room, ballots=tuple(heard))
-    return replace(left, ballots=(*left.ballots, *_list_votes_against(left, room, said)))
+    return replace(left, ballots=(*left.ballots, *_list_claimed_votes(left, room, said)))
 
 
 def _correct_room(facts: DecisionFacts, room: Room, claims: list[Denial]) -> Room:
-    """Return the attendance with those who deny agreeing present in their seats, and the absent removed."""
-    absent, against = _find_seats(claims, Denies.ABSENT), _find_seats(claims, Denies.AGREEING)
-    there = {**room.there, **{row.seat: row.person for row in claims if row.seat in against}}
+    """Return the attendance with the absent removed, and the other objectors present in their seats."""
+    absent, present = _find_seats(claims, Denies.ABSENT), _find_seats(claims, Denies.AGREEING)
+    there = {**room.there, **{row.seat: row.person for row in claims if row.seat in present}}
     there = {seat: person for seat, person in there.items() if seat not in absent}
-    own = {row.seat for row in facts.electorate if row.seat in against and there[row.seat] == row.person}
-    return replace(room, there=there, sent=(room.sent | against) - own - absent, objecting=against)
+    own = {row.seat for row in facts.electorate if row.seat in present and there[row.seat] == row.person}
+    objecting = _find_claiming(claims, None, Claim.AGAINST, Claim.ABSTAIN)
+    return replace(room, there=there, sent=(room.sent | present) - own - absent, objecting=objecting)
 
 
-def _list_votes_against(facts: DecisionFacts, room: Room, claims: list[Denial]) -> Iterator[CastBallotFact]:
-    """Yield a vote against for each person who denies having agreed and has no ballot."""
+def _list_claimed_votes(facts: DecisionFacts, room: Room, claims: list[Denial]) -> Iterator[CastBallotFact]:
+    """Yield the vote that each person without a ballot says they cast. One who only denies agreeing was against."""
+    voters = _find_claiming(claims, None, Claim.FOR, Claim.AGAINST, Claim.ABSTAIN)
     for denial in claims:
-        if denial.said is Denies.AGREEING and denial.seat not in facts.answered:
+        if denial.seat in voters and denial.seat not in facts.answered:
             yield CastBallotFact(
                 team=denial.team,
                 id=denial.id,
@@ -90,7 +118,7 @@ def _list_votes_against(facts: DecisionFacts, room: Room, claims: list[Denial]) 
                 seat=denial.seat,
                 cast_by=denial.person,
                 capacity=Capacity.ALTERNATE if denial.seat in room.sent else Capacity.SELF,
-                choice=Choice.AGAINST,
+                choice=Choice(denial.claim or Choice.AGAINST),
                 cast_at=facts.decision.opened_at,
             )
 
@@ -108,7 +136,16 @@ def is_undermined(tx: Transaction, decision: Decision, answer: Ratification) -> 
     claims = [denial for denial in denials(tx, decision.id) if denial.meeting == answer.meeting]
     if answer.vote is None or not claims:
         return False
-    left = vote_without(answer.vote, claims)
+    vote = answer.vote
+    readings = list_readings(
+        claims, lambda seat: (seat in vote.present, seat in vote.not_voting, vote.get_choice(seat))
+    )
+    return any(_changes_answer(tx, decision, answer, vote_without(vote, true), true) for true in readings if true)
+
+
+def _changes_answer(
+    tx: Transaction, decision: Decision, answer: Ratification, left: MeetingVote, claims: Collection[Denial]
+) -> bool:
     if not judged_there(tx, decision, left, ratified=answer.ratified).met:
         return True
     if answer.ratified:
@@ -124,7 +161,7 @@ def _count_in_favour(vote: MeetingVote, claims: Collection[Denial]) -> MeetingVo
 
     Everyone else counts as against, unless their votes were recorded.
     """
-    favour = _find_seats(claims, Denies.AGREEING)
+    favour = _find_claiming(claims, None, Claim.FOR)
     vote = _change_proxies(vote, claims, Choice.FOR)
     if vote.voted:
         return replace(vote, against=tuple(seat for seat in vote.against if seat not in favour))
@@ -138,18 +175,24 @@ def ratified_since(tx: Transaction, decision: Decision) -> Ratification | None:
 
 
 def vote_without(vote: MeetingVote, said: Iterable[Denial]) -> MeetingVote:
-    """Return a ratification vote as it would be if these denials were true: each was absent, or was against."""
+    """Return a ratification vote as it would be if these denials were true: each was absent, or voted as they say."""
     said = tuple(said)
     vote = _change_proxies(vote, said, Choice.AGAINST)
-    absent, against = _find_seats(said, Denies.ABSENT), _find_seats(said, Denies.AGREEING)
-    back = sorted(against.difference(vote.present))
+    absent, present = _find_seats(said, Denies.ABSENT), _find_seats(said, Denies.AGREEING)
+    back = sorted(present.difference(vote.present))
+    changed = absent | (present - _find_claiming(said, Claim.PRESENT))
+    silent = _find_claiming(said, Claim.NONE) | _find_claiming(said, Claim.PRESENT).intersection(back)
+
+    def amend(seats: tuple[str, ...], added: Iterable[str]) -> tuple[str, ...]:
+        return (*(seat for seat in seats if seat not in changed), *sorted(added))
+
     return replace(
         vote,
         present=tuple(seat for seat in (*vote.present, *back) if seat not in absent),
         acting=tuple(seat for seat in vote.acting if seat not in absent),
-        against=(*(seat for seat in vote.against if seat not in absent | against), *sorted(against)),
-        abstained=tuple(seat for seat in vote.abstained if seat not in absent | against),
-        not_voting=tuple(seat for seat in vote.not_voting if seat not in absent | against),
+        against=amend(vote.against, _find_claiming(said, None, Claim.AGAINST)),
+        abstained=amend(vote.abstained, _find_claiming(said, Claim.ABSTAIN)),
+        not_voting=amend(vote.not_voting, silent if vote.is_counted else ()),
         proxies=tuple(proxy for proxy in vote.proxies if proxy.holder not in absent),
     )
 
@@ -162,3 +205,8 @@ def _change_proxies(vote: MeetingVote, claims: Iterable[Denial], choice: Choice)
 
 def _find_seats(claims: Iterable[Denial], kind: Denies) -> frozenset[str]:
     return frozenset(denial.seat for denial in claims if denial.said is kind and not denial.of_proxy)
+
+
+def _find_claiming(claims: Iterable[Denial], *answers: Claim | None) -> frozenset[str]:
+    """Return the seats of those who were present and give one of these answers. None is "I did not agree"."""
+    return _find_seats((denial for denial in claims if denial.claim in answers), Denies.AGREEING)

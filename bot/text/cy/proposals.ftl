@@ -259,7 +259,6 @@ submit-position = Anfon
 title-record = Cofnodi pleidlais
 submit-record = Cofnodi pleidlais
 title-object = Mae hyn yn anghywir
-submit-object = Gwrthwynebu
 title-not-so = Mae hyn yn anghywir
 submit-not-so = Anfon
 title-confirm-result = Cadarnhau’r canlyniad

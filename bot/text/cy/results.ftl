@@ -682,21 +682,12 @@ count-denied-agreeing = Mae { $who } yn dweud bod y cofnod yn anghywir: nid oedd
 count-denied-corrected = Cafodd { $who } ei gyfrif, ond cofnodir absenoldeb o’r cyfarfod bellach.
 count-denied-nothing = Mae { $who } bellach yn dweud bod y cofnod yn gywir.
 button-were-you-there = Cadarnhau presenoldeb
-not-so-said = Beth ddigwyddodd?
-    .hint = Os byddwch yn cywiro’r cofnod, bydd y sianel yn gweld eich enw a’ch ateb.
-    .hint-away = Os byddwch yn cywiro’r cofnod, bydd y pwyllgor yn gweld eich enw a’ch ateb.
 not-so-absent = Roeddwn yn absennol
 not-so-absent-proxied = Roeddwn yn absennol, felly mae fy mhrocsi’n cyfrif
 not-so-agreeing = Roeddwn yn bresennol, ac nid oeddwn yn cytuno
-not-so-agreeing-silent = Roeddwn yn bresennol ac yn erbyn, ond ni ofynnodd neb i mi
-not-so-agreeing-proxied = { not-so-agreeing-silent }
-not-so-nothing = Mae’r cofnod yn gywir
 not-so-nothing-proxied = Roeddwn yn bresennol, a dewisais beidio â phleidleisio
 not-so-whole-meeting = Mae hyn yn berthnasol i’r cyfarfod cyfan.
 not-so-withdraws = Byddwch yn cyfrif yn bresennol drwy’r cyfarfod.
-not-so-other-vote = Os gwnaethoch bleidleisio o blaid neu ymatal yn lle hynny, dywedwch wrth yr ysgrifennydd, neu gofynnwch am gywiro’r cofnodion drafft.
-not-so-vote = Cofnodwyd fy mhleidlais wreiddiol yn anghywir
-not-so-proxy = Cofnodwyd fy mhleidlais brocsi wreiddiol yn anghywir
 
 ## Consensus, statements and changes of rule
 

@@ -258,7 +258,6 @@ submit-position = Send
 title-record = Record a vote
 submit-record = Record vote
 title-object = This is incorrect
-submit-object = Object
 title-not-so = This is incorrect
 submit-not-so = Send
 title-confirm-result = Confirm result

@@ -710,21 +710,12 @@ count-denied-agreeing = { $who } says the record is incorrect: they did not agre
 count-denied-corrected = { $who } was counted, but is now recorded as absent from the meeting.
 count-denied-nothing = { $who } now says the record is correct.
 button-were-you-there = Confirm attendance
-not-so-said = What happened?
-    .hint = If you correct the record, the channel sees your name and answer.
-    .hint-away = If you correct the record, the committee sees your name and answer.
 not-so-absent = I was absent
 not-so-absent-proxied = I was absent, so my proxy counts
 not-so-agreeing = I was present and did not agree
-not-so-agreeing-silent = I was present and against, but was not asked
-not-so-agreeing-proxied = { not-so-agreeing-silent }
-not-so-nothing = The record is correct
 not-so-nothing-proxied = I was present and chose not to vote
 not-so-whole-meeting = This applies to the whole meeting.
 not-so-withdraws = You then count as present for the whole meeting.
-not-so-other-vote = If you voted for or abstained instead, tell the secretary, or tap Request correction on the draft minutes.
-not-so-vote = My original vote was recorded incorrectly
-not-so-proxy = My original proxy vote was recorded incorrectly
 
 ## Consensus, statements and changes of rule
 

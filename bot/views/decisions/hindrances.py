@@ -63,17 +63,19 @@ def objections(brief: DecisionBrief, words: Words) -> str:
         sentences += [words.say("refusal-disputed"), way_out(dispute, words)]
     elif not dispute.refused and not (dispute.fallen and dispute.stands):
         how = "stands" if dispute.stands else "disputed"
-        sentences.append(words.say(f"votes-objected-{how}" if seats else f"counts-denied-{how}", count=len(seats)))
+        subject = "claims" if any(denial.claim for denial in dispute.denials) else "counts"
+        sentences.append(words.say(f"votes-objected-{how}" if seats else f"{subject}-denied-{how}", count=len(seats)))
         sentences.append(way_out(dispute, words))
     return " ".join(sentence for sentence in sentences if sentence)
 
 
 def denied(dispute: Dispute, terms: Terms, words: Words) -> str:
     """Name the members who deny being present as counted, and say if the ratification falls as a result."""
-    own_seats = tuple(denial.seat for denial in dispute.denials if not denial.recorded_by)
-    corrected = tuple(denial.seat for denial in dispute.denials if denial.recorded_by)
-    said = _say_with_holders("counts-denied", own_seats, terms, words)
-    sentence = f"{said} {_say_with_holders('counts-corrected', corrected, terms, words)}".strip()
+    seats: dict[str, tuple[str, ...]] = dict.fromkeys(("counts-denied", "counts-wrong", "counts-corrected"), ())
+    for denial in dispute.denials:
+        key = {"count": "counts-wrong", "corrected": "counts-corrected"}.get(denial.kind, "counts-denied")
+        seats[key] += (denial.seat,)
+    sentence = " ".join(_say_with_holders(key, group, terms, words) for key, group in seats.items() if group)
     return f"{sentence} {words.say('ratification-fallen')}" if dispute.fallen else sentence
 
 

@@ -227,9 +227,11 @@ def _describe_objections(put: PutBrief, dispute: Dispute | None, brief: MeetingB
     sentences = [words.say("minute-count-corrected", count=len(corrected))] if corrected else []
     absent = {denial.seat for denial in dispute.denials if denial.said is Denies.ABSENT}
     by_proxy = {denial.seat for denial in dispute.denials if denial.of_proxy}
+    miscounted = {denial.seat for denial in dispute.denials if denial.kind == "count"}
     groups: dict[str, list[str]] = {}
     for seat in seats:
         fact = "vote" if seat in (*dispute.seats, *by_proxy) else "presence" if seat in absent else "silence"
+        fact = "count" if seat in miscounted else fact
         groups.setdefault(f"minute-{fact}-disputed", []).append(seat)
     for key, group in groups.items():
         names = words.listing([name_member(seat, brief, words) for seat in group])

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.read_models.readers import ReaderBrief
-    from storage.facts import Decision
+    from storage.facts import Decision, RecordedVote
 
 TITLE, MAX_DECISIONS = 50, 10
 MAX_TOOL_BUTTONS, MAX_OVERFLOW_OPTIONS = 2, 5
@@ -80,9 +80,7 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
         controls += [_make_button(brief, action, key, words) for action, key in may_need_approval(brief, seats)]
     if any(vote.person == reader.person.id and withdrawable(brief, vote) for vote in brief.recorded):
         controls.append(stand_by(brief, words))
-    elif words.is_away and (
-        reader.counted or any(vote.can_be_disputed_by(reader.person.id) for vote in brief.recorded)
-    ):
+    if words.is_away and (reader.counted or _list_disputable(brief, reader)):
         controls.append(_make_button(brief, "vote.object", "title-object", words))  # Slack has a command for it.
     controls += [element for row in to_next_agenda(brief, words) for element in row["elements"]]
     if can_start_again(brief) and ended_in_vain(brief):
@@ -199,3 +197,7 @@ def _render_choice(why: Finding, verb: str, decision: Decision, words: Words) ->
 
 def _name_decision(decision: Decision, words: Words) -> str:
     return words.say("colon", label=decision.ref, said=own(decision.title, TITLE))
+
+
+def _list_disputable(brief: DecisionBrief, reader: ReaderBrief) -> list[RecordedVote]:
+    return [vote for vote in brief.recorded if vote.can_be_disputed_by(reader.person.id) and not vote.objected_at]

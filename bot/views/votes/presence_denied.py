@@ -1,4 +1,4 @@
-"""Tell members how someone else recorded their attendance at a meeting, and let them dispute it."""
+"""Tell members how someone else recorded their attendance at a meeting, and announce that they dispute it."""
 
 from __future__ import annotations
 
@@ -6,16 +6,13 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from bot.text import own, own_lines, strong
-from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, context, section
-from bot.views.components.form import question
+from bot.text import own, own_lines
+from bot.views.components.blocks import Message, actions
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import to_open_again
 from bot.views.decisions.hindrances import objections
-from bot.views.decisions.layout import Quote, compose_about, get_title
-from bot.views.votes import statement_forms
+from bot.views.decisions.layout import Quote, compose_about
 from bot.views.votes.naming import by_name, speaker
 
 if TYPE_CHECKING:
@@ -26,13 +23,7 @@ if TYPE_CHECKING:
 Data = Mapping[str, object]
 
 MAX_REASON_LENGTH, TEXT = 500, 1900
-SAID = {"gone": ("agreeing", "nothing"), "unnamed": ("absent", "nothing")}
 OF_PROXY = ("by-proxy", "set-aside")
-"""The objections available for each way of being counted. Any way not listed allows all three."""
-VOTED = frozenset({"against", "abstained", "no-vote", "refused-agreed", "refused-against", "refused-abstained"})
-"""The answers on a ratification that a member may want to change to a vote which this form does not offer."""
-VOTE = "vote:"
-"""The prefix of an answer that objects to the recorded vote whose reference follows."""
 
 
 def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
@@ -81,47 +72,3 @@ def count_denied(brief: DecisionBrief, data: Data, words: Words) -> Message:
     )
     reason = Quote(own(denial.words, MAX_REASON_LENGTH) if denial else "")
     return compose_about(brief, words, lead, reason, objections(brief, words), *to_open_again(brief, words))
-
-
-def objection(brief: DecisionBrief, words: Words) -> Block:
-    """Render the form that disputes how the reader was counted at a meeting, or a vote recorded for them.
-
-    Someone who was counted on the ratification, and also had their original vote recorded, chooses between the two.
-    """
-    reader = brief.reader
-    if reader is None or reader.counted is None:
-        return statement_forms.objection(brief, words)
-    latest = {vote.seat: vote for vote in brief.recorded if vote.can_be_disputed_by(reader.person.id)}
-    votes = [vote for vote in latest.values() if vote.objected_at is None]
-    if votes and brief.room is not None and brief.room.meeting == reader.counted.meeting:
-        return statement_forms.objection(brief, words)
-    how, answer = reader.counted.how.value, reader.counted.answer
-    answer = answer if answer in VOTED else "none"
-    keys = {name: f"not-so-{name}-{how}" for name in SAID.get(how, ("absent", "agreeing", "nothing"))}
-    was_absent = any((denial.person, denial.said) == (reader.person.id, "absent") for denial in _get_denials(brief))
-    if how in OF_PROXY:  # "The record is correct" only withdraws an objection. Confirming has its own request.
-        has_objected = any(denial.person == reader.person.id for denial in _get_denials(brief))
-        keys = {"agreeing": "proxy-objection-set-aside" if how == "set-aside" else "proxy-objection-counted"}
-        keys |= {"nothing": "not-so-nothing"} if has_objected else {}
-    notes = dict.fromkeys(keys, words.say("not-so-withdraws") if was_absent else "")
-    notes["absent"] = words.say("not-so-whole-meeting")
-    choices = [
-        (name, words.say(key if words.has(key) else f"not-so-{name}"), notes[name]) for name, key in keys.items()
-    ]
-    choices += [
-        (f"{VOTE}{vote.ballot}", words.say("not-so-proxy" if vote.proxy else "not-so-vote"), "") for vote in votes
-    ]
-    why = question("words", "object-words", words, optional=True)
-    intro = section(strong(get_title(brief, words)), words.say(f"counted-{how}", answer=answer))
-    return form.sheet(
-        "vote.object",
-        "not-so",
-        [
-            intro,
-            form.picked(question("said", "not-so-said", words), choices),
-            *([context(words.say("not-so-other-vote"))] if answer in VOTED else []),
-            form.typed(why, lines=True, most=MAX_REASON_LENGTH),
-        ],
-        words,
-        about=brief.id,
-    )

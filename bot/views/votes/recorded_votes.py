@@ -123,7 +123,7 @@ def _describe_too_late(brief: DecisionBrief, words: Words) -> str:
 
 def withdrawable(brief: DecisionBrief, vote: RecordedVote) -> bool:
     """Return whether an objection to a vote that counted at the close can still be withdrawn."""
-    again = brief.dispute is not None and brief.dispute.again
+    again = brief.dispute is not None and brief.dispute.is_left_to_new_vote
     return brief.state == "closed" and vote.disowned and vote.ballot in brief.taken_down and not again
 
 

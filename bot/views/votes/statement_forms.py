@@ -1,4 +1,4 @@
-"""The forms around a vote: a concern, a written position, views, spending, a recorded vote and an objection."""
+"""The forms around a vote: a concern, a written position, views, spending and a recorded vote."""
 
 from __future__ import annotations
 
@@ -19,15 +19,11 @@ from bot.views.decisions.money import by_money, keyed, may_take_back
 from bot.views.decisions.rule import class_needs
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.vote_blocks import format_title
-from bot.views.decisions.wording import clause_of, running, seat_title
+from bot.views.decisions.wording import clause_of, seat_title
 from bot.views.votes.decision_forms import no_seat
-from bot.views.votes.naming import member
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from bot.services.read_models.decision import DecisionBrief
-    from storage.facts import RecordedVote
 
 SHORT, LONG, AMOUNT = 500, 1000, 40
 RECEIVED = ("phone", "e-mail", "letter")
@@ -166,39 +162,6 @@ def record(brief: DecisionBrief, words: Words) -> Block:
     if needs_reason(brief.terms, "against"):
         fields.append(form.typed(question("reason", "record-reason", words, optional=True), lines=True, most=SHORT))
     return _render_form(brief, words, ("vote.record", "record"), words.say("record-intro"), fields)
-
-
-def objection(brief: DecisionBrief, words: Words) -> Block:
-    """Render the form for objecting to a recorded vote, or a refusal if none was recorded for the reader."""
-    reader = brief.reader
-    votes = [vote for vote in brief.recorded if reader is not None and vote.can_be_disputed_by(reader.person.id)]
-    if not votes:
-        return pages.refusal(Finding(code="no-recorded-vote", met=False, reading="register"), brief.terms, words)
-    reason = form.typed(question("words", "object-words", words, optional=True), lines=True, most=SHORT)
-    intro = words.say("object-intro" if running(brief) else "object-intro-late")
-    fields = _ask_which_vote(brief, votes, words)
-    if any(vote.by_show_of_hands for vote in votes):
-        absent = ("absent", words.say("not-so-absent"), words.say("not-so-whole-meeting"))
-        claims = [(claim, words.say(f"object-claim-{claim}"), "") for claim in (*CHOICES, "none")]
-        fields.append(form.picked(question("claim", "object-claim", words), [*claims, absent]))
-    return _render_form(brief, words, ("vote.object", "object"), intro, [*fields, reason])
-
-
-def _ask_which_vote(brief: DecisionBrief, votes: Sequence[RecordedVote], words: Words) -> list[Block]:
-    """Ask a proxy holder which of the votes recorded for them is incorrect."""
-    latest = {vote.seat: vote for vote in votes}.values()
-    if len(latest) == 1:
-        return []
-    choices = [
-        (
-            vote.ballot,
-            words.say("hands-object-proxy", member=member(brief, vote.seat, words))
-            if vote.proxy
-            else words.say("hands-object-own"),
-        )
-        for vote in latest
-    ]
-    return [form.chosen(Field(name="ballot", label=words.say("hands-object-which")), choices)]
 
 
 def confirm_result(brief: DecisionBrief, words: Words) -> Block:

@@ -14,7 +14,7 @@ from bot.services.read_models.documents import DocumentQuery, document
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.papers.documents import drawn
-from bot.views.votes.presence_denied import objection
+from bot.views.votes.objection import render_objection
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import MONEY, hands, is_stopped, says
 from tests.services.inbox import Inbox
@@ -148,7 +148,7 @@ async def test_it_covers_a_recorded_hand_but_never_a_personal_vote(world, is_per
 async def test_a_member_whose_hand_was_recorded_can_say_that_they_were_absent(world):
     _, first, second = await agree_twice(world, consensus="vote")
     await hands(world, second, LEAD)
-    assert "I was absent" in str(objection(await world.brief(second, reader=PEOPLE["gp"]), words("en")))
+    assert "I was absent" in str(render_objection(await world.brief(second, reader=PEOPLE["gp"]), words("en")))
     await world.do(object_to_vote, ObjectToVote, PEOPLE["gp"], decision=second, was_absent=True)
     assert await is_stopped(world, first)
     await world.do(withdraw_objection, WithdrawObjection, PEOPLE["gp"], decision=second)

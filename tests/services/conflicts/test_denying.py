@@ -14,13 +14,14 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.decisions.result import result
 from bot.views.votes import explanation as pages
-from bot.views.votes.presence_denied import counted, objection
+from bot.views.votes.objection import render_objection
+from bot.views.votes.presence_denied import counted
 from storage.facts import MinutesState
 from storage.facts.around_meetings import Denies
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import FRIENDS, answers
 from tests.services.conflicts.denying import MONEY, by_the_secretary, says
-from tests.services.meeting_world import list_receipted, LEAD, SEVEN, close, gathered, here, put
+from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, list_receipted, put
 from tests.services.meetings.test_everybody_heard import sits
 from tests.services.planning import CHAIR, PCPG, planning_group
 from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query, refused
@@ -117,7 +118,7 @@ async def test_who_is_asked_whether_they_agreed_reads_what_was_agreed_and_what_i
     parcel = {"data": {"meeting": meeting, "by": LEAD, "how": "agreed"}}  # As an earlier release queued it.
     brief = await world.brief(decision, reader=PEOPLE["gp"])
     assert "That we hold flu clinics on Saturdays until March." in counted(brief, parcel["data"], words("en")).text
-    assert "the channel sees your name and answer" in str(objection(brief, words("en")))
+    assert "The channel sees your name and answer" in str(render_objection(brief, words("en")))
     await says(world, decision, "gp")
     brief = await world.brief(decision, reader=PEOPLE["gp"])
     assert "Change answer" in str(counted(brief, parcel["data"], words("en")).blocks)

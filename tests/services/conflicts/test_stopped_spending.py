@@ -12,7 +12,7 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.decisions.result import result
 from bot.views.messages import RENDER
-from bot.views.votes.presence_denied import objection
+from bot.views.votes.objection import render_objection
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import hands, is_stopped, says
 from tests.services.conflicts.test_disputes import closed
@@ -171,10 +171,10 @@ async def test_a_member_can_object_to_either_their_recorded_vote_or_their_part_i
     world.now = MEETING
     await ratifies(world, decision)
     brief = await world.brief(decision, reader=PEOPLE["gp"])
-    field = next(block for block in objection(brief, EN)["blocks"] if block.get("block_id") == "said")
+    field = next(block for block in render_objection(brief, EN)["blocks"] if block.get("block_id") == "said")
     ballot = next(vote.ballot for vote in brief.recorded if vote.seat == "gp")
     answers = [option["value"] for option in field["element"]["options"]]
-    assert answers == ["absent", "agreeing", "nothing", f"vote:{ballot}"]
+    assert answers == ["agreeing", "abstain", "absent", f"vote:{ballot}:other", f"vote:{ballot}:none"]
 
 
 async def test_a_ratification_does_not_rest_on_the_proxy_of_a_holder_who_was_absent(world):

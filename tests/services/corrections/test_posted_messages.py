@@ -10,7 +10,6 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import plainly, words
 from bot.views.corrections.wording import describe_effects
 from bot.views.votes.decided import render_sections
-from bot.views.votes.presence_denied import objection
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.corrections.correcting import LEAD, confirm, correct, draft, hold_meeting, never_there
 from tests.services.corrections.correcting import read as read_correcting
@@ -75,13 +74,6 @@ async def test_a_notice_to_stop_gives_the_result_once_the_refusal_is_corrected(w
         (text,) = await inbox.texts(reader)
         assert "Ratified on" in text
         assert "not ratified" not in text
-
-
-async def test_a_member_recorded_as_against_is_told_how_to_claim_another_vote(world):
-    _, decision = await hold_ratification(world, against=THREE, voted=True)
-    form = "\n".join(read(objection(await world.brief(decision, GP), words())["blocks"]))
-    assert "You’re recorded as voting against." in form
-    assert "If you voted for or abstained instead, tell the secretary, or tap Request correction" in form
 
 
 async def test_a_preview_counts_other_decisions_apart_from_those_whose_result_changes(world):

@@ -28,7 +28,7 @@ from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.text import words
 from bot.views.decisions.presence import count_turnout
 from bot.views.messages import render
-from bot.views.votes.presence_denied import objection
+from bot.views.votes.objection import render_objection
 from storage.facts import PersonKind, ReceivedBy
 from tests.services.alternates.naming import answer, lodge, name
 from tests.services.meeting_world import HELD, LEAD, attended, called, look, matters, put
@@ -166,7 +166,7 @@ async def test_a_former_member_can_object_to_a_confidential_vote_recorded_for_th
         await world.close(decision)
     brief, (receipt,) = await world.brief(decision, DENTIST), await world.parcels("recorded-receipt")
     assert "vote.object" in str(render("recorded-receipt", brief, receipt["data"], (words(),)).blocks)
-    assert "submit" in objection(brief, words())
+    assert "submit" in render_objection(brief, words())
     assert (await world.do(object_to_vote, ObjectToVote, DENTIST, decision=decision)).voided is not is_closed
 
 

@@ -79,7 +79,12 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         Step(who=DENTIST, types="/quorate authority", told=("Nothing was recorded",)),
         Step(who=DENTIST, types="/quorate authorised", told=("Nothing was recorded",)),
         Step(who=SECRETARY, types="/quorate record", fills=taken, sees=("The member has a receipt",)),
-        Step(who=DENTIST, types="/quorate object", fills={"words": "I did not call."}, sees=("Objection recorded",)),
+        Step(
+            who=DENTIST,
+            types="/quorate object",
+            fills={"claim": "I did not vote", "words": "I did not call."},
+            sees=("Objection recorded",),
+        ),
         Step(who=DENTIST, types="/quorate votes", sees=("Your votes", "you said it is incorrect")),
         Step(who=LEAD, types=f"/quorate extend {REF}", shows=("Change this vote",)),
         Step(who=LEAD, on=(REF, "in favour to carry"), taps="decision.needed", keeps=True, shows=("Vote details",)),

@@ -34,7 +34,7 @@ async def test_the_secretary_takes_a_vote_down_its_member_objects_and_the_lead_d
     receipt = await window.sees(REF, "recorded your vote as")
     await window.picture("deciding-receipt")
     await window.tap(receipt, "vote.object")
-    await window.fill(words="I did not call.")
+    await window.fill(claim="I did not vote", words="I did not call.")
     await window.picture("deciding-object-form")
     await window.send()
     await window.sees("recorded for you is incorrect")

@@ -27,7 +27,7 @@ async def test_a_vote_received_by_phone_is_posted_receipted_and_voided_by_its_me
     assert "Phoned at ten" in as_shown(receipt)
     await workspace.card_says("6 of 12 have voted")
     await workspace.answer("U0DENTAL", "recorded your vote as", "vote.object")
-    await workspace.fill_in("U0DENTAL", words="I did not call.")
+    await workspace.fill_in("U0DENTAL", claim="none", words="I did not call.")
     assert "I did not call." in as_shown(await workspace.said("recorded for them is incorrect"))
     await workspace.card_says("5 of 12 have voted")
     await workspace.answer("U0DENTAL", "recorded for you is incorrect", "vote.against")

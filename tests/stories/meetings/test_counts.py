@@ -27,6 +27,12 @@ async def test_a_late_count_is_corrected_closed_and_objected_to(workspace):
     receipt = shown(await workspace.told(GP, "Check how"))
     assert "You’re recorded as present for a show of hands. No names were taken." in receipt
     await workspace.answer(GP, "Check how", "vote.object")
+    assert (await workspace.fill_in(GP, said="count")).errors == {}
+    assert "That could change the result, so it is disputed." in shown(await workspace.said("says the count is wrong"))
+    await workspace.answer(GP, "You said the count is wrong", "vote.object")
+    assert (await workspace.fill_in(GP, said="nothing")).errors == {}
+    await workspace.said("now says the record is correct")
+    await workspace.answer(GP, "Check how", "vote.object")
     assert (await workspace.fill_in(GP, said="absent")).errors == {}
     await secretary.press("meeting.close")
     minutes = await secretary.submit(confirmed="yes")

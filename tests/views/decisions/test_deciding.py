@@ -18,6 +18,7 @@ from bot.views.votes import explanation as pages
 from bot.views.votes import statement_forms
 from bot.views.votes.further_buttons import acts, acts_after
 from bot.views.votes.my_votes import my_votes
+from bot.views.votes.objection import render_objection
 from storage.facts import Said, StepKind
 from tests.views import briefs as b
 from tests.views.decisions.private import as_read
@@ -74,11 +75,11 @@ def test_a_vote_taken_down_is_shown_without_its_choice_and_its_member_can_object
 
 def test_who_had_no_vote_taken_down_is_told_so_before_a_form_opens():
     brief = b.opened(recorded=(b.recorded(),), reader=b.reader("gp"))
-    page = statement_forms.objection(brief, SAY)
+    page = render_objection(brief, SAY)
     assert page["callback_id"] == "page.refusal"
     assert "No one has recorded a vote for you on this proposal" in read(page["blocks"])[0]
     mine = dataclasses.replace(brief, reader=b.reader("dental"))
-    assert statement_forms.objection(mine, SAY)["callback_id"] == "vote.object"
+    assert render_objection(mine, SAY)["callback_id"] == "vote.object"
 
 
 def test_after_an_objection_the_receipt_says_so_and_offers_the_vote():
@@ -134,7 +135,7 @@ def test_every_form_passes_and_asks_what_it_must():
         statement_forms.concern(seeking(terms=own_terms(), reader=b.reader()), SAY),
         statement_forms.concern(brief, SAY, block=True),
         statement_forms.record(brief, SAY),
-        statement_forms.objection(dataclasses.replace(brief, recorded=(b.recorded(),)), SAY),
+        render_objection(dataclasses.replace(brief, recorded=(b.recorded(),), reader=b.reader("dental")), SAY),
         statement_forms.confirm_result(brief, SAY),
         _position(("council",)),
         _position(("ccg", "council")),

@@ -23,7 +23,8 @@ from bot.views.decisions.consensus import rows
 from bot.views.meetings.show_of_hands import read_show_of_hands, render_show_of_hands
 from bot.views.messages import RENDER
 from bot.views.papers.notice import notice
-from bot.views.votes import decided, presence_denied
+from bot.views.votes import decided
+from bot.views.votes.objection import render_objection
 from tests.databases import new_database
 from tests.services.alternates.naming import answer, lodge
 from tests.services.meeting_world import HELD, LEAD, attended, called, close, gathered, here, put
@@ -187,9 +188,9 @@ async def test_a_member_recorded_as_not_voting_is_told_even_if_it_changes_nothin
 
 async def test_a_proxy_holder_is_asked_which_vote_is_incorrect(world, motion):
     await record(world, motion, SECRETARY)
-    field = get_fields(presence_denied.objection(await world.brief(motion, GP), words()))["Which vote is incorrect?"]
+    field = get_fields(render_objection(await world.brief(motion, GP), words()))["What is true?"]
     options = {option["text"]["text"]: option["value"] for option in field["element"]["options"]}
-    ballot = options[f"Your vote on behalf of {name('mental-health')}"]
+    ballot = options[f"As proxy for {name('mental-health')}: I voted against"].split(":")[1]
     assert (await world.do(object_to_vote, ObjectToVote, GP, decision=motion, ballot=ballot)).voided
     assert await world.look(lambda tx: tx.proxy_votes(motion)) == ()
     assert await world.look(lambda tx: tx.live_ballot(motion, "gp")) is not None
