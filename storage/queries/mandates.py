@@ -100,6 +100,10 @@ class MandateQueries(OfferQueries):
         """Return the live votes of free proxies on a decision, in the order they were cast."""
         return self._all(PROXY_VOTES, _SELECT_LIVE_VOTES, decision=decision)
 
+    def proxy_vote(self, vote: str) -> ProxyVote | None:
+        """Return a free proxy's vote by its reference, even if it has ended."""
+        return self._find(PROXY_VOTES, vote)
+
     def end_proxy_votes(self, proxy: str, why: str) -> None:
         self._link.change(_END_VOTES, by_team=self.team, by_proxy=proxy, why=why)
 

@@ -83,7 +83,7 @@ PERMISSIONS: Mapping[str, Authority] = {
     "money-end": _permit(When.RUNNING, "not-your-word", "membership", Role.DECLARANT, Role.PRESIDING),
     "recording": _permit(When.RUNNING, "not-the-secretariat", "membership", Role.SECRETARIAT),
     "objection": _permit(When.NOT_WITHDRAWN, "no-recorded-vote", "membership", Role.RECORDED_FOR),
-    "objection-end": _permit(When.CLOSED, "no-recorded-vote", "membership", Role.RECORDED_FOR),
+    "objection-end": _permit(When.NOT_WITHDRAWN, "no-recorded-vote", "membership", Role.RECORDED_FOR),
     "casting": _permit(When.CLOSED, "not-the-casting-voter", "tie", Role.PRESIDING),
     "confirmation": _permit(When.CLOSED, "not-the-confirmer", "confirmation", Role.PRESIDING),
     "ballot": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Finding
+from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
@@ -22,13 +22,14 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presider
 from bot.services.record.disputes import check_withdrawable, dispute_of, is_stopped
 from bot.services.record.rules_input import load_facts
+from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
+from bot.services.votes.proxy_votes import CastForProxy, ProxyVoteCast, cast_for_proxy
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.rules.facts.findings import Refusal
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision, RecordedVote
     from storage.transaction import Transaction
@@ -165,9 +166,10 @@ def _announce_objection(tx: Transaction, decision: Decision, vote: RecordedVote,
 
 
 def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> ObjectionWithdrawn | Refusal:
-    """Permanently withdraw an objection made after the close, and resume whatever it had held up.
+    """Permanently withdraw an objection to a recorded vote, and resume whatever it had held up.
 
-    This is refused once a new vote has taken the disputed result's place, because both would then be in force.
+    While voting is open, the member casts the vote that was set aside as their own. This is refused once a new vote has
+    taken the disputed result's place, because both would then be in force.
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
@@ -176,22 +178,46 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
     votes = _list_disputable(tx, decision, command.ballot)
     roles = frozenset({Role.RECORDED_FOR} if votes else ())
     finding = check_permission("objection-end", roles, decision=decision, terms=terms, now=tx.now())
-    counted = facts.live_votes
-    vote = next((vote for vote in votes if vote.disowned and vote.ballot in counted), None)
-    if finding is None and vote is None:
-        finding = not_met(terms, "no-objection", "membership")
-    finding = finding or check_withdrawable(tx, decision)
+    vote = next((vote for vote in votes if _is_standing(facts, vote)), None)
+    if finding is None and vote is not None:
+        finding = check_withdrawable(tx, decision)
     if finding is not None or vote is None:
         return refuse(tx, "objection-end", finding or not_met(terms, "no-objection", "membership"), decision)
+    choice = facts.live_votes.get(vote.ballot) or _cast_again(tx, decision, vote)
+    if isinstance(choice, Refusal):
+        return choice
 
     was_stopped = is_stopped(tx, facts)
     tx.withdraw_objection(decision.id, vote.ballot, tx.now())
     record_absence(tx, decision, vote.seat, is_absent=False)
-    facts = load_facts(tx, decision)
+    facts = load_facts(tx, tx.decision(decision.id) or decision)
     update_signatories(tx, facts, was_stopped=was_stopped)
-    _resume_decision(tx, facts, vote, counted[vote.ballot])
+    _resume_decision(tx, facts, vote, choice)
     update_agendas(tx, decision.body)
     return ObjectionWithdrawn(decision=decision.id, ref=decision.ref, ballot=vote.ballot)
+
+
+def _is_standing(facts: DecisionFacts, vote: RecordedVote) -> bool:
+    """Return whether an objection still has an effect: it disputes a counted vote, or leaves an open one uncast."""
+    if facts.decision.state is DecisionState.CLOSED or vote.ballot in facts.live_votes:
+        return vote.disowned and vote.ballot in facts.live_votes
+    return vote.disowned and vote.seat not in {*facts.answered, *(cast.seat for cast in facts.proxy_votes)}
+
+
+def _cast_again(tx: Transaction, decision: Decision, vote: RecordedVote) -> Choice | Refusal:
+    """Cast the vote that an objection set aside, with the checks that any vote of the member's own has."""
+    result: object = None
+    if vote.proxy is not None and (ended := tx.proxy_vote(vote.ballot)) is not None:
+        result = cast_for_proxy(tx, CastForProxy(act=tx.act, proxy=vote.proxy, choice=ended.choice))
+    for ballot in tx.ballots(decision.id, live_only=False):
+        if ballot.id == vote.ballot:
+            cast = CastBallot(
+                act=tx.act, decision=decision.id, choice=ballot.choice, seat=vote.seat, reason=ballot.reason or ""
+            )
+            result = cast_ballot(tx, cast)
+    if isinstance(result, BallotCast | ProxyVoteCast):
+        return result.choice
+    return result if isinstance(result, Refusal) else refuse_unknown("no-recorded-vote")
 
 
 def _resume_decision(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, choice: Choice) -> None:
@@ -204,9 +230,10 @@ def _resume_decision(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, 
     _notify_concerned(tx, decision, vote, f"{about}:withdrawn", {**data, "withdrawn": True})
     receipt = {**data, "received": vote.received.value, "choice": choice.value}
     refresh_notification(tx, "recorded-receipt", decision, vote.person, about, data=receipt)
-    refresh_result(tx, decision)
-    ask_signatories(tx, facts)
-    settle_answer(tx, facts)
+    if decision.state is DecisionState.CLOSED:
+        refresh_result(tx, decision)
+        ask_signatories(tx, facts)
+        settle_answer(tx, facts)
 
 
 def _notify_concerned(

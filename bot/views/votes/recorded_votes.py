@@ -96,7 +96,7 @@ def _describe_recorded(brief: DecisionBrief, vote: RecordedVote, choice: str, wo
 
 def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> Message:
     objected = words.say("recorded-objected")
-    if running(brief) or (vote.disowned and vote.ballot not in brief.taken_down):
+    if vote.disowned and (running(brief) or vote.ballot not in brief.taken_down):
         request = _ask_again(brief, vote, words)
         lines = [objected, words.say("recorded-objected-void"), request]
         return render_notice(
@@ -122,13 +122,16 @@ def _describe_too_late(brief: DecisionBrief, words: Words) -> str:
 
 
 def withdrawable(brief: DecisionBrief, vote: RecordedVote) -> bool:
-    """Return whether an objection to a vote that counted at the close can still be withdrawn."""
+    """Return whether the reader's objection to a vote still has an effect, and can be withdrawn."""
+    if running(brief) and (reader := brief.reader) is not None:
+        is_uncast = vote.proxy in dict(reader.proxies_to_cast) if vote.proxy else reader.my_ballot is None
+        return vote.disowned and is_uncast
     again = brief.dispute is not None and brief.dispute.is_left_to_new_vote
     return brief.state == "closed" and vote.disowned and vote.ballot in brief.taken_down and not again
 
 
 def stand_by(brief: DecisionBrief, words: Words, ballot: str = "") -> Block:
-    """Return the button that withdraws an objection made after the close. It is final, so it asks first."""
+    """Return the button that withdraws an objection to a recorded vote. It is final, so it asks first."""
     label = words.say("button-withdraw-objection")
     question = words.say("withdraw-objection-sure")
     withdraw = buttons.about(brief, "objection.withdraw", label, words) | {"value": f"{brief.id} {ballot}".strip()}

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 import pytest
 
+from bot.rules.facts.record import Choice
 from bot.services.corrections.drafts import AcceptObjection, accept_objection
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.show_of_hands import record_show_of_hands
+from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from bot.text import words
 from bot.views.votes.objection import render_objection
@@ -27,8 +27,9 @@ from tests.services.corrections.correcting import (
     save,
 )
 from tests.services.corrections.test_posted_messages import THREE, hold_ratification
+from tests.services.deciding import adopt, casting_terms
 from tests.services.inbox import Inbox
-from tests.services.meeting_world import gathered
+from tests.services.meeting_world import attended, close, gathered
 from tests.services.meetings.test_unnamed_counts import count, get_minute, put_motion
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
@@ -163,11 +164,30 @@ async def test_accepting_a_missed_vote_carries_the_motion_and_no_message_says_ho
     assert await audit(world, tmp_path) == ""
 
 
-async def test_a_secret_ballot_never_asks_which_way(world):
-    _, motion = await hold_meeting(world)
-    brief = await world.brief(motion, GP)
-    secret = replace(brief, terms=replace(brief.terms, ballots=replace(brief.terms.ballots, shown="never")))
-    assert list_labels(render_objection(secret, words())) == ["That is not how I voted", "I did not vote", ABSENT]
+@pytest.mark.parametrize(("votes_for", "is_disputed"), [(7, False), (8, True), (9, False)])
+async def test_a_secret_ballot_never_asks_which_way(world, votes_for, is_disputed):
+    terms, fill = casting_terms()
+    terms["ballots"] = {**terms["ballots"], "shown": "never"}
+    await adopt(world, terms, seats=PEOPLE, fill=fill, meetings=())
+    meeting = await gathered(world, SEATS[1:])
+    motion = await put_motion(world, meeting, **SPENDING)
+    for number, seat in enumerate(seat for seat in SEATS if seat != "gp"):
+        choice = Choice.FOR if number < votes_for else Choice.AGAINST
+        accepted(await world.do(cast_ballot, CastBallot, PEOPLE[seat], decision=motion, choice=choice))
+    await close(world, motion)
+    assert (await open_form(world, motion, GP))[1] == ["I voted", ABSENT]
+    assert (await says(world, motion, "gp", claim="for")).errors["said"].code == "objection-stale"
+    assert (await says(world, motion, "gp", claim="other")).disputed is is_disputed
+
+
+async def test_a_member_recorded_as_gone_who_agreed_does_not_dispute_a_consensus(world):
+    await world.adopt(meetings=())
+    meeting = await gathered(world, SEATS[1:])
+    await attended(world, meeting, [seat for seat in SEATS if seat != "gp"])
+    motion = await put_motion(world, meeting, consensus="agreed")
+    assert (await open_form(world, motion, GP))[1] == ["I voted for", "I was present and did not agree", "I abstained"]
+    assert not (await says(world, motion, "gp", claim="for")).disputed
+    assert (await says(world, motion, "gp", claim="abstain")).disputed
 
 
 @pytest.mark.parametrize(

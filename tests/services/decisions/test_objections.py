@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rules.facts.record import Ruling
+from bot.rules.facts.record import Choice, Ruling
 from bot.services.decisions.objections import ObjectionWithdrawn, WithdrawObjection, withdraw_objection
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Signed
@@ -15,6 +15,9 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.ratification import Ratified
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.read_models.register import RegisterQuery, register
+from bot.services.votes.ballots import CastBallot, cast_ballot
+from bot.text import words
+from bot.views.votes.objection import render_objection
 from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.conflicts.test_disputes import closed, dispute
 from tests.services.conflicts.test_unruled_ratification import SIX
@@ -89,9 +92,39 @@ async def test_what_was_void_before_the_close_is_not_brought_back(world):
     decision = await world.opened()
     await takes_down(world, decision, BY_PHONE)
     await objects(world, decision, BY_PHONE)
-    refused(await withdraws(world, decision), "decision-still-open")
     await world.close(decision)
     refused(await withdraws(world, decision), "no-objection")
+
+
+async def test_withdrawing_while_voting_is_open_counts_the_vote_again(world):
+    decision = await world.opened()
+    await takes_down(world, decision, BY_PHONE)
+    (recorded,) = await world.look(lambda tx: tx.ballots(decision))
+    await objects(world, decision, BY_PHONE)
+    assert "objection.withdraw" in str(render_objection(await world.brief(decision, PEOPLE[BY_PHONE]), words()))
+    assert isinstance(await withdraws(world, decision), ObjectionWithdrawn)
+    (restored,) = await world.look(lambda tx: tx.ballots(decision))
+    assert (restored.seat, restored.choice) == (BY_PHONE, recorded.choice)
+    await world.close(decision)
+    assert (await world.ask(verify, VerifyQuery)).problems == ()
+
+
+async def test_withdrawing_never_replaces_a_vote_that_the_member_has_since_cast(world):
+    decision = await world.opened()
+    await takes_down(world, decision, BY_PHONE)
+    await objects(world, decision, BY_PHONE)
+    await world.do(cast_ballot, CastBallot, PEOPLE[BY_PHONE], decision=decision, choice=Choice.ABSTAIN)
+    refused(await withdraws(world, decision), "no-objection")
+    assert [ballot.choice for ballot in await world.look(lambda tx: tx.ballots(decision))] == [Choice.ABSTAIN]
+
+
+async def test_an_objection_made_after_a_replacement_was_proposed_can_be_withdrawn(world):
+    decision = await closed(world, (BY_PHONE,), SEATS[:8])
+    await world.opened(after=decision, date="2026-12-20")
+    world.now += timedelta(minutes=1)
+    await objects(world, decision, BY_PHONE)
+    assert isinstance(await withdraws(world, decision), ObjectionWithdrawn)
+    assert await dispute(world, decision) is None
 
 
 async def test_once_the_matter_is_opened_again_the_objection_stands(either):

@@ -134,7 +134,7 @@ def test_whoever_objected_after_the_close_can_withdraw_it_until_the_matter_is_op
         return text, "objection.withdraw" in tapped
 
     assert offered(vote)[1]
-    assert not offered(vote, again="cluster-2026-9")[1]
+    assert not offered(vote, again="cluster-2026-9", is_left_to_new_vote=True)[1]
     text, again = offered(dataclasses.replace(vote, withdrawn_at=b.CLOSES))
     assert ("You withdrew your objection" in text, again) == (True, False)
 

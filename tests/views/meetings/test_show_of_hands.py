@@ -8,7 +8,7 @@ from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as verify_bundle
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.decisions.objections import ObjectToVote, object_to_vote
+from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.show_of_hands import record_show_of_hands
@@ -194,6 +194,9 @@ async def test_a_proxy_holder_is_asked_which_vote_is_incorrect(world, motion):
     assert (await world.do(object_to_vote, ObjectToVote, GP, decision=motion, ballot=ballot)).voided
     assert await world.look(lambda tx: tx.proxy_votes(motion)) == ()
     assert await world.look(lambda tx: tx.live_ballot(motion, "gp")) is not None
+    assert "objection.withdraw" in str(render_objection(await world.brief(motion, GP), words()))
+    await world.do(withdraw_objection, WithdrawObjection, GP, decision=motion, ballot=ballot)
+    assert [vote.seat for vote in await world.look(lambda tx: tx.proxy_votes(motion))] == ["mental-health"]
 
 
 async def test_details_the_explanation_and_the_notice_say_show_of_hands(world, motion):
