@@ -8,6 +8,7 @@ from bot.rules.facts.record import Choice
 from bot.services.corrections.drafts import AcceptObjection, accept_objection
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.decisions.signature import Sign, sign
+from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
@@ -29,7 +30,7 @@ from tests.services.corrections.correcting import (
 from tests.services.corrections.test_posted_messages import THREE, hold_ratification
 from tests.services.deciding import adopt, casting_terms
 from tests.services.inbox import Inbox
-from tests.services.meeting_world import attended, close, gathered
+from tests.services.meeting_world import close, gathered
 from tests.services.meetings.test_unnamed_counts import count, get_minute, put_motion
 from tests.services.secrecy.months import accepted
 from tests.services.world import CHANNEL, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
@@ -183,7 +184,7 @@ async def test_a_secret_ballot_never_asks_which_way(world, votes_for, is_dispute
 async def test_a_member_recorded_as_gone_who_agreed_does_not_dispute_a_consensus(world):
     await world.adopt(meetings=())
     meeting = await gathered(world, SEATS[1:])
-    await attended(world, meeting, [seat for seat in SEATS if seat != "gp"])
+    await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={"gp": "left"})
     motion = await put_motion(world, meeting, consensus="agreed")
     assert (await open_form(world, motion, GP))[1] == ["I voted for", "I was present and did not agree", "I abstained"]
     assert not (await says(world, motion, "gp", claim="for")).disputed

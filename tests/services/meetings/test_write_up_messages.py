@@ -149,7 +149,7 @@ async def test_each_fact_can_be_objected_to_and_the_channel_hears(world):
     receipt = find(edits, RECEIPT, DENTIST)
     assert "You said the vote recorded for you is incorrect." in text(receipt)
     assert "You said you did not agree." in text(receipt)
-    assert list_objections(receipt.blocks) == [agreed]
+    assert list_objections(receipt.blocks) == [voted, agreed]  # The first can be withdrawn there.
 
 
 @pytest.mark.parametrize("is_closed", [False, True])
