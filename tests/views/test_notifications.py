@@ -71,6 +71,8 @@ def test_a_confidential_item_is_shown_but_not_notified(make, languages):
     sent = send_all(AT_MEETINGS, brief, lambda _kind: meetings.DATA, languages)
     assert count_showing(sent, SECRET)
     assert list_leaks(sent, SECRET) == []
+    careless = guard_notification("agenda", brief, message(["Agenda"], [section(SECRET)]), languages)
+    assert read_notification(careless) == "Agenda"
 
 
 @pytest.mark.parametrize("state", range(3), ids=["open", "closed", "withdrawn"])
