@@ -121,10 +121,10 @@ async def held(room):
     await room.console("LEAD").start(*seats(HERE))
     await room.console("LEAD").open_business()
     await room.console("LEAD").go_to(ZEBRA)
-    await room.taps("LEAD", "meeting.put")
-    await room.taps("LEAD", "put.more")
     money = {"class": "financial", "amount": "77,000", "plan_line": f"{ZEBRA} 3.1", "project": f"{ZEBRA} survey"}
-    await room.sends("LEAD", title=f"{ZEBRA} pay", text=f"That {ZEBRA} is paid.", consensus="vote", **money)
+    await room.console("LEAD").put_in_full(
+        title=f"{ZEBRA} pay", text=f"That {ZEBRA} is paid.", consensus="vote", **money
+    )
     for who in HERE:
         await room.taps(who, "vote.for", on=f"{ZEBRA} pay")
     await room.said("All 9 have voted")

@@ -135,3 +135,10 @@ def test_a_home_page_shows_the_waits_it_was_given():
     assert [wait.act for wait in home.waits] == ["vote", "action"]
     pressed = {(b["action_id"], b.get("value")) for b in buttons(view("home:home", home)["blocks"])}
     assert pressed >= {("task.open", "B0:vote:D0"), ("action.done", "A0")}
+
+
+def test_the_form_for_a_motion_still_asks_for_its_wording():
+    meeting = meeting_briefs.brief()
+    item = meeting.items[1]
+    assert "text" in [block.get("block_id") for block in view("meeting_forms:put", meeting, item)["blocks"]]
+    assert view("before_vote:recused_line", replace(item, quorum=None), meeting) == ""

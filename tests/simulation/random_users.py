@@ -20,7 +20,7 @@ WORDS = ("The boiler is broken.", "We need more nurses", "Ça va? <b> & co")
 NONSENSE = ("<!channel>", "£1,200", "12.5", "no", "x" * 400, "")
 ABOUT = ("", "", "", "cluster-2026-1", "U0DENTAL", "for", "tomorrow", "clinic")
 READ = (".explain", ".needed", ".check", ".help", ".show", "file.ask", ".stand-down")
-BUSINESS = ("meeting.put", "console.everyone", "vote.for", "petition.join")
+BUSINESS = ("console.everyone", "vote.for", "petition.join")
 ANSWERS = (*["vote.for"] * 4, "vote.against", "petition.join")
 OFTEN = ("new", "open", "urgent", "meeting", "run", "agenda", "away", "away", "proxy", "declare", "ratify")
 """Commands that are typed more often, because they lead to many other actions."""

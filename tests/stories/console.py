@@ -165,10 +165,12 @@ class Console:
         names = ("count.for", "count.against", "count.abstain")
         return await self.try_submit(**{name: str(figure) for name, figure in zip(names, figures, strict=False)})
 
-    async def put_in_full(self, **values: Any) -> str:
-        """Put a motion through More options."""
+    async def put_in_full(self, text: str, consensus: str = "vote", amount: str = "", **values: Any) -> str:
+        """Put a motion with its further details, such as a title of its own."""
         await self.discuss()
-        return await self.fill_in("meeting.put", **values)
+        await self.submit(text=text, amount=amount)
+        await self.press("console.details")
+        return await self.submit(how=consensus, **values)
 
     async def close_vote(self) -> str:
         await self.open()

@@ -15,8 +15,8 @@ _STORIES = {
         meeting.action meeting.action+ meeting.agree-stand-down meeting.apologies meeting.apologies+
         meeting.attendance
         meeting.attendance+ meeting.call meeting.call+ meeting.close meeting.close+
-        meeting.invite meeting.invite+ meeting.preside meeting.preside+ meeting.put
-        meeting.put+ meeting.run meeting.settle+ meeting.stand-down meeting.stand-down+
+        meeting.invite meeting.invite+ meeting.preside meeting.preside+
+        meeting.run meeting.settle+ meeting.stand-down meeting.stand-down+
         meeting.take-back correction.answer correction.answer+ minutes.approve minutes.correct minutes.correct+ minutes.notes
         minutes.notes+ minutes.release minutes.send minutes.show minutes.witness return.agree return.ask vote.for
     """,
@@ -156,7 +156,7 @@ _STORIES = {
         decision.disclose decision.disclose+ open.more
     """,
     "test_an_organisation_must_still_agree_to_what_its_member_agreed_to": """
-        /approval approval.need put.more
+        /approval approval.need console.details
     """,
     "test_a_member_of_the_planning_group_confirms_for_the_year": """
         confirm.member confirm.open confirm.yearly+
@@ -168,6 +168,7 @@ RETIRED = frozenset(
         *("setup.defaults", "setup.questions+", "acting.name-alternate+", "acting.proxy-for-a-time+", "acting.scope"),
         "vote.check",  # Only the warning that a vote is closing still has it.
         *("standing.change", "standing.keep"),  # Only an earlier version's form names a standing deputy.
+        *("meeting.put", "meeting.put+", "put.more"),
         *("meeting.begin", "meeting.everybody", "meeting.nobody-declares", "meeting.take"),
         *("meeting.close-vote", "meeting.close-vote+", "ratification.ratified", "ratification.ratified+"),
     }

@@ -285,7 +285,7 @@ async def test_an_alternate_chair_is_asked_to_rule_by_message_and_on_run_meeting
     await fill_in(workspace, "agenda.add", {"title": "Falls pilot"}, chair)
     await screen.next_item()
     await screen.go_to("Falls pilot")
-    await fill_in(workspace, "meeting.put", {"text": "That the pilot goes on."}, chair)
+    await screen.put("That the pilot goes on.")
 
     def find_card():
         cards = workspace.slack.messages(channel, member)

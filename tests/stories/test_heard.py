@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.stories.meetings.running import GP, LEAD, begun, console, fill_in, workspace
+from tests.stories.meetings.running import GP, LEAD, begun, console, workspace
 from tests.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
@@ -12,7 +12,7 @@ async def test_whoever_presides_is_told_who_has_not_voted_and_closes_the_vote_on
     await begun(workspace)
     await console(workspace).next_item("Nothing to declare.")
     put = {"title": "Flu clinics", "text": "That we hold them.", "class": "ordinary", "consensus": "vote"}
-    await fill_in(workspace, "meeting.put", put)
+    await console(workspace).put_in_full(**put)
     card = await workspace.until(
         lambda: next((m for m in workspace.cards() if "Flu clinics" in m["text"]), None), "the card"
     )
@@ -30,7 +30,7 @@ async def test_a_member_who_is_said_to_have_agreed_hears_of_it_and_says_that_it_
     await begun(workspace)
     await console(workspace).next_item("Nothing to declare.")
     put = {"title": "Flu clinics", "text": "That we hold them.", "class": "ordinary", "consensus": "agreed"}
-    await fill_in(workspace, "meeting.put", put)
+    await console(workspace).put_in_full(**put)
     await workspace.move(seconds=2 * 3600)  # The meeting is still open, so its messages come after two hours.
     await workspace.said("Flu clinics (item")
     await workspace.answer(GP, "present and agreeing", "vote.object")

@@ -9,7 +9,7 @@ import pytest
 from bot.handlers.core.context import HandlerContext
 from bot.views.components.blocks import button
 from tests.stories.forms import read_store
-from tests.stories.meetings.running import LEAD, begun, console, fill_in, words
+from tests.stories.meetings.running import LEAD, begun, console, words
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 
 WHY = "You’ve just said the spending rule doesn’t apply"
@@ -23,7 +23,7 @@ async def workspace(tmp_path):
         await begun(open_one)
         await console(open_one).next_item()
         hub = {"title": "The hub", "text": "That we take the hub on.", "class": "ordinary", "consensus": "vote"}
-        await fill_in(open_one, "meeting.put", hub)
+        await console(open_one).put_in_full(**hub)
         await open_one.slack.close(LEAD)
         for reason in ({"reason": "It charges rent."}, {}):
             await open_one.slack.command(LEAD, CHANNEL, "/quorate money")

@@ -23,9 +23,11 @@ from bot.services.agenda.notes import check_notes
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.commands import (
+    ProgressSet,
     SetProgress,
     TakeStep,
     change_progress,
+    set_progress,
     take_step,
 )
 from bot.services.console.note_drafts import KeepDraft, SaveDrafts, TypedMotion, has_drafts, keep_draft, save_drafts
@@ -34,14 +36,15 @@ from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
 from bot.services.meetings.mistaken_hands import ClearHands, clear_hands
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
+from bot.services.read_models.meeting import meeting_of_item
 from bot.services.read_models.meeting_to_run import find_meetings_to_run
 from bot.services.read_models.meetings import MeetingsQuery
 from bot.views.components import form
 from bot.views.components.boxes import TYPING, add_spare_boxes, restore_boxes
 from bot.views.console import forms
 from bot.views.console.business import PRESENT, WELCOME, list_apologies
-from bot.views.console.motions import HANDS_FORM, MOTION_TYPING, NAMES, NUMBERS
+from bot.views.console.motions import DETAILS, HANDS_FORM, MOTION_TYPING, NAMES, NUMBERS
 from bot.views.console.screen import CALLBACK, NOTES, has_long_menu, read_step
 from bot.views.meetings import left_rules, pages
 from bot.views.minutes.notes import OTHER_ITEM, show_other_item
@@ -242,6 +245,33 @@ async def open_console(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def open_motion(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show the screen at an item, for a button or form with which an earlier version put a motion under it.
+
+    The form's wording and cost are carried over, but the motion is not put.
+    """
+    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    meeting, is_submitted = context[0].meeting.id if context else tap.value, tap.act.via == "form"
+    result: object = None
+    if context is not None and context[0].sitting.item != tap.value:
+        act = replace(tap.act_on_page, request=f"{tap.act.request}:item", on_page=True)
+        result = await desk.run(take_item, TakeItem(act=act, item=tap.value))
+    if tap.view.get("callback_id") == "meeting.put" and not isinstance(result, Refusal):
+        text, cost = tap.entered("text"), tap.entered("amount")
+        command = SetProgress(act=tap.act_on_page, item=tap.value, stage=Stage.MOTION, text=text, cost=cost)
+        result = await desk.run(set_progress, command)
+    if is_submitted and (get_meeting_below(tap) or isinstance(result, FieldErrors)):
+        return await respond_to_meeting_form(desk, tap, result, "console-motion-kept", meeting)
+    if isinstance(result, FieldErrors):
+        return None  # The form stays as it is, and shows the error when it is submitted.
+    done = (await desk.words(tap)).say("console-motion-kept") if isinstance(result, ProgressSet) else ""
+    view = await render_current(desk, tap, result, done=done, meeting=meeting)
+    if is_submitted:
+        return {"response_action": "update", "view": view}
+    await (desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal)(tap, view)
+    return None
+
+
 async def on_run_command(desk: HandlerContext, tap: Interaction) -> Answer:
     meetings = await desk.read(find_meetings_to_run, MeetingsQuery(act=tap.act, channel=tap.channel))
     if len(meetings.meant) != 1:
@@ -274,8 +304,19 @@ async def ask_about_others(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def ask_about_supporters(desk: HandlerContext, tap: Interaction) -> Answer:
-    await _redraw_with(desk, tap, {"proposed_by": "", **tap.all_entered})
+    await _add_fields(desk, tap, "proposed_by")
     return None
+
+
+async def ask_about_details(desk: HandlerContext, tap: Interaction) -> Answer:
+    await _add_fields(desk, tap, DETAILS)
+    return None
+
+
+async def _add_fields(desk: HandlerContext, tap: Interaction, name: str) -> None:
+    """Redraw the step with the fields that `name` asks for. The nonce stays, so Slack keeps every other answer."""
+    entered = replace(read_entered(tap), values={name: "", **tap.all_entered})
+    await desk.update_modal(tap, await render_current(desk, tap, entered=entered))
 
 
 async def switch_hands_form(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -319,11 +360,14 @@ ACTIONS = {
     "console.others": ask_about_others,
     "console.recount": enter_count_again,
     "console.supporters": ask_about_supporters,
+    "console.details": ask_about_details,
+    "meeting.put": open_motion,
+    "put.more": open_motion,
     "console.discuss": change_stage,
     "console.hands": change_stage,
     "console.slack": change_stage,
     "console.agenda": make_meeting_handler(forms.render_agenda, "item"),
     "console.left": make_meeting_handler(left_rules.render_page),
 }
-VIEWS = {"meeting.run": submit, "console.agenda": go_to_item}
+VIEWS = {"meeting.run": submit, "meeting.put": open_motion, "console.agenda": go_to_item}
 VERBS = {"run": on_run_command}

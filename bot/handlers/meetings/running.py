@@ -1,8 +1,8 @@
-"""Slack handlers for running a meeting: its agenda, motions and actions, closing it, and its minutes."""
+"""Slack handlers for running a meeting: its agenda and actions, closing it, and its minutes."""
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import ask_about_matters, ask_about_spending, read_matter_answers
+from bot.handlers.core.answers import ask_about_matters, read_matter_answers
 from bot.handlers.core.check_step import check_first
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
@@ -16,18 +16,14 @@ from bot.handlers.core.meeting_answers import (
     refuse_if_forbidden,
     respond_to_meeting_form,
 )
-from bot.handlers.core.motion_services import choose_service
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
-from bot.rules.facts.record import Channel
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.fields import FieldErrors, clean_text
-from bot.services.decisions.decision_types import infer_type
+from bot.services.common.fields import clean_text
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.minutes.actions import (
     ActionsQuery,
     AddAction,
@@ -38,10 +34,9 @@ from bot.services.minutes.actions import (
 )
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.people.meeting_facts import ItemQuery
-from bot.services.read_models.items import ItemBrief
-from bot.services.read_models.meeting import MeetingBrief, meeting_of_decision, meeting_of_item
+from bot.services.read_models.meeting import meeting_of_decision, meeting_of_item
 from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
-from bot.views.components import form, pages
+from bot.views.components import pages
 from bot.views.components.check_step import Check
 from bot.views.decisions.money import MONEY
 from bot.views.meetings import before_vote, closing, confidences
@@ -101,83 +96,6 @@ async def leave(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 # --- under an item ------------------------------------------------------------------------------------
-
-
-async def ask_put(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Open the form that puts a motion under an agenda item."""
-    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
-    words = await desk.words(tap)
-    if context is None:
-        await desk.open_modal(tap, pages.not_found(words))
-    elif not await refuse_if_forbidden(desk, tap, context[0], "tabling"):
-        await desk.open_modal(tap, meeting_forms.put(*context, words))
-    return None
-
-
-async def show_put_options(desk: HandlerContext, tap: Interaction) -> Answer:
-    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
-    if context is not None and "papers" not in tap.all_entered:
-        options = meeting_forms.render_put_options(*context, await desk.words(tap), is_open=True)
-        await desk.update_modal(tap, form.amend(tap.view, {}, options))
-    return None
-
-
-def _read_motion(tap: Interaction, context: tuple[MeetingBrief, ItemBrief] | None) -> PutDecision:
-    kind = tap.entered("class")
-    if not kind and context is not None:
-        kind = infer_type(context[0].terms, Channel.MEETING, tap.entered("amount"), tap.entered("money"))
-    replaces, rescinds = meeting_forms.read_replaces(tap.entered("replaces"))
-    return PutDecision(
-        act=tap.act,
-        item=tap.value,
-        title=tap.entered("title"),
-        text=tap.entered("text"),
-        decision_class=kind,
-        amount=tap.entered("amount"),
-        plan_line=tap.entered("plan_line"),
-        budget=tap.entered("budget"),
-        project=tap.entered("project"),
-        consulted=tap.entered("consulted"),
-        papers=tap.all_entered.get("papers", context[1].item.papers if context else ""),
-        money=tap.entered("money"),
-        declared=tap.entered("declared"),
-        looked_at=tap.entered("looked_at"),
-        replaces=replaces,
-        rescinds=rescinds,
-        is_different_question=bool(tap.entered("different")),
-        supported_by=(tap.entered("proposed_by"), *filter(None, tap.entered("seconded_by").split(","))),
-        same_matter=read_matter_answers(tap),
-        can_ask=True,
-    )
-
-
-async def put(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Put a motion. While "More options" is closed, the motion takes its item's papers."""
-    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
-    command = _read_motion(tap, context)
-    way = tap.entered("consensus")
-    chosen = choose_service(context[0].terms, command, way) if context else (put_decision, command)
-    if chosen is None:
-        return {
-            "response_action": "errors",
-            "errors": {"consensus": (await desk.words(tap)).say("console-how-not-allowed")},
-        }
-    result = await desk.run(*chosen)
-    if context is not None and isinstance(result, FieldErrors):
-        words = await desk.words(tap)
-        options = meeting_forms.render_put_options(*context, words, is_open=True)
-        if {block["block_id"] for block in options} & (result.errors.keys() - tap.all_entered.keys()):
-            errors = {name: words.field_error(finding, context[0].terms) for name, finding in result.errors.items()}
-            return {"response_action": "update", "view": form.amend(tap.view, errors, options)}
-    if (
-        question := await ask_about_spending(desk, tap, result) or await ask_about_matters(desk, tap, result)
-    ) is not None:
-        return question
-    is_counted = chosen[0] is not put_decision
-    key = (
-        "put-recorded-done" if is_counted else "put-decided-done" if getattr(result, "result", "") else "put-open-done"
-    )
-    return await respond_to_meeting_form(desk, tap, result, key, context[0].meeting.id if context else "")
 
 
 async def _find_meeting_id(desk: HandlerContext, tap: Interaction) -> str:
@@ -310,8 +228,6 @@ ACTIONS = {
     "agenda.agree": agree,
     "agenda.confidential": make_meeting_handler(confidences.marking),
     "agenda.leave-out": leave,
-    "meeting.put": ask_put,
-    "put.more": show_put_options,
     "meeting.settle": ask_settle,
     "console.defer": ask_settle,
     "meeting.close-vote": end_vote,
@@ -325,7 +241,6 @@ ACTIONS = {
 VIEWS = {
     "agenda.add": item,
     "agenda.confidential": check_first(mark, _describe_opening_up),
-    "meeting.put": put,
     "meeting.settle": settle,
     "meeting.close-vote": end_asked,
     "meeting.action": action,

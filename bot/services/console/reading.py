@@ -15,22 +15,18 @@ from bot.services.corrections.settling import count_doubts
 from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
 from bot.services.meetings.mistaken_hands import count_hands
-from bot.services.meetings.quorum import out_of_reach
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
-from bot.services.meetings.replacing import list_replaceable
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.places import roles_in
-from bot.services.read_models.meeting import brief_of_house, meeting_known_to
+from bot.services.read_models.meeting import add_motion_facts, brief_of_house, meeting_known_to
 from bot.services.read_models.register import BriefQuery, brief
-from bot.services.record.budgets import offer_motion_budgets
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import cast_free_proxies
 from bot.services.record.ratification_votes import judged_there
-from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
 from bot.services.record.ties import is_tie_in_doubt
 from bot.services.votes.ballots import check_ballot
@@ -148,7 +144,7 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
     if step.stage is Stage.DISCUSSION and (draft := find_motion_draft(tx, reader, meeting.meeting.id, step.item)):
         return replace(console, motion_draft=(draft.motion_text or "", draft.motion_cost or ""))
     if step.stage is Stage.MOTION and entry is not None:
-        return replace(console, item=_add_motion_facts(tx, meeting, entry, reader))
+        return replace(console, item=add_motion_facts(tx, meeting, entry, reader))
     return _add_vote_details(tx, query, meeting, console)
 
 
@@ -177,19 +173,6 @@ def _add_vote_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFact
             unheard=still_to_ask(tx, ItemQuery(act=query.act, about=vote.id)),
         )
     return console
-
-
-def _add_motion_facts(tx: Transaction, meeting: MeetingFacts, entry: ItemBrief, reader: str) -> ItemBrief:
-    replaceable = list_replaceable(tx, entry.item)
-    budgets, preset = offer_motion_budgets(tx, meeting.body, meeting.meeting, replaceable)
-    return replace(
-        entry,
-        out_of_reach=out_of_reach(tx, meeting, entry.item),
-        instructed=take_roll(tx, meeting, entry.item).instructed_seats if meeting.terms.proxies else (),
-        budgets=budgets,
-        preset_budget=preset,
-        replaceable=tuple(decision_told(tx, earlier, reader) for earlier in replaceable),
-    )
 
 
 def _add_tie(tx: Transaction, meeting: MeetingFacts, console: Console, tie: Decision) -> Console:

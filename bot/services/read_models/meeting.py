@@ -361,17 +361,20 @@ def meeting_of_item(tx: Transaction, query: ItemQuery) -> tuple[MeetingBrief, It
     if entry is None:
         return None
     held = facts.sitting.state is SittingState.SITTING and entry.item.kind is ItemKind.MATTER
-    if not held:
-        return brief, entry
-    replaceable = tuple(decision_told(tx, decision, query.act.person) for decision in list_replaceable(tx, entry.item))
-    budgets, preset = offer_motion_budgets(tx, facts.body, facts.meeting, replaceable, query.act.person)
-    return brief, replace(
+    return brief, add_motion_facts(tx, facts, entry, query.act.person) if held else entry
+
+
+def add_motion_facts(tx: Transaction, meeting: MeetingFacts, entry: ItemBrief, reader: str) -> ItemBrief:
+    """Add what is needed to put a motion under an item."""
+    replaceable = list_replaceable(tx, entry.item)
+    budgets, preset = offer_motion_budgets(tx, meeting.body, meeting.meeting, replaceable)
+    return replace(
         entry,
-        out_of_reach=out_of_reach(tx, facts, entry.item),
-        instructed=take_roll(tx, facts, entry.item).instructed_seats if facts.terms.proxies else (),
+        out_of_reach=out_of_reach(tx, meeting, entry.item),
+        instructed=take_roll(tx, meeting, entry.item).instructed_seats if meeting.terms.proxies else (),
         budgets=budgets,
         preset_budget=preset,
-        replaceable=replaceable,
+        replaceable=tuple(decision_told(tx, earlier, reader) for earlier in replaceable),
     )
 
 

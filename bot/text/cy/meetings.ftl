@@ -374,11 +374,6 @@ motion-seconded = Cynigiwyd gan { $who }, eiliwyd gan { $others }.
 consensus-asked = Sut mae’r cyfarfod yn penderfynu?
 put-looked-at = Tystiolaeth a ystyriwyd
     .hint = Bydd hyn yn y cofnodion, er enghraifft adroddiad neu arolwg.
-put-open-done = Gall yr aelodau sy’n bresennol bleidleisio nawr. Mae’r cerdyn ar ei ffordd i’r sianel.
-    .away = Gall yr aelodau sy’n bresennol bleidleisio nawr.
-put-recorded-done = Mae’r cynnig wedi’i gofnodi.
-put-decided-done = Penderfynwyd drwy gonsensws. Mae’r canlyniad ar ei ffordd i’r sianel.
-    .away = Penderfynwyd drwy gonsensws. Mae’r canlyniad ar ei ffordd at yr aelodau.
 
 ## Close vote
 

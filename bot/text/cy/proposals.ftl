@@ -296,7 +296,6 @@ submit-paper = Ychwanegu papur
 title-attendance = Presenoldeb
 title-acting = Yn lle aelod
 title-preside = Trosglwyddo’r gadair
-title-put = Rhoi cynnig
 submit-put = Rhoi’r cynnig
 title-settle = Gorffen yr eitem hon
 title-notes = Nodiadau’r cyfarfod

@@ -7,3 +7,6 @@ count-missing = Pobl nad ydynt yn y cyfrif hwn: { $missing }. Gallai hynny newid
     .hint = Cywirwch y niferoedd, neu ticiwch y blwch.
 count-missing-confirmed = Ni wnaethant bleidleisio
 finding-count-incomplete = Cywirwch y niferoedd, neu cadarnhewch na wnaeth y lleill bleidleisio
+
+console-add-details = Manylion y cynnig
+console-motion-kept = Nid yw’r cynnig wedi’i roi eto. Nodwch sut y caiff ei benderfynu.

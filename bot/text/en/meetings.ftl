@@ -375,11 +375,6 @@ motion-seconded = Proposed by { $who }, seconded by { $others }.
 consensus-asked = How is it being decided?
 put-looked-at = Evidence considered
     .hint = This goes in the minutes, for example a report or survey.
-put-open-done = Voting is open to members present. The vote card is going to the channel.
-    .away = Voting is open to members present.
-put-recorded-done = The motion is recorded.
-put-decided-done = Decided by consensus. The result is going to the channel.
-    .away = Decided by consensus. The result is going to the members.
 
 ## Close vote
 

@@ -295,7 +295,6 @@ submit-paper = Add paper
 title-attendance = Attendance
 title-acting = Cover for a member
 title-preside = Hand over the chair
-title-put = Put a motion
 submit-put = Put motion
 title-settle = Finish this item
 title-notes = Meeting notes

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
+from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.services.common.fields import parse_amount
 from bot.services.console.steps import Stage
 from bot.services.console.ways import list_ways
@@ -58,10 +59,12 @@ HANDS_FORM, NAMES, NUMBERS = "hands-form", "names", "numbers"
 """The entered value that asks for one form of a show of hands, and its two choices."""
 MOTION_TYPING = "console.motion"
 """The action ID under which Slack reports typing in the motion or its cost."""
+DETAILS = "papers"
+"""The entered value that shows a motion's rarely needed fields. It is the name of one of them."""
 NO_CASTING_VOTE = "none"
 WAITING_FOR = "waiting-for"
 """The ID of the block that names those who have not voted. Closing the vote confirms that they were asked."""
-MAX_WAITING = 6
+MAX_WAITING, MAX_EVIDENCE = 6, 500
 
 
 def render_discussion(console: Console, entered: Entered, words: Words) -> Middle:
@@ -80,9 +83,8 @@ def render_discussion(console: Console, entered: Entered, words: Words) -> Middl
     text, cost = console.motion_draft or (text, item.item.motion_cost or "")
     fields = (_ask_text(values.get("text", text), words), _ask_cost(values.get("amount", cost), words))
     blocks += [form.report_typing(field, MOTION_TYPING) for field in fields]
-    more_button = button("meeting.put", words.say("open-more"), item.item.id)
     submit = "console-record-outcome" if choice == AGREED else "submit-put"
-    return Middle(blocks=blocks, submit=submit, buttons=[more_button], details=details)
+    return Middle(blocks=blocks, submit=submit, details=details)
 
 
 def _list_shortcuts(console: Console) -> list[str]:
@@ -120,10 +122,28 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     blocks += [*ask_different_question(item, brief, words), *_render_warnings(console, words)]
     change = button("console.discuss", words.say("console-change-motion"), console.step.key)
     add = [] if has_supporters else [button("console.supporters", words.say("console-add-proposer"), brief.meeting.id)]
+    reveal = button("console.details", words.say("console-add-details"), brief.meeting.id)
+    if DETAILS in values:
+        blocks += form.more_options(reveal, ask_details(item, terms, words), is_open=True)
+    else:
+        add.append(reveal)
     last = item.put[-1].outcome if item.put else None
     if last is not None and Waiting.CASTING_VOTE in last.waiting_for:  # Its wording can't change while the tie waits.
         change = button("console.slack", words.say("console-back-to-tie"), console.step.key)
     return Middle(blocks=blocks, submit="console-continue", buttons=[change], menu=add)
+
+
+def ask_details(item: ItemBrief, terms: Terms, words: Words) -> list[Block]:
+    """Render the fields that a motion rarely needs. Without them, it takes its item's title and papers."""
+    papers = question(DETAILS, "open-papers", words, optional=True)
+    return [
+        form.typed(question("title", "open-title", words), entered=item.item.title, most=TITLE),
+        form.typed(papers, entered=item.item.papers, lines=True, most=PAPERS_LIMIT),
+        form.typed(question("plan_line", "open-falls-under", words, optional=True), most=TITLE),
+        funding.project(words, {}),
+        *(block for block in consulted.asked(terms, words) if block["optional"]),
+        form.typed(question("looked_at", "put-looked-at", words, optional=True), most=MAX_EVIDENCE),
+    ]
 
 
 def _render_warnings(console: Console, words: Words) -> list[Block]:
@@ -160,12 +180,10 @@ def ask_further(console: Console, errors: Mapping[str, Finding], words: Words) -
     """Yield a field to fix each of a motion's validation errors, which the screen did not ask about at first."""
     item, terms = get_item(console), console.meeting.terms
     budget = funding.asked(item.budgets, words, {}, optional=True, preset=item.preset_budget)
-    optional = [*consulted.asked(terms, words), *budget]
+    optional = [*ask_details(item, terms, words), *budget]
     fields = {block["block_id"]: block for block in optional if block["type"] == "input"} | {
         "text": _ask_text(item.item.motion_text or "", words),
         "amount": _ask_cost(item.item.motion_cost or "", words),
-        "title": form.typed(question("title", "open-title", words), entered=item.item.title, most=TITLE),
-        "plan_line": form.typed(question("plan_line", "open-falls-under", words, optional=True), most=TITLE),
     }
     for name, finding in errors.items():
         if name.startswith(FIELD_PREFIX):

@@ -6,20 +6,18 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.rules.terms.bands import find_band
-from bot.text import Words, holder_of, own
+from bot.text import Words, own
 from bot.views.components import form
 from bot.views.components.blocks import Block, bullets, paragraph, rich, spaced
 from bot.views.components.form import Field
 from bot.views.decisions.money import MONEY
 from bot.views.decisions.one_line import put_line
-from bot.views.meetings.who_is_there import quorum_line
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.meetings.closing_checks import Unheard
     from bot.services.meetings.quorum import TooFew
     from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
 
 
 def before_putting(one: ItemBrief, terms: Terms, words: Words, *, cost_pence: int | None = None) -> list[Block]:
@@ -80,12 +78,3 @@ def unheard(left: Unheard, decision: str, words: Words) -> Block:
         field = Field(name=MONEY, label=words.say("money-others-plan" if planned else "money-others"))
         blocks.append(form.picked(field, [(left.money, words.say("money-others-none"), "")]))
     return form.sheet("meeting.close-vote", "close-vote", blocks, words, about=decision)
-
-
-def recused_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
-    """Say who is recused from an item and whether its vote is quorate, or return "" if it has no quorum count."""
-    if one.quorum is None:
-        return ""
-    seats = words.listing([holder_of(brief.terms, seat, words) for seat in one.recused])
-    quorum = words.say("vote-quorum", said=quorum_line(brief, one.quorum, words))
-    return words.say("item-and", first=words.say("item-recused", seats=seats), second=quorum) if one.recused else quorum

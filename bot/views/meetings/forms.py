@@ -9,25 +9,19 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.links import PAPERS_LIMIT, PLACE_LIMIT
 from bot.services.console.ways import list_ways
-from bot.services.decisions.decision_types import is_type_settled
 from bot.services.meetings.tabling import AGREED
 from bot.text import Words, holder_of, kind_of_meeting, own
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, button, context, paragraph, rich
+from bot.views.components.blocks import Block, context, paragraph, rich
 from bot.views.components.boxes import render_boxes
 from bot.views.components.callers import name_callers
 from bot.views.components.clock_fields import bank_holiday, clock_change, how_long
-from bot.views.components.fields import render_undeclared
 from bot.views.components.form import Field, question
-from bot.views.decisions import consulted, funding
 from bot.views.decisions.rule import label_class
-from bot.views.meetings.before_vote import before_putting, dispute_line, recused_line
 from bot.views.meetings.consent import ask_consent
-from bot.views.meetings.items import declared_on, item_title
+from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import which
-from bot.views.meetings.motions import ask_supporters, needs_supporters, supporters_asked
 from bot.views.meetings.partners_away import partners_away
-from bot.views.people.proxy_votes import ask_different_question
 
 if TYPE_CHECKING:
     from bot.rules.schema.slots import ConsensusForm
@@ -151,42 +145,6 @@ def add_item(brief: MeetingBrief, words: Words, entered: Mapping[str, str] | Non
     return _render_form(brief, "agenda.add", "item", "", fields, words)
 
 
-def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
-    """Render the form for putting a motion under an item: its text, type, cost and how it is decided."""
-    terms, words = brief.terms, words.naming(brief.held)
-    kinds, type_field = list_classes(terms, words), Field(name="class", label=words.say("open-class"))
-    ask_type = form.chosen(type_field, kinds, entered=kinds[0][0] if len(kinds) == 1 else "")
-    fields = [
-        form.typed(question("title", "open-title", words), entered=one.item.title, most=TITLE),
-        form.typed(question("text", "put-text", words), entered=propose_text(one), lines=True, most=TEXT),
-        *([] if is_type_settled(terms) else [ask_type]),
-        *ask_replaces(one, words),
-        *supporters_asked(brief, words),
-        form.typed(
-            question("amount", "open-amount", words, optional=True), entered=one.item.motion_cost or "", most=AMOUNT
-        ),
-    ]
-    fields += funding.asked(one.budgets, words, {}, optional=True, preset=one.preset_budget)
-    fields += [block for block in consulted.asked(terms, words) if not block["optional"]]
-    fields += [_ask_way(brief, words), *ask_different_question(one, brief, words)]
-    fields += render_put_options(brief, one, words, is_open=False)
-    warnings = (dispute_line(one, terms, words), declared_on(one, brief, words), recused_line(one, brief, words))
-    intro = "\n".join(filter(None, (item_title(one, words), *warnings)))
-    blocks = [*render_undeclared(brief, words), *before_putting(one, terms, words), *fields]
-    return _render_form(brief, "meeting.put", "put", intro, blocks, words, about=one.item.id)
-
-
-def _ask_way(brief: MeetingBrief, words: Words) -> Block:
-    """Ask how a motion is being decided. During a meeting, a vote is preset unless consensus must be sought first."""
-    terms, choices = brief.terms, list_way_choices(brief, words)
-    is_preset = len(choices) == 1 or not (brief.has_dispersed or terms.consensus or _find_class_consensus(terms))
-    is_optional = not is_preset and not brief.has_dispersed and terms.consensus is None
-    field = Field(
-        name="consensus", label=words.say("consensus-asked"), hint=hint_at_ways(terms, words), optional=is_optional
-    )
-    return form.picked(field, choices, entered=choices[-1][0] if is_preset else "")
-
-
 def list_way_choices(brief: MeetingBrief, words: Words) -> list[tuple[str, str, str]]:
     """List the ways of deciding a motion as options."""
     terms = brief.terms
@@ -209,20 +167,6 @@ def list_classes(terms: Terms, words: Words) -> list[tuple[str, str]]:
         for name, kind in terms.classes.items()
         if kind.cost is None
     ]
-
-
-def render_put_options(brief: MeetingBrief, item: ItemBrief, words: Words, *, is_open: bool) -> list[Block]:
-    """Render a motion's rarely used fields, or the button that reveals them."""
-    papers = question("papers", "open-papers", words, optional=True)
-    fields = [
-        *([] if needs_supporters(brief) else ask_supporters(brief, words)),
-        form.typed(papers, entered=item.item.papers, lines=True, most=PAPERS_LIMIT),
-        form.typed(question("plan_line", "open-falls-under", words, optional=True), most=TITLE),
-        funding.project(words, {}),
-        *(block for block in consulted.asked(brief.terms, words) if block["optional"]),
-        form.typed(question("looked_at", "put-looked-at", words, optional=True), most=500),
-    ]
-    return form.more_options(button("put.more", words.say("open-more"), item.item.id), fields, is_open=is_open)
 
 
 def read_replaces(value: str) -> tuple[str, bool]:

@@ -21,11 +21,6 @@ TRIED = 100
 """The maximum number of members checked for whether they could propose a motion without a seconder."""
 
 
-def supporters_asked(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Render the proposer and seconder fields if the terms require a seconder."""
-    return ask_supporters(brief, words) if needs_supporters(brief) else []
-
-
 def needs_supporters(brief: MeetingBrief) -> bool:
     return any(seconders(brief.terms, name, Channel.MEETING) for name in brief.terms.classes)
 

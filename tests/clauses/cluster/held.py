@@ -114,7 +114,7 @@ async def what_the_plan_has_names_its_line(room):
 async def an_interest_stands_at_its_item(room):
     """Interests and rulings appear with the item, the motion and the explanation of the result."""
     assert "Interests declared: Huw Bevan" in await (await room.runs("LEAD")).next_item()
-    await room.taps("LEAD", "meeting.put")
+    await room.sends("LEAD", text="That we hire the hall.")
     assert "Interests declared: Huw Bevan" in room.window("LEAD")
     await room.leaves("LEAD")
     await put(room, "Hire of the hall", consensus="agreed")

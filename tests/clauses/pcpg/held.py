@@ -28,11 +28,7 @@ async def _reopen_console(room):
 
 
 async def puts(room, **facts):
-    await (await room.runs(CHAIR)).discuss()
-    await room.taps(CHAIR, "meeting.put")
-    if "consulted" in facts:
-        await room.taps(CHAIR, "put.more")
-    return await room.sends(CHAIR, **facts)
+    return await (await room.runs(CHAIR)).put_in_full(**facts)
 
 
 @clause("6")

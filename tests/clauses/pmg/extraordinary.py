@@ -42,9 +42,7 @@ async def each_partner_needs_a_vote_there(room):
 
 
 async def _put_motion(room, title, **facts):
-    await (await room.runs(CHAIR)).discuss()
-    await room.taps(CHAIR, "meeting.put")
-    return await room.sends(CHAIR, title=title, text=f"That we agree to this: {title}.", **facts)
+    return await (await room.runs(CHAIR)).put_in_full(f"That we agree to this: {title}.", title=title, **facts)
 
 
 @clause("4.2")

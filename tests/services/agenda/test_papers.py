@@ -12,11 +12,10 @@ from bot.services.common.fields import FieldErrors
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.services.record.frozen import text_digest
-from bot.text import words
-from bot.views.meetings import forms
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, LEAD, add, agree, called, gathered, look, matters, put
 from tests.services.world import PEOPLE, SECRETARY, refused
+from tests.views.meetings.consoles import motion_step
 
 PLACES = {"title": "Rota", "link": "https://files.example/rota"}
 
@@ -88,7 +87,7 @@ async def test_what_is_put_to_a_meeting_begins_with_the_papers_of_its_item_and_k
     item = (await matters(world, meeting))[0].id
     await adds(world, item, SECRETARY)
     found = await world.ask(meeting_of_item, ItemQuery, LEAD, about=item)
-    options = forms.render_put_options(*found, words(), is_open=True)
+    options = motion_step(*found, has_details=True)["blocks"]
     field = next(block for block in options if block.get("block_id") == "papers")
     papers = field["element"]["initial_value"]
     assert papers == "Rota: https://files.example/rota"

@@ -9,11 +9,10 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.meetings.running import TakeItem, take_item
 from bot.text import words
-from bot.views.meetings import forms
 from bot.views.minutes.drafted import minutes
 from tests.services.conflicts.test_item_conflicts import declare, item_of, rule
 from tests.services.meeting_world import LEAD, gathered, look
-from tests.views.meetings.consoles import read_screen
+from tests.views.meetings.consoles import motion_step, read_screen
 
 SAID = "Interests declared: Person U03 (ruling awaited)."
 RULED = "Interests declared: Person U03 (can speak only)."
@@ -38,7 +37,7 @@ async def pages_of(world, meeting, reader=LEAD):
     brief = await look(world, meeting, reader)
     return (
         shown(await read_screen(world, meeting, reader)),
-        shown(forms.put(brief, brief.current, SAY)),
+        shown(motion_step(brief, brief.current, SAY)),
         shown(minutes(brief, SAY)),
     )
 

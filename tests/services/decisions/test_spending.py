@@ -34,7 +34,6 @@ from bot.views.decisions.funding import left_after
 from bot.views.decisions.register import state
 from bot.views.decisions.result import result
 from bot.views.decisions.same_matter import render_question
-from bot.views.meetings import forms
 from bot.views.meetings.closing import money_lines
 from bot.views.papers import minutes
 from bot.views.papers.financial_log import financial_log as render_log
@@ -49,6 +48,7 @@ from tests.services.meetings.test_following import ratifies, signs
 from tests.services.upgraded import mark_upgraded
 from tests.services.votes.test_urgent import URGENT
 from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.views.meetings.consoles import motion_step
 
 ORDINARY = {"decision_class": "ordinary", "amount": "", "money": "none"}
 
@@ -332,7 +332,7 @@ async def test_two_motions_are_two_sums_unless_one_replaces_the_other(world):
     await carry_motion(world, meeting, 1000, "That we fund the garden.")
     assert await get_spent(world) == 5000
     item = (await matters(world, meeting))[0].id
-    assert first in str(forms.put(*await world.ask(meeting_of_item, ItemQuery, LEAD, about=item), words()))
+    assert first in str(motion_step(*await world.ask(meeting_of_item, ItemQuery, LEAD, about=item), words()))
     await carry_motion(world, meeting, 2500, "That we fund a smaller choir.", replaces=first)
     assert await get_spent(world) == 3500
     await carry_motion(world, meeting, 1000, "That we fund the garden.")

@@ -17,7 +17,6 @@ from bot.services.read_models.meetings import MeetingsQuery, last_minutes
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result
-from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings.closing import closing
 from bot.views.meetings.meeting import panel
 from bot.views.minutes.drafted import minutes_blocks
@@ -26,6 +25,7 @@ from bot.views.votes.signing import signature_request
 from storage.facts import ItemState, MinutesState, PresenceState
 from tests.services.meeting_world import LEAD, SEVEN, attended, close, gathered, here, look, matters, put
 from tests.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, refused
+from tests.views.meetings.consoles import motion_step
 from tests.views.reading import read
 
 SAY = words()
@@ -102,7 +102,7 @@ async def form(world, meeting):
     """The form that puts a decision under the first item."""
     item = (await matters(world, meeting))[0]
     found = await world.ask(meeting_of_item, ItemQuery, LEAD, about=item.id)
-    return read(meeting_forms.put(*found, SAY)["blocks"])
+    return read(motion_step(*found, SAY)["blocks"])
 
 
 async def test_an_item_that_was_decided_is_done_when_the_meeting_closes_and_not_on_the_next_agenda(world):

@@ -165,10 +165,10 @@ async def test_a_ruled_out_lead_hands_over_for_one_item(either, by):
     await rule_out(either, item, "lead")
     refused(await put(either, meeting), "chair-ruled-out", "3.2.7")
     screen = await run_screen(either, meeting)
-    assert ("Who will take the chair?" in screen, '"meeting.put"' in screen) == (True, False)
+    assert ("Who will take the chair?" in screen, "Put a motion" in screen) == (True, False)
 
     await hand_over(either, meeting, "gp", by)
-    assert '"meeting.put"' in await run_screen(either, meeting, PEOPLE["gp"])
+    assert "Put a motion" in await run_screen(either, meeting, PEOPLE["gp"])
     decision = (await put(either, meeting, "gp")).decision
     await either.votes(decision, SEATS[1:7])
     refused(await close(either, decision), "not-the-presider")
@@ -325,7 +325,7 @@ async def test_a_ruled_out_lead_leaves_the_motion_to_the_items_chair_or_the_secr
     meeting, item = await start(world, SEATS[1:])
     await rule_out(world, item, "lead")
     await hand_over(world, meeting, "gp")
-    assert '"meeting.put"' not in await run_screen(world, meeting)
+    assert "Put a motion" not in await run_screen(world, meeting)
     refused(await put(world, meeting), "recorder-ruled-out", "3.2.7")
     assert (await put(world, meeting, by, consensus="agreed")).result == "carried"
 

@@ -18,7 +18,6 @@ from bot.services.people.missed import missed_by
 from bot.services.petitions.joining import Join, join
 from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeting
 from bot.text import words
-from bot.views.meetings import forms
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState
 from tests.docs.test_phrases import committee
@@ -28,6 +27,7 @@ from tests.services.running.own_terms import at, read, stored, verified, where
 from tests.services.running.test_around_votes import DAY, PLAIN, VETO, carried
 from tests.services.world import DEADLINE, PEOPLE, SEATS, terms_data
 from tests.tiers import SERVICE_DATABASES
+from tests.views.meetings.consoles import motion_step
 
 world = pytest.fixture(verified, params=SERVICE_DATABASES, name="world")
 TWO = {"seconded": {"clause": "7", "rule": {"count": "for", "at_least": 2}}}
@@ -46,7 +46,7 @@ async def test_a_motion_is_put_once_two_who_are_there_support_it_and_the_minutes
     await where(world, **{place: TWO})
     meeting = await m.gathered(world)
     brief = await m.look(world, meeting, m.LEAD)
-    fields = {one.get("block_id"): one for one in forms.put(brief, brief.items[-1], words())["blocks"]}
+    fields = {one.get("block_id"): one for one in motion_step(brief, brief.items[-1], words())["blocks"]}
     assert len(fields["seconded_by"]["element"]["options"]) == 7
     assert fields["proposed_by"]["optional"] is fields["seconded_by"]["optional"] is (place == "ordinary")
 

@@ -268,7 +268,6 @@ def among_partners(day: str) -> tuple[Step, ...]:
     chair, partner = "Linda Marsh", "Frances Oakley"
     where = {"at": "pmg"}
     here = {"present": (chair, "Imran Sheikh", "Frances Oakley")}
-    put = {"title": "The fund", "text": "That we pool it."}
     card = ("The fund", "in favour to carry")  # its year is that of the meeting
     return (
         Step(who=chair, **where, types="/quorate run", keeps=True, shows=("Who is present?",)),
@@ -278,7 +277,8 @@ def among_partners(day: str) -> tuple[Step, ...]:
         Step(who=chair, at=OPEN, fills={"title": "The fund"}, keeps=True, shows=("Any interests to declare?",)),
         Step(who=chair, at=OPEN, taps="console.agenda", keeps=True, shows=("Add item",)),
         Step(who=chair, at=OPEN, fills={"go_to": "The fund"}, keeps=True, shows=("Next step",)),
-        Step(who=chair, at=OPEN, taps="meeting.put", fills=put, shows=("Voting is open",)),
+        Step(who=chair, at=OPEN, fills={"text": "That we pool it."}, keeps=True, shows=("How is it being decided?",)),
+        Step(who=chair, at=OPEN, fills={"how": "Vote in Slack"}, shows=("have voted",)),
         Step(who=partner, **where, on=card, taps="decision.needed", keeps=True, shows=("Vote details",)),
         Step(who=partner, at=OPEN, taps="authority.lack"),
         Step(who=partner, **where, types="/quorate authorised", sees=("Authority confirmed",)),

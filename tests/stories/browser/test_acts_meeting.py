@@ -113,12 +113,8 @@ def before_it(day: str) -> tuple[Step, ...]:
 def at_it(after: str) -> tuple[Step, ...]:
     """Begun, presided over, taken item by item, with a vote, an action and the close."""
     there = {"present": (LEAD, *(name for name in THERE if name != OPTICIAN))}
-    put = {
-        "title": "Flu clinics",
-        "text": "That we hold flu clinics on Saturdays.",
-        "class": "Ordinary",
-        "consensus": "Vote in Slack",
-    }
+    motion = {"text": "That we hold flu clinics on Saturdays."}
+    put = {"title": "Flu clinics", "class": "Ordinary", "how": "Vote in Slack"}
     declares = {"member": GP, "kind": "Personal", "nature": "His sister is a nurse.", "ruling": "Took part"}
     abstains = {"seat": "Medicines", "reason": "Your shop sells the vaccine."}
     voters = (LEAD, GP, "Anita Desai", "Margaret Osei", "Tomos Vaughan", "Siân Maddocks")
@@ -172,11 +168,12 @@ def at_it(after: str) -> tuple[Step, ...]:
         Step(who=LEAD, at=MESSAGES, on=("You asked", "to abstain"), taps="item.rule.take-part"),
         Step(who="Nia Cadwaladr", at=MESSAGES, sees=("You can vote after all",)),
         Step(who=LEAD, types="/quorate run", keeps=True, shows=("Next step",)),
-        Step(who=LEAD, at=OPEN, fills={"text": put["text"]}, shows=("interests to declare?",), keeps=True),
+        Step(who=LEAD, at=OPEN, fills=motion, shows=("interests to declare?",), keeps=True),
         Step(who=LEAD, at=OPEN, fills={"interests": "None"}, shows=("How is it being decided?",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="console.discuss", shows=("Next step",), keeps=True),
-        Step(who=LEAD, at=OPEN, taps="meeting.put", keeps=True, shows=("Title",)),
-        Step(who=LEAD, at=OPEN, fills=put, shows=("Voting is open",), keeps=True),
+        Step(who=LEAD, at=OPEN, sends=True, shows=("How is it being decided?",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="console.details", keeps=True, shows=("Title",)),
+        Step(who=LEAD, at=OPEN, fills=put, shows=("have voted",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="console.hands", shows=("present can vote",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="console.slack", shows=("have voted",)),
         *votes,

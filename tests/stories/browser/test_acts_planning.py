@@ -12,7 +12,7 @@ pytestmark = pytest.mark.browser
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
 SECRETARY = "Mair Hopkin"
 THERE = (VICE, PLANNER, "Robert Ashdown", "Carys Llewellyn", "Dewi Samuel", "Mostyn", "Eady")
-PUT = {"title": "One team", "text": "That we work as one team.", "consensus": "Agreed by consensus"}
+PUT = {"title": "One team", "how": "Agreed by consensus"}
 BEFORE = (
     Step(who=VICE, at="pcpg", types="/quorate agenda", keeps=True, shows=("Agenda",)),
     Step(who=VICE, at=OPEN, taps="agenda.add", fills={"title": "One team"}, shows=("One team",)),
@@ -21,8 +21,8 @@ MEETING = (
     Step(who=CHAIR, at="pcpg", types="/quorate run", keeps=True, shows=("Who is present?",)),
     Step(who=CHAIR, at=OPEN, fills={"present": (CHAIR, *THERE)}, keeps=True, shows=("8 present",)),
     Step(who=CHAIR, at=OPEN, fills={"interests": "None"}, keeps=True, shows=("Next step",)),
-    Step(who=CHAIR, at=OPEN, taps="meeting.put", keeps=True, shows=("Title",)),
-    Step(who=CHAIR, at=OPEN, taps="put.more", keeps=True, shows=("Evidence considered",)),
+    Step(who=CHAIR, at=OPEN, fills={"text": "That we work as one team."}, keeps=True, shows=("being decided?",)),
+    Step(who=CHAIR, at=OPEN, taps="console.details", keeps=True, shows=("Evidence considered",)),
     Step(who=CHAIR, at=OPEN, fills=PUT, shows=("One team",)),
     Step(who=VICE, at="pcpg", on=("Carried and final",), taps="decision.explain", keeps=True, shows=("One team",)),
     Step(who=VICE, at=OPEN, taps="approval.need"),

@@ -7,7 +7,7 @@ from datetime import datetime
 import pytest
 
 from tests.stories.forms import list_fields, wait_for_confirmation
-from tests.stories.meetings.running import THERE, begun, console, fill_in
+from tests.stories.meetings.running import THERE, begun, console
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 NAMED = "You mentioned “£3,000”. Does this involve spending?"
@@ -67,7 +67,7 @@ async def test_at_a_meeting_whoever_closes_the_vote_reads_who_took_back_that_it_
     await begun(workspace)
     await console(workspace).next_item()
     hub = {"title": "The hub", "text": "That we take the hub on.", "class": "ordinary", "consensus": "vote"}
-    await fill_in(workspace, "meeting.put", hub)
+    await console(workspace).put_in_full(**hub)
     card = await workspace.until(
         lambda: next((m for m in workspace.cards() if "The hub" in m["text"]), None), "the card"
     )

@@ -82,15 +82,16 @@ async def test_a_motion_asks_for_no_type_and_once_about_its_cost(workspace):
     assert "to confirm what" in await chair.submit(money="some")
 
 
-async def test_the_full_form_for_a_motion_asks_for_no_type(workspace):
+async def test_a_motions_details_ask_for_no_type(workspace):
     await begun(workspace)
     chair = console(workspace)
     await chair.next_item()
     await chair.discuss()
-    await chair.press("meeting.put")
+    await check_wrong_amounts(workspace, LEAD, text="That we mend the roof.")
+    await chair.submit(amount="6,000")
+    await chair.press("console.details")
     assert "class" not in list_fields(workspace, LEAD)
-    await check_wrong_amounts(workspace, LEAD, title="Roof", text="That we mend the roof.", consensus="vote")
-    await workspace.fill_in(LEAD, amount="6,000")
+    await chair.submit(title="Roof", how="vote")
     assert "because it is over £5,000" in shown(await workspace.said("mend the roof"))
 
 

@@ -60,8 +60,7 @@ async def test_a_motion_under_another_item_is_asked_about(room):
     await rule_out(room, "DENTAL", "LEAD")
     await begun(room.workspace)
     await room.console("LEAD").next_item()
-    await room.taps("LEAD", "meeting.put")
-    assert QUESTION in await room.sends("LEAD", **REVISED, consensus="vote")
+    assert QUESTION in await room.console("LEAD").put_in_full(**REVISED)
     await answer(room, "LEAD", "Yes")
     card = await room.said("Bevan Motors")
     assert "0 of 6 have voted. Needs 6 in favour to carry. Huw Bevan has declared an interest and can’t vote." in card

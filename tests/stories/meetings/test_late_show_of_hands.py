@@ -137,10 +137,10 @@ async def test_the_secretary_sees_the_figures_and_can_enter_them_again(workspace
     assert "Carried" in await secretary.submit()
 
 
-async def test_the_full_form_asks_how_a_motion_was_decided_and_opens_no_online_vote(workspace):
+async def test_a_write_up_asks_how_a_motion_was_decided_and_opens_no_online_vote(workspace):
     secretary = await start_late(workspace, timedelta(days=7))
     await secretary.go_to("Winter pressures")
-    await secretary.press("meeting.put")
-    assert secretary.options("consensus") == ["Agreed by consensus", "Show of hands"]
-    assert "Voting is open" not in await secretary.submit(text=MOTION, consensus="hands", **{"class": "ordinary"})
+    await secretary.submit(text=MOTION)
+    assert secretary.options("how") == ["Agreed by consensus", "Show of hands"]
+    assert "Voting is open" not in await secretary.submit(how="hands", **{"class": "ordinary"})
     assert secretary.field("count.for") or secretary.field("most")

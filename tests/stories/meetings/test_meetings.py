@@ -83,12 +83,8 @@ async def test_a_meeting_is_run_from_one_page_and_everybody_sees_the_panel(works
     await begun(workspace)
     assert "Quorate, 7 present" in words(workspace.slack.view(LEAD))
     await console(workspace).next_item("Nothing to declare.")
-    said = await fill_in(
-        workspace,
-        "meeting.put",
-        {"title": "Flu clinics", "text": "That we hold them.", "class": "ordinary", "consensus": "vote"},
-    )
-    assert "Voting is open" in said
+    said = await console(workspace).put_in_full("That we hold them.", title="Flu clinics", **{"class": "ordinary"})
+    assert "0 of 7 have voted" in said
     card = await workspace.until(
         lambda: next((m for m in workspace.cards() if "Flu clinics" in m["text"]), None), "the card"
     )
@@ -178,11 +174,11 @@ async def test_of_two_who_must_agree_the_second_stands_the_meeting_down(workspac
 async def test_a_sum_put_to_a_meeting_as_an_ordinary_matter_is_asked_about_and_nothing_typed_is_lost(workspace):
     await begun(workspace)
     await console(workspace).next_item()
-    await workspace.slack.press_view(LEAD, "meeting.put")
     facts = {"title": "A fridge", "text": "That we buy a fridge for £2,400.", "class": "ordinary"}
-    await workspace.slack.submit(LEAD, {**facts, "consensus": "agreed"})
+    await console(workspace).put_in_full(**facts, consensus="agreed")
     assert "“£2,400”. Does this involve spending?" in words(workspace.slack.view(LEAD))
-    await workspace.slack.submit(LEAD, {"class": "financial", "amount": "2,400", "money": "some"})
+    await workspace.slack.submit(LEAD, {"class": "financial", "money": "some"})
+    await workspace.slack.submit(LEAD, {"amount": "2,400"})
     assert workspace.slack.view(LEAD)["callback_id"] == "meeting.run"
     await workspace.move(seconds=2 * 3600)  # The meeting is still open, so its messages come after two hours.
     await workspace.said("Carried, not yet final: A fridge, £2,400")
@@ -201,7 +197,7 @@ async def test_after_a_ratification_the_page_is_there_again_and_does_not_ask_for
     assert console(workspace).field("ratification") is None
 
 
-async def test_a_motion_keeps_its_items_papers_while_more_options_is_closed(workspace):
+async def test_a_motion_keeps_its_items_papers_unless_its_details_are_changed(workspace):
     link = "https://example.org/parking"
     await begun(workspace)
     await console(workspace).next_item("Nothing to declare.")
@@ -210,6 +206,25 @@ async def test_a_motion_keeps_its_items_papers_while_more_options_is_closed(work
     await workspace.slack.submit(LEAD, {"title": "Parking", "papers": link})
     await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
     await console(workspace).go_to("Parking")
-    await fill_in(workspace, "meeting.put", {"text": "That it is free.", "class": "ordinary", "consensus": "vote"})
+    await console(workspace).put("That it is free.", **{"class": "ordinary"})
     decisions = await read_store(workspace, lambda tx: tx.decisions(limit=20))
     assert [decision.papers for decision in decisions if decision.title == "Parking"] == [link]
+
+
+async def test_a_motions_details_keep_the_other_answers_and_reach_its_record(workspace):
+    await begun(workspace)
+    chair = console(workspace)
+    await chair.next_item()
+    await chair.submit(text="That we hold them.")
+    await chair.choose("how", "agreed")
+    await chair.press("console.supporters")
+    await chair.choose("proposed_by", "Huw Bevan")
+    await chair.press("console.details")
+    await chair.submit(
+        title="Clinics", papers="https://example.org/flu", looked_at="The survey", **{"class": "ordinary"}
+    )
+    decisions = await read_store(workspace, lambda tx: tx.decisions(limit=20))
+    (motion,) = (decision for decision in decisions if decision.title == "Clinics")
+    tabled = await read_store(workspace, lambda tx: tx.tabled(motion.id))
+    assert (motion.papers, tabled.looked_at) == ("https://example.org/flu", "The survey")
+    assert (tabled.agreed, tabled.supported_by) == (True, "U0DENTAL")

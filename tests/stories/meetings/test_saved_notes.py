@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from bot.views.components import form
+from bot.views.components.blocks import button
+from tests.stories.forms import read_store
 from tests.stories.meetings.running import GP, SECRETARY, begun, console, workspace
 
 __all__ = ["workspace"]
@@ -39,14 +42,26 @@ async def test_declarations_that_were_skipped_are_taken_before_a_motion_and_keep
     assert INTEREST in await console(workspace).close_meeting(confirmed="yes")
 
 
-async def test_the_full_motion_form_is_refused_until_declarations_are_taken(workspace):
+async def test_an_earlier_versions_button_and_form_lead_to_the_screen_at_their_item(workspace):
     await begun(workspace)
     screen = console(workspace, SECRETARY)
     await screen.open()
-    await screen.go_to("Winter pressures")
-    assert "Take declarations of interest first" in await screen.press("meeting.put")
-    refusal = await screen.try_submit(text="That we do.", consensus="agreed", **{"class": "ordinary"})
-    assert "7 members present have not said whether they have an interest" in refusal
+    meeting = screen.view["private_metadata"]
+    items = {item.title: item.id for item in await read_store(workspace, lambda tx: tx.items(meeting))}
+    screen.show_earlier_page(button("meeting.put", "Put a motion", items["Flu clinics"]))
+    await screen.press("meeting.put")
+    assert (screen.title.endswith("Flu clinics"), screen.submit_label) == (True, "Put motion")
+
+    text = form.typed(form.Field(name="text", label="Motion"))
+    old = form.modal(
+        "meeting.put", "Put a motion", [text], close="Cancel", submit="Put", about=items["Winter pressures"]
+    )
+    workspace.slack.stage.modals.open(SECRETARY, old)
+    assert "has not been put yet" in await screen.submit(text="That we do.")
+    assert screen.field("how") is None, "Declarations come first."
+    assert "That we do." in await screen.submit(interests="none")
+    assert screen.title.endswith("Winter pressures")
+    assert await read_store(workspace, lambda tx: tx.tabled_at(meeting)) == ()
 
 
 async def test_deferring_an_item_keeps_a_note_that_was_saved_while_the_form_was_open(workspace):

@@ -37,6 +37,14 @@ def screen(meeting, stage, *, item=None, actor="", step=None, entered=None, **de
     return render_console(console, SAY, entered)
 
 
+def motion_step(meeting, item, words=SAY, *, has_details=False):
+    """Render the step that puts a motion under this item, for someone who runs the meeting."""
+    step = MeetingStep(stage=Stage.MOTION, item=item.item.id, key="key")
+    item = replace(item, item=replace(item.item, motion_text="That we do."))
+    entered = Entered(values={"papers": ""} if has_details else {})
+    return render_console(Console(meeting=meeting, step=step, reader="U0LEAD", item=item), words, entered)
+
+
 async def read_screen(world, meeting, reader):
     """Render the screen from the database."""
     return render_console(await world.ask(read_console, MeetingQuery, reader, meeting=meeting), SAY)
@@ -54,6 +62,7 @@ def views(own):
     )
     for stage in (Stage.DECLARATIONS, Stage.MINUTES, Stage.RATIFICATION, Stage.DISCUSSION, Stage.NOTING, Stage.MOTION):
         yield stage.value, screen(meeting, stage)
+    yield "motion, more options", screen(meeting, Stage.MOTION, entered=Entered(values={"papers": ""}))
     for stage in (Stage.NOT_QUORATE, Stage.TIE, Stage.END):
         yield stage.value, screen(meeting, stage)
     yield "chair", screen(meeting, Stage.CHAIR, step={"chairs": ("gp",)})

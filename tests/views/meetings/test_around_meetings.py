@@ -10,7 +10,6 @@ from bot.services.console.steps import Stage
 from bot.services.read_models.meetings import NamedMeeting
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
-from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import invitations as inviting
 from bot.views.meetings import moving
 from bot.views.meetings import pages as meeting_pages
@@ -20,7 +19,7 @@ from bot.views.minutes import drafted as minutes
 from storage.facts import MinutesState, PresenceState
 from storage.facts.around_meetings import Sending
 from tests.views.meetings.around_briefs import around, copies, items_with_recusal, move, with_around
-from tests.views.meetings.consoles import screen
+from tests.views.meetings.consoles import motion_step, screen
 from tests.views.meetings.meeting_briefs import HELD, brief, called, closed, correction, presences, reader
 from tests.views.meetings.test_meetings import NO
 from tests.views.reading import buttons, read
@@ -165,10 +164,11 @@ def test_what_is_to_be_noted_can_be_read_and_finished_and_needs_no_vote():
     assert page["submit"]["text"] == "Next item"
 
 
-def test_the_form_that_puts_a_decision_says_who_is_recused_and_what_that_leaves_of_the_quorum():
+def test_the_step_that_puts_a_motion_says_who_is_recused_and_what_that_leaves_of_the_quorum():
     full = dataclasses.replace(with_around(brief()), items=items_with_recusal("Winter pressures"))
-    said = " ".join(read(meeting_forms.put(full, full.items[0], SAY)["blocks"]))
-    assert "because of an interest: General Practice Collaborative Lead. For this item: Not quorate" in said
+    said = " ".join(read(motion_step(full, full.items[0], SAY)["blocks"]))
+    assert "because of an interest: General Practice Collaborative Lead" in said
+    assert "Not quorate: 2 present, 6 needed" in said
 
 
 def test_a_member_who_has_answered_is_not_asked_again():

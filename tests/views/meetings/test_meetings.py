@@ -55,10 +55,6 @@ def views(own):
         for page in (meeting_pages.not_in_progress, meeting_pages.agenda, minutes.minutes):
             yield f"{page.__name__} {state}", page(made, SAY)
         yield f"invite {state}", inviting.inviting(made, SAY)
-        yield f"put {state}", meeting_forms.put(made, made.items[1], SAY)
-        put = meeting_forms.put(made, made.items[1], SAY)
-        options = meeting_forms.render_put_options(made, made.items[1], SAY, is_open=True)
-        yield f"put {state}, more options", {**put, "blocks": [*put["blocks"][:-1], *options]}
         yield f"settle {state}", meeting_forms.settle(made, made.items[1], SAY)
     yield from consoles.views(own)
     yield from corrections.views(own, closed(own), SAY)
@@ -212,15 +208,11 @@ def test_how_long_it_is_called_for_stands_in_the_notice_and_to_whom_it_is_moved_
         assert "Length" not in " ".join(read(AT_MEETINGS[kind](at, data, SAY).blocks)), kind
 
 
-def test_the_forms_that_decide_something_warn_while_declarations_are_outstanding():
+def test_the_form_that_ratifies_warns_while_declarations_are_outstanding():
     at = brief()
-    assert "Take declarations" not in str(meeting_forms.put(at, at.items[1], SAY))
+    assert "Take declarations" not in str(decision_forms.ratify(b.closed(), SAY, ratified=True, at=at))
     wanting = brief(around=dataclasses.replace(at.around, undeclared=("lead", "gp")))
-    forms = (
-        meeting_forms.put(wanting, at.items[1], SAY),
-        decision_forms.ratify(b.closed(), SAY, ratified=True, at=wanting),
-    )
-    for view in forms:
-        assert "declared" not in [block.get("block_id") for block in view["blocks"]]
-        text = " ".join(read(view["blocks"]))
-        assert "(clause 3.2.7). No declaration from: Cluster Lead and General Practice" in text
+    view = decision_forms.ratify(b.closed(), SAY, ratified=True, at=wanting)
+    assert "declared" not in [block.get("block_id") for block in view["blocks"]]
+    text = " ".join(read(view["blocks"]))
+    assert "(clause 3.2.7). No declaration from: Cluster Lead and General Practice" in text

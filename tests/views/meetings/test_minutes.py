@@ -13,7 +13,6 @@ from bot.services.record.disputes import Dispute
 from bot.slack_simulator.blocks.surfaces import check_view
 from bot.text import words
 from bot.views.duties.buttons import duty_buttons
-from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings.confidences import redact_for_notification
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import drafted as minutes
@@ -22,6 +21,7 @@ from storage.facts import ItemKind, MinutesState
 from tests.views import briefs as b
 from tests.views.duty_briefs import REVIEW
 from tests.views.meetings import meeting_briefs as at
+from tests.views.meetings.consoles import motion_step
 from tests.views.reading import buttons, read
 from tests.views.test_safe import HOSTILE, _no_harm
 
@@ -84,7 +84,7 @@ def test_slack_takes_the_forms_whatever_people_write(own):
     for view in (
         minutes.minutes(ratified(own), SAY),
         minutes_acts.notes(at.closed(own), SAY),
-        meeting_forms.put(at.brief(own), dataclasses.replace(at.brief(own).items[1], out_of_reach=short), SAY),
+        motion_step(at.brief(own), dataclasses.replace(at.brief(own).items[1], out_of_reach=short), SAY),
     ):
         check_view(view, kind="modal")
         _no_harm(str(view["callback_id"]), view["blocks"])
