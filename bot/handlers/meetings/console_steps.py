@@ -224,6 +224,7 @@ def _show_field_errors(
     added = list(motions.ask_further(console, lacking, words)) if console.step.stage is Stage.MOTION else []
     added += render_questions(lacking, words, is_ratification=console.step.stage is Stage.RATIFICATION)
     added += ask_about_missing(lacking, words)
+    added = [block for block in added if block.get("block_id") not in tap.all_entered]
     names = {block.get("block_id") for block in added}
     others = {name: finding for name, finding in result.errors.items() if name not in names}
     errors = field_errors(others, tap.view, words, terms, can_defer=True)

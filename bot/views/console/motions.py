@@ -190,6 +190,8 @@ def ask_further(console: Console, errors: Mapping[str, Finding], words: Words) -
             yield from render_question(name, finding, words)
         elif name == MONEY:
             yield commits(finding, words)
+            if not item.item.motion_cost and "amount" not in errors:  # The answer may be that it has a cost.
+                yield fields["amount"]
         elif name in fields:
             yield fields[name]
             yield form.render_error(words.field_error(finding, terms), name)

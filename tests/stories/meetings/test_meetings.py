@@ -177,8 +177,7 @@ async def test_a_sum_put_to_a_meeting_as_an_ordinary_matter_is_asked_about_and_n
     facts = {"title": "A fridge", "text": "That we buy a fridge for £2,400.", "class": "ordinary"}
     await console(workspace).put_in_full(**facts, consensus="agreed")
     assert "“£2,400”. Does this involve spending?" in words(workspace.slack.view(LEAD))
-    await workspace.slack.submit(LEAD, {"class": "financial", "money": "some"})
-    await workspace.slack.submit(LEAD, {"amount": "2,400"})
+    await workspace.slack.submit(LEAD, {"class": "financial", "amount": "2,400", "money": "some"})
     assert workspace.slack.view(LEAD)["callback_id"] == "meeting.run"
     await workspace.move(seconds=2 * 3600)  # The meeting is still open, so its messages come after two hours.
     await workspace.said("Carried, not yet final: A fridge, £2,400")
