@@ -15,7 +15,7 @@ from bot.services.corrections.settling import count_doubts
 from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
 from bot.services.meetings.mistaken_hands import count_hands
-from bot.services.meetings.quorum import out_of_reach
+from bot.services.meetings.quorum import count_uncounted_proxies, out_of_reach
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
@@ -90,6 +90,8 @@ class Console:
     can_hand_over: bool = True
     possible_nominee: str = ""
     """The seat of the member in the chair, if it can be recorded that the Chair nominated them."""
+    uncounted_proxies: int = 0
+    """Without a quorum, how many absent members have a proxy that the terms do not count towards it."""
     can_appoint: bool = False
     can_close_vote: bool = False
     counted: Counter[Choice] | None = None
@@ -130,6 +132,8 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
     )
     if shown.reader is None or not shown.reader.may_run or console.is_hidden:
         return console
+    if step.stage is Stage.NOT_QUORATE and console.item is not None:
+        console = replace(console, uncounted_proxies=count_uncounted_proxies(tx, meeting, console.item.item))
     return _add_details(tx, query, meeting, console)
 
 

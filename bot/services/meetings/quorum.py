@@ -75,6 +75,13 @@ def without_unsent_deputies(tx: Transaction, meeting: MeetingFacts) -> MeetingFa
     return replace(meeting, there={seat: who for seat, who in meeting.there.items() if (seat, who) not in unconfirmed})
 
 
+def count_uncounted_proxies(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> int:
+    """Count the absent members who have a proxy for an item, unless the terms count proxies as present."""
+    if meeting.terms.proxies is None or meeting.terms.proxies.counts_as_present:
+        return 0
+    return len({proxy.grantor for proxy in take_roll(tx, meeting, item).to_record().proxies} - meeting.there.keys())
+
+
 def _find_quorum_failure(quorum: Quorum) -> Finding | None:
     return (
         next((finding for finding in reversed(quorum.findings) if finding.met is False), None)

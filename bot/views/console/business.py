@@ -229,7 +229,9 @@ def render_not_quorate(console: Console, _entered: Entered, words: Words) -> Mid
     lead = describe_shortfall(quorum, words) if is_short else words.say("console-not-quorate")
     clause = next((finding.clause for finding in lacking if finding.code == "inquorate"), "")
     unconfirmed = [words.say("console-address-unconfirmed", who=person(deputy)) for deputy in item.unconfirmed]
-    blocks = [section(strong(lead), *unconfirmed, words.say("meeting-inquorate", cited=words.cited(clause)))]
+    has_enough_proxies = is_short and quorum.present + console.uncounted_proxies >= (quorum.needed or 0)
+    proxies = [words.say("proxy-votes-no-quorum")] if has_enough_proxies else []
+    blocks = [section(strong(lead), *proxies, *unconfirmed, words.say("meeting-inquorate", cited=words.cited(clause)))]
     blocks += _offer_nomination(console, words) if reasons else []
     if item.item.kind == "matter":
         field = Field(name="unfinished", label=words.say("settle-outcome"))

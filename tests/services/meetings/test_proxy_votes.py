@@ -14,6 +14,7 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.common.fields import FieldErrors
+from bot.services.console.reading import read_console
 from bot.services.corrections.late_proxies import disown_and_withdraw
 from bot.services.decisions.entry_answers import AnswerEntries
 from bot.services.decisions.presence_denied import Deny, deny
@@ -23,11 +24,13 @@ from bot.services.meetings.recorded_proxy_votes import (
 )
 from bot.services.meetings.show_of_hands import record_count
 from bot.services.minutes.write_up_answers import answer_write_up
+from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
 from bot.services.votes.counts import RecordCount, find_count_form
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.text import words
+from bot.views.console.business import render_not_quorate
 from bot.views.people.proxy_votes import render_recording_form
 from storage.facts import ReceivedBy
 from storage.facts.around_meetings import Denies
@@ -86,6 +89,18 @@ async def test_a_proxy_vote_does_not_make_a_quorum(world):
     await instruct(world, meeting, {first: "for"})
     await start(world, meeting, 5)
     assert (await put(world, meeting, SECRETARY, first)).finding.clause == "5.2"  # No decisions without a quorum.
+
+
+@pytest.mark.parametrize(("present", "is_explained"), [(4, False), (5, True)])
+async def test_run_meeting_says_that_proxies_do_not_count_if_they_would_make_a_quorum(world, present, is_explained):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "for"})
+    await start(world, meeting, present)
+    query = MeetingQuery(act=world.act(SECRETARY), meeting=meeting)
+    await world.store.run(lambda tx, _: tx.update_sitting(meeting, item=first), query)
+    console = await world.ask(read_console, MeetingQuery, SECRETARY, meeting=meeting)
+    shown = str(render_not_quorate(console, None, words("en")).blocks)
+    assert ("Proxies don’t count towards the quorum." in shown) is is_explained
 
 
 async def test_a_member_can_change_a_vote_until_its_item_is_taken(world):
