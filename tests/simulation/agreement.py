@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from email.message import EmailMessage
 from typing import Any
@@ -48,6 +48,8 @@ class AgreementCheck:
     store: Store
     slack: SlackSimulator
     letters: Sequence[EmailMessage] = ()
+    has_part: Callable[[str, str, str], bool] = lambda *_: True
+    """Whether a recipient still has a part in a committee or its decision. If not, their messages stay as they were."""
     surfaces: set[str] = field(default_factory=set)
     _cards: dict[str, str] = field(default_factory=dict)
 
@@ -66,7 +68,7 @@ class AgreementCheck:
 
         closed = await rows(self.store, tables.Decisions, "body", state=DecisionState.CLOSED.value)
         bodies = {body.id: body for body in await self.store.bodies() if {"body": body.id} in closed}
-        columns = ("id", "kind", "decision", "data", "sent_channel", "sent_ts")
+        columns = ("number", "id", "kind", "to", "decision", "data", "sent_channel", "sent_ts")
         sent = await rows(self.store, tables.Outbox, *columns, state="sent") if bodies else []
         problems = []
         for body in bodies.values():
@@ -101,17 +103,21 @@ class AgreementCheck:
         self, decision: Decision, sent: Iterable[Mapping[str, Any]], surfaces: Surfaces
     ) -> Iterator[Statement]:
         """Read the messages that are in Slack now, and the last email about the result that each member was sent."""
-        for row in sent:
+        emails = {}
+        for row in sorted(sent, key=lambda row: row["number"]):
             channel = self.slack.world.channels.get(row["sent_channel"])
             blocks = channel and (post := channel.messages.get(row["sent_ts"])) and post.blocks
+            if blocks and not self.has_part(row["to"], decision.body, decision.id):
+                continue
             if blocks and row["decision"] == decision.id:
                 yield read_message(f"a sent {row['kind']}", blocks)
             elif blocks and row["kind"] == "meeting-over":
                 if (number := surfaces.find_item(decision, row["data"]["meeting"])) is not None:
                     yield from read_summary("a sent summary", read(blocks), decision, number)
-            elif row["decision"] == decision.id and row["kind"] == "result-notice":
+            elif row["decision"] == decision.id and row["kind"] in ("result-notice", "urgent-decided"):
                 letters = [letter for letter in self.letters if row["id"] in letter["Message-ID"]]
-                yield from (read_email("the last email", text_of(letter)) for letter in letters[-1:])
+                emails.update({row["to"]: letter for letter in letters[-1:]})
+        yield from (read_email("the last email", text_of(letter)) for letter in emails.values())
 
 
 def _compare(card: Statement, card_text: str, other: Statement) -> Iterator[str]:

@@ -100,7 +100,7 @@ class CheckedSteps:
         self.workspace, self.slack, self.database = workspace, workspace.slack, database
         self.desk, self.screens = desk, Screens(self.slack)
         self.parts, self.now = parts, read_clock
-        self.agreement = AgreementCheck(desk.store, self.slack, workspace.demo.mailbox.letters)
+        self.agreement = AgreementCheck(desk.store, self.slack, workspace.demo.mailbox.letters, self.parts.has_part)
         self.log: list[str] = []
         self.faults: list[Fault] = []
         self.actions: set[str] = set()

@@ -74,8 +74,7 @@ class FreshMessages:
         has_subject = parcel.decision or parcel.data.get("meeting") or parcel.data.get("meeting_id")
         if parcel.kind in HISTORY or parcel.sent_hash == WITHHELD or not has_subject:
             return False
-        participants = self._steps.parts.list_participants(parcel.body)
-        return parcel.to[0] in "CG" or not participants.isdisjoint({(parcel.to, ""), (parcel.to, parcel.decision)})
+        return self._steps.parts.has_part(parcel.to, parcel.body, parcel.decision)
 
     async def _render(self, parcel: OutboxMessage, now: datetime) -> Message | None:
         with patch.object(self._store, "_clock", return_value=now):

@@ -119,6 +119,12 @@ class Parts:
         deputies = {(entry.person, entry.only * (entry.only in self.business)) for entry in self._list_cover(body)}
         return {(person, "") for person in people} | deputies
 
+    def has_part(self, recipient: str, body: str, decision: str | None) -> bool:
+        """Return whether a recipient is a channel, or has a part in a committee or in this one of its votes."""
+        return recipient[0] in "CG" or not self.list_participants(body).isdisjoint(
+            {(recipient, ""), (recipient, decision)}
+        )
+
     def has_just_declined(self, person: str) -> bool:
         """Return whether the last cover to end was a request to this person, which they had not accepted."""
         ended = [entry for entry in self._cover.values() if entry.ends <= self._now()]
@@ -359,6 +365,9 @@ class Parts:
                 key = getattr(reply, "decision", f"waiting {len(self.business)}")
                 vote = Business(key, command.body, person, now, is_confidential=bool(command.confidential))
                 self._add_words(vote, command.title, command.text)
+            case "TakeAction" if hasattr(reply, "decision"):  # Its form was submitted first, and then checked.
+                waiting = [row for key, row in self.business.items() if key.startswith("waiting ")]
+                self.business.update({reply.decision: row for row in waiting[-1:]})
             case "AddItem" if meeting := self.meetings.get(command.meeting):
                 item = Business(
                     reply.item, meeting.body, person, now, NEVER, command.meeting, bool(command.confidential)
