@@ -116,7 +116,8 @@ class AgreementCheck:
                     yield from read_summary("a sent summary", read(blocks), decision, number)
             elif row["decision"] == decision.id and row["kind"] in ("result-notice", "urgent-decided"):
                 letters = [letter for letter in self.letters if row["id"] in letter["Message-ID"]]
-                emails.update({row["to"]: letter for letter in letters[-1:]})
+                if letters:
+                    emails[row["to"]] = letters[-1]
         yield from (read_email("the last email", text_of(letter)) for letter in emails.values())
 
 

@@ -206,6 +206,7 @@ class Parts:
             self._record_cover,
             self._record_cover_answer,
             self._record_words,
+            self._record_action,
             self._record_interest,
         ):
             record(type(command).__name__, command, reply)
@@ -365,9 +366,6 @@ class Parts:
                 key = getattr(reply, "decision", f"waiting {len(self.business)}")
                 vote = Business(key, command.body, person, now, is_confidential=bool(command.confidential))
                 self._add_words(vote, command.title, command.text)
-            case "TakeAction" if hasattr(reply, "decision"):  # Its form was submitted first, and then checked.
-                waiting = [row for key, row in self.business.items() if key.startswith("waiting ")]
-                self.business.update({reply.decision: row for row in waiting[-1:]})
             case "AddItem" if meeting := self.meetings.get(command.meeting):
                 item = Business(
                     reply.item, meeting.body, person, now, NEVER, command.meeting, bool(command.confidential)
@@ -386,6 +384,12 @@ class Parts:
                 about.ends = now
         if name == "PutDecision" and about and hasattr(reply, "decision"):
             self.business[reply.decision] = about
+
+    def _record_action(self, name: str, _command: Any, reply: Any) -> None:
+        """The form for a chair's action is submitted first, and the action is taken once it has been checked."""
+        waiting = [row for key, row in self.business.items() if key.startswith("waiting ")]
+        if name == "TakeAction" and waiting and hasattr(reply, "decision"):
+            self.business[reply.decision] = waiting[-1]
 
     def _find_business(self, name: str, command: Any) -> Business | None:
         about = self.business.get(getattr(command, "item", "") or getattr(command, "decision", ""))

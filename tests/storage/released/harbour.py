@@ -8,12 +8,14 @@ from __future__ import annotations
 from bot.services.console.note_drafts import KeepDraft, keep_draft
 from bot.services.decisions.rule_answers import AnswerRules, answer_rules
 from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.votes.comments import AddComment, add_comment
 from storage.facts.record_corrections import HowDecided, ResultChange
 from storage.facts.stating import Verdict
 from tests.services.budget_years import enter_years, move
 from tests.services.corrections.correcting import correct, get_count
 from tests.services.cost_world import banded_terms
-from tests.services.meeting_world import LEAD, called
+from tests.services.meeting_world import LEAD, called, matters
+from tests.services.meetings.proxy_world import instruct
 from tests.services.meetings.test_past_meetings import record_ratification
 from tests.services.meetings.test_unnamed_counts import count, put_motion
 from tests.services.past_meeting_world import answer, list_entry_ids, start
@@ -34,6 +36,7 @@ async def start_vote(world):
     this_year, next_year = await enter_years(world, 2026, 2027)
     ramp = {"title": "A ramp at the hub", "text": "That we build a ramp at the hub."}
     decision = await world.opened(**ramp, decision_class="small", amount="700", budget=this_year)
+    await world.do(add_comment, AddComment, PEOPLE["gp"], decision=decision, words="Is a handrail included?")
     await world.votes(decision, SEATS[:7])
     return decision, next_year
 
@@ -61,8 +64,9 @@ async def write_up_meeting(world, ratified):
 
 
 async def prepare_meeting(world):
-    """A member will be away for the next meeting, and the secretary has typed notes for it without saving them."""
-    meeting = await called(world, kind="ordinary", date="2027-01-21", matters="")
+    """Two members will miss the next meeting, one with a proxy vote. The secretary has typed notes for it."""
+    meeting = await called(world, kind="ordinary", date="2027-01-21", matters="Signs for the ramp")
+    await instruct(world, meeting, {(await matters(world, meeting))[0].id: "against"})
     away = {"target": "period", "first": "2027-01-18", "last": "2027-01-29"}
     await world.do(report_absence, ReportAbsence, PEOPLE["optometry"], body=world.body, **away)
     await world.do(keep_draft, KeepDraft, SECRETARY, meeting=meeting, item="", shown="", typed="Ask about the ramp.")
