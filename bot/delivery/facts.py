@@ -29,6 +29,8 @@ if TYPE_CHECKING:
 
 About = DecisionBrief | MeetingBrief | Seated | ItemRequest
 """The subjects that a message can have, apart from a daily digest."""
+KINDS_WITH_OWN_READER = frozenset({*REQUEST_KINDS, *ABOUT_CORRECTIONS, RECEIPT, WRITE_UP_REQUEST})
+"""The kinds of message that need more than the brief of their decision or meeting."""
 
 
 async def load_message_data(

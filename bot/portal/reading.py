@@ -7,12 +7,11 @@ from dataclasses import dataclass
 from itertools import zip_longest
 from typing import TYPE_CHECKING
 
-from bot.delivery.facts import load_message_data
+from bot.delivery.facts import KINDS_WITH_OWN_READER, load_message_data
 from bot.portal.blocks import REFUSED
 from bot.portal.page import Page, list_controls
 from bot.rules.facts.record import Choice
 from bot.services.common.files import FILE, forms_of, languages_of
-from bot.services.common.write_ups import RECEIPT
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
@@ -196,7 +195,7 @@ class Reader:
         if is_cleared or not any(message.kind in kinds for kinds in (RENDER, AT_MEETINGS, RENDER_DAILY)):
             return []
         is_loaded = loaded is not None and (message.decision or message.kind in AT_MEETINGS)
-        is_loaded = is_loaded and message.kind not in {*REQUEST_KINDS, RECEIPT}
+        is_loaded = is_loaded and message.kind not in KINDS_WITH_OWN_READER
         about = loaded if is_loaded else (await load_message_data(self.store, message, owed=False))[0]
         if about is None and message.kind in REQUEST_KINDS:
             return []

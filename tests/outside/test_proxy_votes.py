@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from tests.outside.pages import run
+from bot.services.people.at_meeting import load_meeting, tell_at
+from bot.text import words
+from tests.outside.pages import find_huw, run
 from tests.outside.phone import Phone
 from tests.stories.console import Console
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
@@ -27,3 +29,16 @@ async def test_a_proxy_vote_is_lodged_and_changed_on_the_page(tmp_path):
         await phone.press("Ask proxy", {"Physio": "Abstain"})
         rows = await run(workspace, lambda tx: tx.proxy_instructions(meeting))
         assert [row.answer for row in rows] == ["against", "abstain"]
+
+
+async def test_a_meetings_page_opens_for_a_member_who_was_asked_about_a_correction(tmp_path):
+    async with open_prepared_workspace(tmp_path, with_email=True) as workspace:
+        huw = await find_huw(workspace)
+
+        def ask(tx):
+            meeting = tx.meetings_at_hand(tx.body_by_key("cluster").id)[0].id
+            tell_at(tx, "correction-request", load_meeting(tx, meeting), huw, "asked", shown="gone", corrections="")
+            return meeting
+
+        page = await Phone(workspace).sign_in(f"meeting/{await run(workspace, ask)}")
+        assert words().say("correct-request-over") in page.text

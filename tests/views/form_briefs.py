@@ -37,6 +37,7 @@ from bot.views.votes import (
     statement_forms,
 )
 from bot.views.votes.change_form import render_change_form
+from bot.views.votes.papers import render_waiting
 from storage.facts import Budget, Decision, SittingState
 from storage.facts.uploads import Upload
 from tests.views import briefs as b
@@ -70,6 +71,7 @@ def _render_vote_forms(opening, own):
     options = ChangeOptions(title_bar=None, latest=latest, adds_papers=True, sends_note=True, restarts=True)
     yield "edit title", render_change_form(b.closed(title=own), options, SAY)
     yield "change a vote", render_change_form(vote, options, SAY, papers)
+    yield "wait for a vote's papers", render_waiting(render_change_form(vote, options, SAY, papers), SAY)
     yield "restart a vote", opening_form.opening([opening], SAY, {"title": own}, form_of="restart", papers=papers)
     yield "end confidentiality", decision_forms.disclose(vote, SAY)
     yield "correct a vote", opening_form.opening([opening], SAY, {"title": own}, form_of="mistake", after=vote.id)

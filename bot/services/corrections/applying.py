@@ -88,7 +88,7 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
         tx.update_record_correction(correction.id, state=CorrectionState.APPLIED)
     changed = [decision for decision in decisions if recounts[decision.id].is_changed]
     for decision in changed:
-        _settle_denials(tx, held.id, decision.id, last)
+        _settle_denials(tx, held.id, decision.id, last, {mandate.seat for mandate in edits[decision.id].proxies})
         _update_item(tx, decision)
     for objection in list_overridden(tx, meeting, objections):
         recount = recounts[objection.decision]
@@ -160,11 +160,12 @@ def list_taken_order(tx: Transaction, meeting: MeetingFacts) -> list[str]:
     return [item for item in dict.fromkeys((*corrected, *taken)) if item in listed]
 
 
-def _settle_denials(tx: Transaction, meeting: str, ident: str, correction: str) -> None:
-    """End each objection that the record now agrees with."""
+def _settle_denials(tx: Transaction, meeting: str, ident: str, correction: str, proxies: Collection[str]) -> None:
+    """End each objection that the record now agrees with, or that is to the proxy vote of a seat in `proxies`."""
     decision = tx.decision(ident)
     for denial in tx.denials(ident) if decision else ():
-        if decision and denial.meeting == meeting and _is_met(tx, decision, denial):
+        is_replaced = denial.of_proxy and denial.seat in proxies and denial.said is not Denies.NOTHING
+        if decision and denial.meeting == meeting and (is_replaced or _is_met(tx, decision, denial)):
             tx.add_denial(replace(denial, id=tx.new_id(), words="", at=tx.now(), settled_by=correction))
 
 

@@ -83,13 +83,13 @@ def list_open_items(tx: Transaction, meeting: MeetingFacts, member: str) -> list
         item
         for item in tx.items(meeting.meeting.id)
         if item.kind in DECIDED and not item.standing
-        if item.state in (ItemState.PROPOSED, ItemState.ACCEPTED) or (not is_own and _was_put(tx, item))
+        if item.state in (ItemState.PROPOSED, ItemState.ACCEPTED) or (not is_own and was_put(tx, item))
         if not is_item_hidden(tx, item.id, tx.act.person) and member not in list_ruled_out(tx, item.matter)
         if not is_own or all(motion.state is DecisionState.WITHDRAWN for motion in list_motions(tx, item))
     ]
 
 
-def _was_put(tx: Transaction, item: AgendaItem) -> bool:
+def was_put(tx: Transaction, item: AgendaItem) -> bool:
     if item.kind is ItemKind.RATIFICATION:
         return item.state is ItemState.DONE
     return any(motion.state is DecisionState.CLOSED for motion in list_motions(tx, item))

@@ -30,6 +30,7 @@ from bot.services.meetings.proxy_votes import (
     find_proxy,
     has_begun,
     store_instruction,
+    was_put,
 )
 from bot.services.people.at_meeting import change, load_meeting, open_at, refuse_at, tell_at, unfit_at
 from bot.services.people.attendance import load_attendance_list
@@ -39,19 +40,19 @@ from bot.services.record.meeting_entries import is_approval_waiting
 from bot.services.record.rules_input import load_facts
 from storage.facts import (
     Act,
-    ItemState,
     Mandate,
     MandateKind,
     OfferState,
     PresenceState,
     ReceivedBy,
+    SittingState,
 )
 from storage.facts.acting import FREE, ProxyInstruction
 from storage.facts.around_meetings import Denies
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
-    from datetime import date
+    from datetime import date, datetime
 
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
@@ -128,24 +129,30 @@ def _lodge(  # noqa: PLR0917 - the parts of one checked form
         build_instruction(tx, meeting, mandate, REST, ""), received=command.received.value, received_on=day
     )
     stored = _store_recorded(tx, meeting, mandate, answers, template)
-    if mandate.recorded_by and not stored.answers:
+    if stored.is_removed:
         _remove_proxy(tx, meeting, mandate)
         return ProxyVotesLodged(count=0, is_removed=True, mandate=mandate.id)
     if not sent_apologies(tx, meeting, command.member):
         meeting = meeting if meeting.stored else change(tx, meeting, called_at=tx.now())
-        note(tx, meeting, mandate.seat, command.member, PresenceState.APOLOGIES, tx.now())
+        note(tx, meeting, mandate.seat, command.member, PresenceState.APOLOGIES, _date_reply(tx, meeting))
     noted(tx, meeting)
     send_receipt(tx, meeting, stored)
     return ProxyVotesLodged(count=len(stored.answers.keys() - {REST}), mandate=mandate.id)
+
+
+def _date_reply(tx: Transaction, meeting: MeetingFacts) -> datetime:
+    """A closed meeting's attendance is as it stood at the close."""
+    return meeting.sitting.closed_at or tx.now()
 
 
 def _remove_proxy(tx: Transaction, meeting: MeetingFacts, mandate: Mandate) -> None:
     """End a proxy that an officer lodged and that has no vote left, with any apologies that came with it."""
     end(tx, meeting.body, mandate, ENDED_ON_REQUEST)
     last = load_attendance_list(tx, meeting.meeting.id).get_entry(mandate.seat)
-    is_with_proxy = last is not None and last.recorded_by == mandate.recorded_by and last.at >= mandate.given_at
+    is_with_proxy = last is not None and last.recorded_by == mandate.recorded_by
+    is_with_proxy = is_with_proxy and last is not None and last.at >= min(mandate.given_at, _date_reply(tx, meeting))
     if is_with_proxy and sent_apologies(tx, meeting, mandate.given_by):
-        note(tx, meeting, mandate.seat, mandate.given_by, PresenceState.EXPECTED, tx.now())
+        note(tx, meeting, mandate.seat, mandate.given_by, PresenceState.EXPECTED, _date_reply(tx, meeting))
         noted(tx, meeting)
 
 
@@ -189,10 +196,18 @@ def _check_answers(
     if not (recorded or command.is_rest_free or any(command.answers.values())):
         field = next((f"{ITEM_FIELD}{item}" for item in command.answers), "member")
         return FieldErrors(errors={field: _build_error("proxy-no-votes")})
-    standing = earlier.confirmed.recorded if earlier and has_begun(tx, meeting) else {}
+    standing = earlier.confirmed.recorded if earlier and not _can_remove(tx, meeting, command.member) else {}
     if removed := [item for item, answer in command.answers.items() if not answer and item in standing]:
         return FieldErrors(errors={f"{ITEM_FIELD}{item}": _build_error("proxy-vote-stays") for item in removed})
     return check_items(tx, meeting, command.member, command.answers, recorded)
+
+
+def _can_remove(tx: Transaction, meeting: MeetingFacts, member: str) -> bool:
+    """While a meeting is open, removing a vote that its member stands by would get round setting it aside."""
+    if not has_begun(tx, meeting) or meeting.sitting.state is SittingState.CLOSED:
+        return True
+    answers = {row.decision: row for row in tx.denials_at(meeting.meeting.id) if row.of_proxy and row.person == member}
+    return any(answer.said is not Denies.NOTHING for answer in answers.values())
 
 
 def _choose_mandate(
@@ -273,7 +288,7 @@ def disown_proxy_votes(tx: Transaction, command: DisownProxyVotes) -> ProxyVotes
     _update_open_motions(tx, meeting, before, after)
     for officer in sorted({row.recorded_by or "" for row in before.recorded.values()}):
         tell_at(tx, "proxy-votes-disowned", meeting, officer, tx.new_id(), member=member)
-    if mandate.recorded_by and not after.answers:
+    if after.is_removed:
         _remove_proxy(tx, meeting, mandate)
     end_receipt(tx, command.meeting, mandate, "disowned")
     return ProxyVotesLodged(count=len(after.own.keys() - {REST}))
@@ -281,7 +296,7 @@ def disown_proxy_votes(tx: Transaction, command: DisownProxyVotes) -> ProxyVotes
 
 def _list_taken(tx: Transaction, meeting: MeetingFacts) -> set[str]:
     """Return the items whose instructions are part of the record, and so are disputed rather than taken back."""
-    return {item.id for item in tx.items(meeting.meeting.id) if item.state is ItemState.DONE}
+    return {item.id for item in tx.items(meeting.meeting.id) if was_put(tx, item)}
 
 
 def _object_where_counted(tx: Transaction, meeting: MeetingFacts, items: Collection[str]) -> bool:

@@ -55,6 +55,11 @@ class Instructions:
         return self.own | {item: row.answer for item, row in self.recorded.items()}
 
     @property
+    def is_removed(self) -> bool:
+        """Whether an officer lodged this proxy, and all of it has since been taken back."""
+        return bool(self.mandate.recorded_by) and not self.answers
+
+    @property
     def confirmed(self) -> Instructions:
         """The instructions without those that a result could not rest on until the member confirms them."""
         return Instructions(self.mandate, tuple(row for row in self.rows if not row.needs_confirmation))

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from bot.services.meetings.quorum import quorum_at
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.proxy_instructions import Lodging, list_lodgings
+from bot.services.people.proxy_instructions import Lodging, list_lodgings, load_instructions
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
 from bot.services.read_models.chairs import find_chairs
 from bot.services.record.presence_denials import find_latest_denials
@@ -169,6 +169,7 @@ def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
     }
     denying = {stay.person: absent[stay.person] for stay in stays if stay.person in absent}
     proxies = [mandate for mandate in list_mandates(tx, meeting) if mandate.holder and mandate.seat not in stayed]
+    proxies = [proxy for proxy in proxies if not load_instructions(tx, proxy, meeting.meeting.id).is_removed]
     return Minuted(
         denying=denying,
         nominees=meeting.put_there,

@@ -93,3 +93,4 @@ correct-proxy = { $count ->
 correct-needs-giver = Mae hyn yn dibynnu ar bleidlais brocsi { $who }, a rhaid iddynt gytuno. Fel arall, y cyfarfod nesaf fydd yn penderfynu.
 correct-your-proxy = Mae hyn yn dibynnu ar sut y cofnodwyd eich pleidlais brocsi. Gwiriwch eich derbynneb, a chytunwch dim ond os dyna oedd eich dymuniad. Fel arall, y cyfarfod nesaf fydd yn penderfynu.
 proxy-votes-no-quorum = Nid yw pleidleisiau procsi yn cyfrif tuag at y cworwm.
+proxy-votes-over = Mae’r cyfarfod drosodd. Os gohiriwyd eitem i gyfarfod arall, nid yw eich pleidlais yn mynd gyda hi.

@@ -93,3 +93,4 @@ correct-proxy = { $count ->
 correct-needs-giver = This depends on the proxy vote of { $who }, who must agree. Otherwise the next meeting decides.
 correct-your-proxy = This depends on how your proxy vote was recorded. Check your receipt, and agree only if that is what you wanted. Otherwise the next meeting decides.
 proxy-votes-no-quorum = Proxies don’t count towards the quorum.
+proxy-votes-over = The meeting is over. If an item was deferred to another meeting, your vote does not go with it.

@@ -45,7 +45,9 @@ def closing(brief: MeetingBrief, words: Words) -> Block:
     if current is not None:
         field = Field(name="taken", label=words.say("closing-taken", item=item_title(current, words)))
         choices = [(name, words.say(f"closing-taken-{name}"), "") for name in ("done", "later")]
-        blocks.append(form.picked(field, choices, entered="later"))
+        outcomes = [motion.outcome for motion in current.put if motion.outcome is not None]
+        is_waiting = bool(outcomes) and outcomes[-1].result == "undetermined"  # It was put, and waits for an answer.
+        blocks.append(form.picked(field, choices, entered="done" if is_waiting else "later"))
     blocks += render_times(brief, words)
     if brief.terms.meetings.closing.financial_log:
         blocks += render_log(brief, words)

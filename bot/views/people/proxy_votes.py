@@ -141,6 +141,8 @@ def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
     ]
     rest = text_of(data, "rest")
     notes = [words.say(f"proxy-votes-rest-{rest if rest in (FREE, NO_VOTE) else 'set'}", who=holder)]
+    if brief.sitting.state == "closed":
+        notes = [words.say("proxy-votes-over")]
     lead = words.say("proxy-votes-lodged" if votes else "proxy-votes-all-free")
     if recorder and (received_on := text_of(data, "received_on")):
         day = words.plain_day(date.fromisoformat(received_on))

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from bot.services.corrections.late_proxies import disown_and_withdraw
 from bot.services.meetings.recorded_proxy_votes import DisownProxyVotes
 from bot.services.minutes.minutes import SendMinutes, send_minutes
+from bot.services.read_models.minuted import record_attendance
+from bot.services.record.ratification_roll import load_as_held
 from tests.services.corrections.correcting import LEAD, confirm, correct, get_count, list_told, read, voted
 from tests.services.meeting_world import put
 from tests.services.meetings.proxy_world import (
     DENTIST,
+    NURSE,
     OTHERS,
     SIGNATURE,
     SPENDING,
@@ -141,4 +146,30 @@ async def test_a_forgotten_vote_on_a_ratification_is_counted_once_confirmed(worl
     for person in (LEAD, DENTIST):
         accepted(await confirm(world, meeting, person))
     assert await get_result(world, decision) == ("carried", "ratification", "signature")
+    assert not await audit(world, tmp_path)
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_a_vote_that_was_counted_for_the_wrong_member_is_moved_to_the_right_one(world, tmp_path, is_closed):
+    meeting, first, _ = await plan(world)
+    accepted(await lodge(world, meeting, {first: "for"}, member=NURSE))
+    await start(world, meeting, 8)
+    decision = await count_hands(world, meeting, first)
+    if is_closed:
+        await finish_meeting(world, meeting)
+    world.now += timedelta(hours=1)
+    accepted(await world.do(disown_and_withdraw, DisownProxyVotes, NURSE, meeting=meeting))
+    assert accepted(await lodge(world, meeting, {first: ""}, member=NURSE)).is_removed
+    accepted(await lodge(world, meeting, {first: "for"}))
+    shown = (await read(world, meeting, LEAD)).waiting.fingerprint
+    for person in (LEAD, NURSE, DENTIST):
+        accepted(await confirm(world, meeting, person, shown=shown))
+    assert (await get_result(world, decision), await get_count(world, decision)) == (SIGNATURE, ("carried", 9, 0))
+    brief = await world.brief(decision)
+    assert not brief.status.is_disputed
+    assert not await world.look(lambda tx: tx.denials(decision))
+    if not is_closed:
+        await finish_meeting(world, meeting)
+    minuted = await world.look(lambda tx: record_attendance(tx, load_as_held(tx, tx.meeting(meeting))))
+    assert (list(minuted.proxies), set(minuted.attendance.apologies)) == (["dental"], {DENTIST})
     assert not await audit(world, tmp_path)
