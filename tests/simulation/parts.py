@@ -119,6 +119,12 @@ class Parts:
         deputies = {(entry.person, entry.only * (entry.only in self.business)) for entry in self._list_cover(body)}
         return {(person, "") for person in people} | deputies
 
+    def has_part(self, recipient: str, body: str, decision: str | None) -> bool:
+        """Return whether a recipient is a channel, or has a part in a committee or in this one of its votes."""
+        return recipient[0] in "CG" or not self.list_participants(body).isdisjoint(
+            {(recipient, ""), (recipient, decision)}
+        )
+
     def has_just_declined(self, person: str) -> bool:
         """Return whether the last cover to end was a request to this person, which they had not accepted."""
         ended = [entry for entry in self._cover.values() if entry.ends <= self._now()]
@@ -200,6 +206,7 @@ class Parts:
             self._record_cover,
             self._record_cover_answer,
             self._record_words,
+            self._record_action,
             self._record_interest,
         ):
             record(type(command).__name__, command, reply)
@@ -377,6 +384,12 @@ class Parts:
                 about.ends = now
         if name == "PutDecision" and about and hasattr(reply, "decision"):
             self.business[reply.decision] = about
+
+    def _record_action(self, name: str, _command: Any, reply: Any) -> None:
+        """The form for a chair's action is submitted first, and the action is taken once it has been checked."""
+        waiting = [row for key, row in self.business.items() if key.startswith("waiting ")]
+        if name == "TakeAction" and waiting and hasattr(reply, "decision"):
+            self.business[reply.decision] = waiting[-1]
 
     def _find_business(self, name: str, command: Any) -> Business | None:
         about = self.business.get(getattr(command, "item", "") or getattr(command, "decision", ""))

@@ -90,7 +90,8 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     changed = [decision for decision in decisions if recounts[decision.id].is_changed]
     earlier: dict[str, Poll | Question] = {**{row.decision.id: row for row in questions}, **polls}
     for decision in changed:
-        _settle_denials(tx, held.id, decision.id, last, earlier[decision.id])
+        proxies = {mandate.seat for mandate in edits[decision.id].proxies}
+        _settle_denials(tx, held.id, decision.id, last, earlier[decision.id], proxies=proxies)
         _update_item(tx, decision)
     for objection in list_overridden(tx, meeting, objections):
         recount = recounts[objection.decision]
@@ -162,13 +163,16 @@ def list_taken_order(tx: Transaction, meeting: MeetingFacts) -> list[str]:
     return [item for item in dict.fromkeys((*corrected, *taken)) if item in listed]
 
 
-def _settle_denials(tx: Transaction, meeting: str, ident: str, correction: str, earlier: Poll | Question) -> None:
-    """End each objection that the record now agrees with."""
+def _settle_denials(
+    tx: Transaction, meeting: str, ident: str, correction: str, earlier: Poll | Question, *, proxies: Collection[str]
+) -> None:
+    """End each objection that the record now agrees with, or that is to the proxy vote of a seat in `proxies`."""
     decision = tx.decision(ident)
     for denial in tx.denials(ident) if decision else ():
         if decision is None or denial.meeting != meeting:
             continue
-        if _is_claim_met(tx, decision, denial, earlier) if denial.claim else _is_met(tx, decision, denial):
+        is_met = _is_claim_met(tx, decision, denial, earlier) if denial.claim else _is_met(tx, decision, denial)
+        if is_met or (denial.of_proxy and denial.seat in proxies and denial.said is not Denies.NOTHING):
             tx.add_denial(replace(denial, id=tx.new_id(), words="", at=tx.now(), settled_by=correction))
 
 
