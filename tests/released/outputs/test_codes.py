@@ -31,6 +31,7 @@ EXPECTED = {
         "disputed": {"status_code": "no-decision", "result_code": "disputed", "may_act_code": "no"},
         "undetermined": {"status_code": "no-decision"},
         "waits for ratification": {"waiting_for": ["ratification"], "may_act_code": "provisionally"},
+        "to be announced": {"status_code": "awaiting", "waiting_for": ["receipts"], "may_act_code": "not-yet"},
         "to be approved": {"status_code": "awaiting", "waiting_for": ["approval"], "may_act_code": "not-yet"},
         "lost": {"status_code": "final", "result_code": "lost"},
         "inquorate": {"status_code": "no-decision", "result_code": "inquorate"},
@@ -82,6 +83,10 @@ def list_cases(briefs):
     planned, set_aside = HowReached(is_planned=True), HowReached(set_aside={why.value: why for why in SetAside})
     for table, columns, case, brief in list_released_cases(briefs):
         yield table, columns, case, brief
+        if (table, case) == ("decisions", "to be approved"):
+            (line,) = brief.about.decisions
+            held = replace(line, conditions=replace(line.conditions, needs_approval=False, is_unannounced=True))
+            yield table, columns, "to be announced", replace(brief, about=replace(brief.about, decisions=(held,)))
         for name, reached in {"planned": planned, "set aside": set_aside}.items() if case == "remote" else ():
             if table == "decisions":
                 changes = {"decisions": (replace(brief.about.decisions[0], reached=reached),)}
