@@ -116,7 +116,7 @@ def compare_money(life, tx, matters=()) -> None:
     for label, decision in life.decisions.items():
         if decision.matter in matters and books.is_carried(decision):
             is_allowed = allows_spending(tx, tx.decision(life.ids[decision]))
-            check("spending can start", (label, books.can_spend(decision)), (label, is_allowed))
+            check("spending can start", (label, model.can_spend(decision)), (label, is_allowed))
 
 
 def check_money(life) -> None:

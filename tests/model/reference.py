@@ -695,6 +695,11 @@ class Model:
     def is_reopened(self, decision: Decision) -> bool:
         return any(self.get_result(other) in ("open", "undetermined") for other in self.list_replacements(decision))
 
+    def can_spend(self, decision: Decision) -> bool:
+        """Spending that a meeting agreed without a vote in Slack waits for its receipts, which go at the close."""
+        is_unannounced = decision.objectors is not None and not decision.meeting.is_closed
+        return self.books.can_spend(decision) and not is_unannounced
+
     def list_waits(self, decision: Decision) -> set[str]:
         result = self.get_result(decision)
         if self.is_to_be_confirmed(decision):
