@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+from unittest.mock import patch
+
 import pytest
 
+from bot.cli import adopt
 from bot.services.agenda.notes import merge_notes
 from bot.services.record import entries
+from bot.terms.reading import read_terms_data
 from bot.views.components.blocks import button
 from tests.stories.forms import read_store, wait_for_confirmation
 from tests.stories.meetings.running import GP, LEAD, SECRETARY, THERE, called, console, day, workspace
-from tests.stories.workspace import CHANNEL
+from tests.stories.workspace import CHANNEL, open_workspace
 
 __all__ = ["workspace"]
 
@@ -334,11 +338,25 @@ async def test_without_a_quorum_an_item_moves_to_the_next_meeting(workspace, cha
     assert (await read_item(workspace, "Winter pressures")).state == "deferred"
 
 
+@pytest.fixture
+async def confirming_group(database_url):
+    """A workspace whose planning group still has terms that ask the Chair to confirm each result."""
+
+    def read_terms(name, **where):
+        confirmation = {"confirmation": {"clause": "6", "words": "The chair confirms."}} if name == "pcpg" else {}
+        return {**read_terms_data(name, **where), **confirmation}
+
+    with patch.object(adopt, "read_terms_data", read_terms):
+        async with open_workspace(database_url) as made:
+            yield made
+
+
 @pytest.mark.parametrize(
     ("casting", "result"),
     [("For", "Decided on the Chair’s casting vote"), ("Against", "Not carried"), ("No casting vote", "not carried")],
 )
-async def test_the_casting_vote_and_the_confirmation_are_steps_for_the_chair(workspace, casting, result):
+async def test_the_casting_vote_and_the_confirmation_are_steps_for_the_chair(confirming_group, casting, result):
+    workspace = confirming_group
     await workspace.slack.command(CHAIR, PCPG, "/quorate agenda")
     await console(workspace, CHAIR, PCPG).fill_in("agenda.add", title="Falls service")
     await workspace.move(to=(await workspace.moments("label"))["To the next meeting (pcpg)"])
