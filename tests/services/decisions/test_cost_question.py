@@ -1,5 +1,6 @@
 """If the text names another amount, the form asks once and accepts the answer. Some answers need a second person."""
 
+import json
 from datetime import timedelta
 
 import pytest
@@ -101,7 +102,10 @@ async def test_the_form_asks_once_and_believes_the_answer(world, example):
     assert "Cost confirmed by Person U01" in str(card(brief, words()).blocks)
     form |= {"title": "Another", "text": f"Give {text}.", "money": "some"}
     agreed = await put(world, await gathered(world), consensus="agreed", **form)
-    assert (await get_result(world, agreed.decision) == WAITING) is is_avoided
+    holds = await world.look(lambda tx: tx.entries_of(world.body, "slack:entry:to-confirm"))
+    reasons = [json.loads(event.bytes)["data"]["why"] for event in holds]
+    assert await get_result(world, agreed.decision) == WAITING  # No signatory will see it, whatever it costs.
+    assert reasons == ["cost" if is_avoided else "spending"]
 
 
 async def test_a_consensus_is_confirmed_by_another_member_who_was_present(world, tmp_path):
@@ -148,6 +152,7 @@ async def hold_motion(world):
     meeting = await gathered(world, SEATS[1:])
     motion = await enter_motion(world, meeting, 0, SEATS[8:], PEOPLE["lead"], amount="600", decision_class="small")
     await finish_meeting(world, meeting)
+    assert (await answer(world, "gp", motion)).refs
     return meeting, motion
 
 

@@ -328,7 +328,9 @@ async def test_the_same_words_next_month_do_not_replace_a_confirmed_decision(wor
 
 
 async def test_one_tap_also_gives_the_confirmation_that_the_terms_ask_of_the_chair(world):
-    decision = await enter_motion(world, await start_write_up(world, chair_confirms=True), **SPENDING)
+    meeting = await start_write_up(world, chair_confirms=True)
+    decision = await enter_motion(world, meeting, **SPENDING)
+    await finish_meeting(world, meeting)
     assert [task.act for task in named(await owed(world), "result-confirmation")] == ["confirm-entry"]
     accepted(await answer(world, "lead", decision))
     assert named(await owed(world), "result-confirmation") == []

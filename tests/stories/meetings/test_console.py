@@ -11,6 +11,7 @@ from bot.services.agenda.notes import merge_notes
 from bot.services.record import entries
 from bot.terms.reading import read_terms_data
 from bot.views.components.blocks import button
+from tests.databases import sqlite_url
 from tests.stories.forms import read_store, wait_for_confirmation
 from tests.stories.meetings.running import GP, LEAD, SECRETARY, THERE, called, console, day, workspace
 from tests.stories.workspace import CHANNEL, open_workspace
@@ -339,7 +340,7 @@ async def test_without_a_quorum_an_item_moves_to_the_next_meeting(workspace, cha
 
 
 @pytest.fixture
-async def confirming_group(database_url):
+async def confirming_group(tmp_path):
     """A workspace whose planning group still has terms that ask the Chair to confirm each result."""
 
     def read_terms(name, **where):
@@ -347,7 +348,7 @@ async def confirming_group(database_url):
         return {**read_terms_data(name, **where), **confirmation}
 
     with patch.object(adopt, "read_terms_data", read_terms):
-        async with open_workspace(database_url) as made:
+        async with open_workspace(sqlite_url(tmp_path)) as made:
             yield made
 
 
