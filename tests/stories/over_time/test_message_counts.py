@@ -105,7 +105,7 @@ class Quarter:
         screen = Console(self.slack, SECRETARY, CHANNEL)
         await screen.start()
         await screen.open_business()
-        if screen.field("minutes"):
+        if has_minutes := bool(screen.field("minutes")):
             await screen.submit(minutes="approved")
         await screen.go_to("For ratification")
         for _ in range(2):
@@ -117,6 +117,8 @@ class Quarter:
             await self.steps.settle()
         await screen.close_meeting(confirmed="yes")
         await self.go_to(self.steps.now() + timedelta(minutes=5))
+        if has_minutes:  # The Chair signs the last minutes as approved.
+            await self.press(LEAD, "entry.confirm")
         await self.press(SECRETARY, "minutes.send")
 
     async def play(self) -> None:
@@ -190,10 +192,11 @@ def test_three_months_send_few_messages_and_every_request_arrives(tmp_path):
 
     # A member is asked for each vote, and for each meeting to declare, to check their record and to check the minutes.
     member = Counter({"reminder": 4, "meeting-tomorrow": 2, "write-up-receipt": 2, "minutes-draft": 2})
+    chair = Counter({"agenda-asked": 2, "ratification-notice": 2, "ratification-prompt": 2, "write-up-request": 1})
     requests = {
         PROMPT: member,
         LATE: member + Counter(reminder=1),  # The urgent vote's last call finds them yet to vote.
-        LEAD: member + Counter({"agenda-asked": 2, "ratification-notice": 2, "ratification-prompt": 2}),
+        LEAD: member + chair,
         EMAIL: member + Counter({"reminder": 1, "result-notice": 4, "agenda": 2, "meeting-over": 2}),
         SECRETARY: Counter({"ratification-prompt": 2, "minutes-ready": 2}),
         SIGNATORY: Counter({"signature-request": 3}),
