@@ -114,7 +114,7 @@ async def test_spending_is_not_final_while_a_members_organisation_has_to_approve
     await story.do(chair.put("That we fund flu clinics.", "agreed", "40000"))
     assert "Do not spend yet." in await story.read_result(ref, PCPG)
     await story.do(chair.close_meeting())
-    await story.press(COUNCIL, "entry.confirm")
+    await story.press("U0COUNTYDIRECTOR", "entry.confirm")
     assert "Carried and final" in await story.read_result(ref, PCPG)
 
     await story.type(COUNCIL, f"/quorate approval {ref}", PCPG)

@@ -104,8 +104,9 @@ async def test_the_form_asks_once_and_believes_the_answer(world, example):
     agreed = await put(world, await gathered(world), consensus="agreed", **form)
     holds = await world.look(lambda tx: tx.entries_of(world.body, "slack:entry:to-confirm"))
     reasons = [json.loads(event.bytes)["data"]["why"] for event in holds]
-    assert await get_result(world, agreed.decision) == WAITING  # No signatory will see it, whatever it costs.
-    assert reasons == ["cost" if is_avoided else "spending"]
+    is_signed_for = brief.terms.decision_class(brief.decision_class).needs_signature
+    assert reasons == (["cost"] if is_avoided else [] if is_signed_for else ["spending"])
+    assert (await get_result(world, agreed.decision) == WAITING) is bool(reasons)
 
 
 async def test_a_consensus_is_confirmed_by_another_member_who_was_present(world, tmp_path):
