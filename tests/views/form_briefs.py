@@ -71,7 +71,8 @@ def _render_vote_forms(opening, own):
     options = ChangeOptions(title_bar=None, latest=latest, adds_papers=True, sends_note=True, restarts=True)
     yield "edit title", render_change_form(b.closed(title=own), options, SAY)
     yield "change a vote", render_change_form(vote, options, SAY, papers)
-    yield "wait for a vote's papers", render_waiting(render_change_form(vote, options, SAY, papers), SAY)
+    submitted = {**render_change_form(vote, options, SAY, papers), "state": {"values": {}}}
+    yield "wait for a vote's papers", render_waiting(submitted, SAY)
     yield "restart a vote", opening_form.opening([opening], SAY, {"title": own}, form_of="restart", papers=papers)
     yield "end confidentiality", decision_forms.disclose(vote, SAY)
     yield "correct a vote", opening_form.opening([opening], SAY, {"title": own}, form_of="mistake", after=vote.id)
