@@ -33,17 +33,17 @@ if TYPE_CHECKING:
 
     from bot.text import Words
 
-_PUBLIC_KINDS = """
-    card reminder vote-asked nudge card-direct quorum-warning result result-notice result-corrected urgent-decided
-    matter-told casting-request signature-request signatory-missing signed-disputed action-vote-lost
-    ratification-prompt ratification-notice ratified not-ratified activation-request practice-card practice-result
-    digest meeting-notice meeting-panel meeting-moved venue-changed meeting-stood-down stand-down-asked
-    meeting-tomorrow short-notice agenda agenda-asked papers-changed paper-not-in-pack item-left-out invited
-    invited-to-all invitation-ended invitation-recorded no-longer-invited guest-by-hand chair-handed close-request
-    meeting-over meeting-reopened write-up-summary minutes-ready minutes-draft minutes-correction minutes-corrected
-    minutes-redrafted minutes-approved minutes-released copies-refused action-given
-"""
-PUBLIC_KINDS = frozenset(_PUBLIC_KINDS.split())
+PUBLIC_KINDS = frozenset({
+    "card", "reminder", "vote-asked", "nudge", "card-direct", "quorum-warning", "result", "result-notice",
+    "result-corrected", "urgent-decided", "matter-told", "casting-request", "signature-request", "signatory-missing",
+    "signed-disputed", "action-vote-lost", "ratification-prompt", "ratification-notice", "ratified", "not-ratified",
+    "activation-request", "practice-card", "practice-result", "digest", "meeting-notice", "meeting-panel",
+    "meeting-moved", "venue-changed", "meeting-stood-down", "stand-down-asked", "meeting-tomorrow", "short-notice",
+    "agenda", "agenda-asked", "papers-changed", "paper-not-in-pack", "item-left-out", "invited", "invited-to-all",
+    "invitation-ended", "invitation-recorded", "no-longer-invited", "guest-by-hand", "chair-handed", "close-request",
+    "meeting-over", "meeting-reopened", "write-up-summary", "minutes-ready", "minutes-draft", "minutes-correction",
+    "minutes-corrected", "minutes-redrafted", "minutes-approved", "minutes-released", "copies-refused", "action-given",
+})  # fmt: skip
 """The kinds that keep their headers, because they have no private words unless their subject is confidential."""
 HEADING = "heading"
 """Starts the block ID of a header that was converted."""

@@ -48,7 +48,8 @@ async def _vote_and_change(workspace):
     assert "You voted Against" in shown(receipt)
     await workspace.card_says("6 of 12 have voted")
     await workspace.tap("U0THIRDSECTOR", "vote.for")
-    await workspace.until(lambda: len(workspace.slack.dms("U0THIRDSECTOR")) >= 2, "a second receipt")
+    await workspace.until(lambda: "You voted For" in shown(workspace.slack.dms("U0THIRDSECTOR")[-1]), "the new vote")
+    assert len(workspace.slack.dms("U0THIRDSECTOR")) == 1, "a receipt replaces the one before it"
     assert "6 of 12" in workspace.card()["text"]
 
 

@@ -57,7 +57,7 @@ NOT_FROM_AN_ENUM = {
     *("asked-words-{}", "asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
     *("card-{}", "column-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
     *("duty-became-{}", "earlier-ruling-{}", "replay-{}", "setup-{}", "site-{}", "submit-{}", "title-{}"),
-    *("terms-part-{}", "paper-short-{}", "corrected-{}", "corrected-{}-why"),
+    *("terms-part-{}", "paper-short-{}", "corrected-{}", "corrected-{}-why", "correct-what-{}", "erase-in-{}"),
 }
 """Patterns that are filled from literals or from the terms, and share some words with an enum by chance."""
 

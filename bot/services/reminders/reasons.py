@@ -86,6 +86,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "confirmation-request": (OWED, "confirmation"),
     "write-up-request": (OWED, "meeting"),
     **dict.fromkeys(("entry-refused", "write-up-refused"), (ACTED, "meeting")),
+    "notes-unsaved": (TROUBLE, ""),
     "correction-request": (OWED, "meeting"),
     **dict.fromkeys(
         ("correction-settled", "record-corrected", "result-corrected", "meeting-reopened"), (ACTED, "meeting")

@@ -28,7 +28,9 @@ counted-said-present = Rydych wedi dweud nad oeddech wedi gadael. Mae’r pwyllg
 count-denied-vote = Mae { $who } yn dweud bod eu pleidlais wedi’i chofnodi’n anghywir.
 count-denied-count = Mae { $who } yn dweud bod y cyfrif yn anghywir.
 count-denied-present = Mae { $who } yn dweud bod y cofnod yn anghywir: nid oedd yr aelod wedi gadael.
-counts-wrong = Mae { $seats } yn dweud bod y cyfrif yn anghywir.
+counts-wrong = { $count ->
+   *[other] Mae { $seats } yn dweud bod y cyfrif yn anghywir.
+}
 claims-denied-stands = Ni fyddai hynny’n newid y canlyniad, felly mae’n dal i gyfrif.
 claims-denied-disputed = Gallai hynny newid y canlyniad, felly mae dan anghydfod. Peidiwch â gweithredu arno, ei lofnodi na’i gadarnhau.
 correct-objects-count = Dywed { $who } fod y cyfrif yn anghywir.

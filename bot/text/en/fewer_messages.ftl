@@ -1,6 +1,6 @@
 ## Fewer messages
 
-notices-default = This is your current setting. Until you choose one, you also get news that isn’t in the channel.
+notices-default = This is your current setting. Until you choose one, you also get news that you wouldn’t otherwise see.
 ratification-others =
     { $count ->
         [one] 1 other decision is also for ratification.

@@ -540,7 +540,7 @@ entry-intro = { $count ->
    *[other] These were recorded for the meeting on { $date }. They have no effect until you confirm them.
 }
 entry-casting = Your casting vote: { $choice }
-entry-newcomers = Counts { $who }, whose appointment was entered after the meeting began
+entry-newcomers = Counts { $who }, whose appointment was entered after the meeting started
 entry-result = If confirmed: { $result }
 button-entry-confirm = { $count ->
     [one] Confirm result

@@ -78,7 +78,7 @@ async def test_a_result_that_depends_on_the_appointment_is_to_be_confirmed(world
     await finish_meeting(world, meeting)
     assert await get_result(world, motion) == ("undetermined", "confirmation")
     (request,) = await Inbox(world, "confirmation-request", "write-up-request").texts(LEAD)
-    assert "whose appointment was entered after the meeting began" in request
+    assert "whose appointment was entered after the meeting started" in request
     assert "Took part as a new member." in request
     accepted(await answer(world, "lead", motion))
     assert await get_result(world, motion) == ("lost",)
