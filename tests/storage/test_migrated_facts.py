@@ -13,10 +13,10 @@ from bot.app import start_store
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.reminders.notices import ChooseNotices, choose_notices
 from storage.facts import Act, Notices, Person
-from storage.migrations.versions import r0119_chosen_notices as chosen_notices
-from tests.databases import sqlite_url
 from storage.migrations import migrate
+from storage.migrations.versions import r0119_chosen_notices as chosen_notices
 from storage.store import open_store
+from tests.databases import sqlite_url
 from tests.storage.raw import REFUSED, execute
 from tests.storage.test_migrations import empty, load_first, revisions
 

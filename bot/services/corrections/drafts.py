@@ -245,5 +245,6 @@ def save_corrections(
     is_incomplete = preview.unchaired or list_missing(tx, preview, tx.act.person)
     if not drafts or is_incomplete or fingerprint(drafts, preview) != command.shown:
         return replace(_report(tx, command.meeting, preview), is_stale=True)
-    is_waiting = enter_corrections(tx, meeting, [replace(draft, reason=reason) for draft in drafts], store_copies)
+    with_reason = [replace(draft, reason=reason) for draft in drafts]
+    is_waiting = enter_corrections(tx, meeting, with_reason, store_copies, preview)
     return CorrectionsSaved(meeting=command.meeting, is_waiting=is_waiting)

@@ -122,7 +122,8 @@ def _describe_denial(tx: Transaction, meeting: MeetingFacts, facts: DecisionFact
         return replace(objection, decision=denial.decision, claim=PROXY)
     if denial.claim == Claim.COUNT:
         outcome = facts.decision.outcome
-        return replace(objection, decision=denial.decision, claim=Claim.COUNT, result=outcome and outcome.result)
+        result = outcome.result if outcome else None
+        return replace(objection, decision=denial.decision, claim=Claim.COUNT, result=result)
     own = (row for row in list_attendance(tx, meeting) if (row.seat, row.person) == (denial.seat, denial.person))
     listed = next(own, None)
     attendance = AttendanceChange(seat=denial.seat, person=denial.person, state=PresenceState.EXPECTED)

@@ -103,9 +103,16 @@ def fingerprint(corrections: Sequence[RecordCorrection], preview: Preview) -> st
 
 
 def enter_corrections(
-    tx: Transaction, meeting: MeetingFacts, drafts: Sequence[RecordCorrection], store_copies: StoreCopies | None
+    tx: Transaction,
+    meeting: MeetingFacts,
+    drafts: Sequence[RecordCorrection],
+    store_copies: StoreCopies | None,
+    preview: Preview | None = None,
 ) -> bool:
-    """Put drafts on record, and apply those that need no one's word. Return whether they are waiting."""
+    """Put drafts on record, and apply those that need no one's word. Return whether they are waiting.
+
+    `preview` is that of the drafts with whatever is waiting, if this transaction has already worked it out.
+    """
     held, subjects = meeting.meeting, {get_subject(draft.change) for draft in drafts}
     earlier = list_waiting(tx, held.id)
     for correction in earlier:
@@ -119,7 +126,8 @@ def enter_corrections(
     own = waiting[-len(drafts) :]
     if len(own) < len(waiting) and _stands_alone(tx, meeting, own, waiting):
         carry_out(tx, meeting, own, store_copies)
-    review_waiting(tx, meeting, store_copies, before=get_preview(earlier))
+        preview = None
+    review_waiting(tx, meeting, store_copies, before=get_preview(earlier), preview=preview)
     return own[-1].id in {correction.id for correction in list_waiting(tx, held.id)}
 
 
@@ -143,11 +151,16 @@ def _stands_alone(
 
 
 def review_waiting(
-    tx: Transaction, meeting: MeetingFacts, store_copies: StoreCopies | None, *, before: Preview
+    tx: Transaction,
+    meeting: MeetingFacts,
+    store_copies: StoreCopies | None,
+    *,
+    before: Preview,
+    preview: Preview | None = None,
 ) -> None:
     """After the waiting set has changed, apply it if it needs no one's word, and otherwise ask for that afresh."""
     waiting = list_waiting(tx, meeting.meeting.id)
-    preview = preview_corrections(tx, meeting.meeting, waiting)
+    preview = preview or preview_corrections(tx, meeting.meeting, waiting)
     authors = {correction.author for correction in waiting}
     if waiting and not (preview.needs_second_person or preview.unchaired or set(preview.set_aside) - authors):
         carry_out(tx, meeting, waiting, store_copies, before=before)

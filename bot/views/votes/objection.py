@@ -137,7 +137,7 @@ def _list_claims(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote, 
     if not vote.by_show_of_hands or _is_secret(brief):
         return [(Claim.OTHER, words.say("object-claim-other")), (Claim.NONE, words.say("object-claim-no-vote"))]
     choice = dict(reader.own_votes).get(vote.ballot)
-    return [(claim, words.say(f"object-claim-{claim}")) for claim in VOTE_CLAIMS if claim != choice]
+    return [(claim, words.say(f"object-claim-{claim}")) for claim in VOTE_CLAIMS if claim.value != choice]
 
 
 def _offer_on_vote(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote, words: Words) -> list[Option]:

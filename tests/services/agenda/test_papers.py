@@ -59,7 +59,7 @@ async def test_papers_are_out_when_the_secretariat_says_so_and_late_after_their_
     assert not [one for one in named(await owed(world), "papers") if one.meeting == meeting]
     papers = (await look(world, meeting, LEAD)).around.papers
     assert (papers.late, papers.clause, papers.sends) == (late, "5.5", False)
-    assert len(await world.parcels("agenda")) == 2, "once set, and once with its papers"
+    assert len(await world.parcels("agenda")) == 1, "with no papers to add, the agenda is not posted again"
     refused(await sends(world, meeting), "papers-sent-already")
 
 

@@ -12,7 +12,7 @@ from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import answers, named
 from tests.services.conflicts.denying import says
 from tests.services.deciding import with_casting_vote
-from tests.services.meeting_world import list_receipted, LEAD, SEVEN, close, gathered, here, put
+from tests.services.meeting_world import LEAD, SEVEN, close, gathered, here, list_receipted, put
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
 
 
