@@ -11,6 +11,7 @@ from bot.services.agenda.drafts import save_meeting_drafts
 from bot.services.common.crowds import told_alone
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
+from bot.services.common.roles import Phase
 from bot.services.common.write_ups import add_to_batch, queue_receipts
 from bot.services.meetings.quorum import inquorate_there, without_unsent, without_unsent_deputies
 from bot.services.minutes.stored import find_stored
@@ -19,6 +20,7 @@ from bot.services.people.at_meeting import (
     change,
     load_meeting,
     members,
+    out_of_phase,
     refuse_at,
     retell_at,
     tell_at,
@@ -139,7 +141,7 @@ def approve_minutes(
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "minutes-approval", meeting, command.act.person) or approved_already(meeting)
+    finding = _check_approver(tx, meeting) or approved_already(meeting)
     if finding is None and meeting.sitting.minutes is MinutesState.NONE and not command.is_outside:
         finding = not_met(meeting.terms, "minutes-not-sent", "meeting")
     approving_id = tx.sitting_now(meeting.body.id)
@@ -160,6 +162,15 @@ def approve_minutes(
     else:
         record_approval(tx, meeting, approving, store_copies, is_outside=command.is_outside)
     return MinutesApproved(meeting=meeting.meeting.id, is_unconfirmed=is_unconfirmed, awaits_nomination=bool(nominee))
+
+
+def _check_approver(tx: Transaction, meeting: MeetingFacts) -> Finding | None:
+    """The person in the chair now can sign the last minutes, even if they did not run that meeting."""
+    current = tx.sitting_now(meeting.body.id)
+    approving = load_meeting(tx, current, lock=False) if current else None
+    if approving is not None and approving.presider == tx.act.person:
+        return out_of_phase(meeting, Phase.AFTER)
+    return unfit_at(tx, "minutes-approval", meeting, tx.act.person)
 
 
 def _find_awaited_nominee(tx: Transaction, meeting: MeetingFacts) -> str | None:

@@ -43,11 +43,10 @@ class Doubt:
 
 def find_motion_doubt(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts) -> Doubt | None:
     """Return why a motion that the actor is closing needs a second person, or None if it does not."""
-    motion, terms = facts.decision, tx.terms_on(facts.decision)
-    outcome = _count(terms, facts)
-    if outcome.is_void:
+    motion, terms, changes = facts.decision, tx.terms_on(facts.decision), list_changes(tx, facts)
+    if not (changes or _has_possible_doubt(tx, meeting, facts)) or (outcome := _count(terms, facts)).is_void:
         return None
-    for change in list_changes(tx, facts):
+    for change in changes:
         if change.without is None or _differs(terms, outcome, [change.without]):
             return Doubt(why=change.why, author=change.author)
     if outcome.result is Result.INQUORATE:
@@ -62,6 +61,16 @@ def find_motion_doubt(tx: Transaction, meeting: MeetingFacts, facts: DecisionFac
         is_for_chair = terms.confirmation is not None and meeting.presider not in authors
         why = _find_stake(terms, motion, motion.channel) or ("terms" if is_for_chair else "")
     return Doubt(why=why, author=author or authors[-1]) if why and _rests_on_entries(tx, facts, outcome) else None
+
+
+def _has_possible_doubt(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts) -> bool:
+    """Return whether any result could need a second person, so that most motions need not be counted twice."""
+    motion, terms = facts.decision, tx.terms_on(facts.decision)
+    if motion.cost_confirmed_by or terms.confirmation is not None or find_meeting_doubt(meeting):
+        return True
+    authors = list_recorders(tx, facts) or (tx.act.person,)
+    is_interested = any(has_interest(tx, motion.matter, person) for person in authors)
+    return is_interested or bool(_find_stake(terms, motion, motion.channel))
 
 
 def find_vote_doubt(tx: Transaction, facts: DecisionFacts) -> Doubt | None:

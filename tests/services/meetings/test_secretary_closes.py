@@ -41,8 +41,8 @@ async def record_all_for(world, decision):
     [
         (True, SPENDING, LATER, True),
         (False, {}, LATER, True),
-        (False, SPENDING, LIVE, True),
-        (False, SPENDING, LAST_MOMENT, True),
+        (False, SPENDING, LIVE, False),
+        (False, SPENDING, LAST_MOMENT, False),
         (False, SPENDING, LATER, False),
     ],
     ids=["signed for", "no cost", "live", "within 18 hours", "unsigned and later"],

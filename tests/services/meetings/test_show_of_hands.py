@@ -115,7 +115,7 @@ def test_a_tied_show_of_hands_goes_to_the_casting_vote(choice, result):
 @pytest.mark.parametrize(
     ("most", "exceptions", "result"),
     [
-        ("for", {}, "carried"),
+        ("for", {}, "undetermined"),  # It binds both partners, so it waits for a second person.
         ("for", {"against": [CCG]}, "referred"),
         ("for", {"abstain": [CCG]}, "referred"),
         ("for", {"none": [COUNCIL]}, "referred"),

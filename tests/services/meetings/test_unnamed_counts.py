@@ -60,6 +60,12 @@ async def count(world, decision, *figures, form=None, by=SECRETARY, closes=True,
     )
 
 
+async def confirm_carried(world, decision):
+    """These terms have no signatory, so spending that the secretary records needs a second person."""
+    accepted(await answer(world, "lead", decision))
+    assert (await get_result(world, decision))[0] == "carried"
+
+
 def get_errors(response):
     return {field.rpartition(".")[2]: finding.code for field, finding in response.errors.items()}
 
@@ -214,7 +220,8 @@ async def test_a_unanimous_count_that_is_too_small_may_have_been_a_consensus(wor
     decision = await put_motion(world, await start_write_up(world, LIVE, MEMBERS[:7]), **SPENDING)
     asked = await count(world, decision, 8, consensus=ConsensusReply.UNANSWERED)
     assert get_errors(asked) == {"was_consensus": "unanimous-but-short"}
-    assert accepted(await count(world, decision, 8, consensus=ConsensusReply.YES)).result == "carried"
+    accepted(await count(world, decision, 8, consensus=ConsensusReply.YES))
+    await confirm_carried(world, decision)
     assert await world.look(lambda tx: tx.unnamed_counts(decision)) == ()
 
 
@@ -227,14 +234,16 @@ async def test_names_are_asked_for_if_an_awaited_ruling_matters(world):
     assert ENGLISH.field_error(problem, None) == (
         "Choose Record names. Without names the result is uncertain, because a ruling on an interest is awaited."
     )
-    assert accepted(await count(world, decision, 10, 2)).result == "carried"
+    accepted(await count(world, decision, 10, 2))
+    await confirm_carried(world, decision)
 
 
 @pytest.mark.parametrize(("figures", "is_disputed"), [((9, 3), True), ((10, 2), False), ((12, 0), False)])
 async def test_an_absence_disputes_the_result_only_if_that_hand_could_change_it(world, figures, is_disputed):
     """Spending needs 9 of the 12 members."""
     decision = await put_motion(world, await start_write_up(world, LIVE), **SPENDING)
-    assert accepted(await count(world, decision, *figures)).result == "carried"
+    accepted(await count(world, decision, *figures))
+    await confirm_carried(world, decision)
     denied = accepted(await world.do(deny, Deny, PEOPLE["dental"], decision=decision, said=Denies.ABSENT))
     assert denied.disputed is is_disputed
 
