@@ -7,6 +7,7 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.budgets import BudgetsQuery, EnterBudget, budgets_shown, enter_budget
+from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
 from bot.services.decisions.signature import Sign, sign
 from bot.services.record.entries import list_confirmers
 from bot.services.record.rules_input import load_facts
@@ -16,10 +17,8 @@ from bot.views.meetings.closing import money_lines
 from bot.views.votes import explanation as pages
 from tests.services.meeting_world import LEAD, gathered, look, matters, put
 from tests.services.planning import CHAIR, planning_group
-from tests.services.secrecy.months import accepted
 from tests.services.votes.test_urgent import URGENT
 from tests.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY
-from tests.services.write_up_world import answer
 
 YEAR = {"name": "Cluster money 2026/27", "source": "The PCPG", "begins": "2026-04-01", "ends": "2027-03-31"}
 
@@ -165,7 +164,7 @@ async def test_where_the_terms_say_nothing_of_money_a_sum_can_be_recorded_and_ch
         assert (await put(world, meeting, **form)).errors["money"].code == "money-unsaid"
     put_now = await put(world, meeting, **form, money="" if amount else "none")
     confirmers = await world.look(lambda tx: list_confirmers(tx, load_facts(tx, tx.decision(put_now.decision))))
-    accepted(await answer(world, confirmers[0], put_now.decision))
+    await world.do(answer_entries, AnswerEntries, confirmers[0], decisions=(put_now.decision,), is_correct=True)
     brief = await world.brief(put_now.decision, CHAIR)
     assert (brief.amount_pence, brief.outcome.result) == ((50_000_00 if amount else 0), "carried")
     assert brief.outcome.waiting_for <= {"receipts"}
