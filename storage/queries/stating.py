@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import bindparam, select, text, union_all, update
+from sqlalchemy import bindparam, null, select, text, union_all, update
 
 from storage import tables as t
 from storage.database.connection import Prepared
@@ -61,6 +61,7 @@ _RECORD_OBJECTION = Prepared(
         _r.team == bindparam("by_team"), _r.decision == bindparam("by_decision"), _r.ballot == bindparam("by_ballot")
     )
     .values(objected_at=bindparam("objected_at"), objection=bindparam("objection"), claim=bindparam("claim"))
+    .values(withdrawn_at=null())
 )
 _WITHDRAW_OBJECTION = Prepared(
     update(RECORDED.table)
@@ -168,12 +169,12 @@ class StatementQueries(TransactionScope):
     def object_to_recorded(
         self, decision: str, ballot: str, at: datetime, words: str, claim: str | None = None
     ) -> None:
-        """Store a member's objection to a vote recorded for them. The caller voids the ballot separately."""
+        """Store a member's objection to a vote recorded for them, in place of any earlier one. It voids no ballot."""
         key = {"by_decision": decision, "by_ballot": ballot}
         self._link.change(_RECORD_OBJECTION, by_team=self.team, **key, objected_at=at, objection=words, claim=claim)
 
     def withdraw_objection(self, decision: str, ballot: str, at: datetime, overruled_by: str | None = None) -> None:
-        """Record that an objection to a recorded vote was withdrawn, or overruled by a meeting. This is final."""
+        """Record that an objection to a recorded vote was withdrawn, or overruled by a meeting, which is final."""
         self._link.change(
             _WITHDRAW_OBJECTION,
             by_team=self.team,

@@ -67,7 +67,7 @@ PREPARED = {
     "approval": ("approval.need", "statement:made"),
     "position": ("position.state", "statement:made"),
     "money-end": ("money.back", "money:taken-back"),
-    "objection-end": ("objection.withdraw", "objection:withdrawn"),
+    "objection-end": ("vote.object", "objection:withdrawn"),
     "proxy-revocation": ("proxy.revoke", "proxy:ended"),
     "proxy-vote": ("proxyvote.for", "proxy:voted"),
     "alternate-confirmation": ("alternate.sent", "alternate:confirmation"),

@@ -175,7 +175,7 @@ async def test_a_member_reaches_the_acts_of_a_vote_before_and_after_it_closes(co
     await committee.do(SECRETARY, record_vote, RecordVote, decision=vote, seat="dental", **by_phone)
     await workspace.move(to=(await read_store(workspace, lambda tx: tx.decision(vote))).closes_at.isoformat())
     await committee.perform("objection")
-    await committee.perform("objection-end")
+    await committee.perform("objection-end", {"What is true?": "I withdraw my objection"})
 
     await committee.open_vote(title="Falls classes", decision_class="planned", amount="900", plan_line="IMTP 4.2")
     await committee.perform("vote-calling")

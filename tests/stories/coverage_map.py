@@ -39,7 +39,7 @@ _STORIES = {
         /again /agree /attest /authorised /authority /block /casting /concern /decisions /extend /money /move-on
         /object /position /record /views /vote /votes /withdraw authority.given authority.lack casting.for casting.decline
         consensus.block+ decision.again decision.again+ decision.chosen decision.needed
-        decision.withdraw decision.withdraw+ money.back money.back+ money.say money.say+ objection.withdraw open.body position.state position.state+
+        decision.withdraw decision.withdraw+ money.back money.back+ money.say money.say+ open.body position.state position.state+
         result.confirm result.confirm+
         signature.decline signature.decline+ view.share vote.object+ vote.record+ vote.remind comment.add comment.add+ vote.change decision.correct decision.correct+
         /practice practice.for practice.end agenda.bring decision.change decision.change+
@@ -168,7 +168,7 @@ RETIRED = frozenset(
         *("setup.defaults", "setup.questions+", "acting.name-alternate+", "acting.proxy-for-a-time+", "acting.scope"),
         "vote.check",  # Only the warning that a vote is closing still has it.
         *("standing.change", "standing.keep"),  # Only an earlier version's form names a standing deputy.
-        *("meeting.put", "meeting.put+", "put.more"),
+        *("meeting.put", "meeting.put+", "put.more", "objection.withdraw"),
         *("meeting.begin", "meeting.everybody", "meeting.nobody-declares", "meeting.take"),
         *("meeting.close-vote", "meeting.close-vote+", "ratification.ratified", "ratification.ratified+"),
     }

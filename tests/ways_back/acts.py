@@ -37,6 +37,7 @@ _UNDONE = {
     "cast_for_proxy > cast_for_proxy": "votes/test_proxy_votes.py::test_a_changed_mind_replaces_the_choice_and_both_stay_on_record",
     "record_vote > object_to_vote": "conflicts/test_disputes.py::test_an_objection_in_time_voids_the_vote_and_leaves_no_dispute",
     "object_to_vote > withdraw_objection": "decisions/test_objections.py::test_an_objection_withdrawn_lets_the_decision_go_on",
+    "withdraw_objection > object_to_vote": "corrections/test_objection_form.py::test_an_objection_to_a_hand_can_be_changed_withdrawn_and_made_again",
     "lodge_and_recount > disown_and_withdraw": "meetings/test_proxy_votes.py::test_disowning_before_the_meeting_ends_the_proxy",
     "disown_and_withdraw > deny": "meetings/test_proxy_votes.py::test_disowning_afterwards_disputes_a_result_that_depends_on_it",
     "deny > deny": "conflicts/test_denying.py::test_the_signatory_is_asked_once_a_denial_by_mistake_is_taken_back",
@@ -131,7 +132,6 @@ CONFIRMED: dict[str, dict[str, str | Shown | None]] = {
     },
     "move_to_vote": {"consensus.vote": "can’t be undone", "/move-on": HARMLESS, "decision.chosen": HARMLESS},
     "call_vote": {"plan.call-vote": "Every member is asked to vote"},
-    "withdraw_objection": {"objection.withdraw": "The recorded vote will count as yours"},
     "answer_withdrawal": {
         "conflict.in-error.agree": "stop applying",
         "conflict.in-error.refuse": "still applies",

@@ -14,9 +14,7 @@ import pytest
 
 from bot.text import words
 from bot.views.decisions.in_error import render_answer_buttons
-from bot.views.votes.recorded_votes import stand_by
 from tests.gallery.screens import list_samples
-from tests.views import briefs
 from tests.views.reading import controls, read
 from tests.ways_back.acts import CONFIRMED, HARMLESS, OTHERS, UNDONE
 from tests.ways_back.derived import find_acts, find_routes, list_services
@@ -50,7 +48,7 @@ def test_an_act_that_cannot_be_undone_has_no_control_that_skips_its_confirmation
 def test_each_confirmation_is_on_the_screen_and_no_copy_of_its_button_lacks_one():
     screens = list_samples()
     buttons = [element for screen in screens for element in controls(screen.blocks)]
-    buttons += [*render_answer_buttons("X1", words("en")), stand_by(briefs.closed(), words("en"))]
+    buttons += render_answer_buttons("X1", words("en"))
     in_menus = {option["value"].partition("|")[0] for menu in buttons for option in menu.get("options", ())}
     faults = []
     for control, pattern in (entry for listed in CONFIRMED.values() for entry in listed.items()):

@@ -39,6 +39,11 @@ async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
     answer, ballot, words = tap.entered(ON_COUNT) or tap.entered(ON_VOTE), tap.entered("ballot"), tap.entered("words")
     if answer.startswith(VOTE):
         ballot, _, answer = answer.removeprefix(VOTE).partition(":")
+        if answer == Denies.NOTHING:
+            withdrawal = WithdrawObjection(act=tap.act, decision=tap.value, ballot=ballot)
+            return await respond_to_form(
+                desk, tap, await desk.run(withdraw_objection, withdrawal), "object-confirmed-done"
+            )
     elif answer == Denies.NOTHING or tap.entered(ON_COUNT):
         said, claim = (Denies(answer), "") if answer in set(Denies) else (Denies.AGREEING, answer)
         result = await desk.run(deny, Deny(act=tap.act, decision=tap.value, said=said, claim=claim, words=words))
@@ -53,7 +58,7 @@ async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def withdraws(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Withdraw a member's objection to a recorded vote."""
+    """Withdraw a member's objection to a recorded vote, from the button that earlier releases posted."""
     decision, _, ballot = tap.value.partition(" ")
     command = WithdrawObjection(act=tap.act_on_page, decision=decision, ballot=ballot)
     result = await desk.run(withdraw_objection, command)

@@ -94,6 +94,11 @@ def announce(
         _send_result_outside(tx, decision)
 
 
+def is_new_post(tx: Transaction, kind: str, decision: Decision, about: str) -> bool:
+    """Return whether `announce` would add a message to the channel."""
+    return decision.confidential is None and tx.posted_at(f"{kind}:{about}") is None
+
+
 def _send_result_outside(tx: Transaction, decision: Decision) -> None:
     for person in list_outside(tx, decision.body):
         refresh_notification(tx, "result-notice", decision, person, decision.id)
@@ -161,16 +166,17 @@ def is_decided_alone(tx: Transaction, decision: Decision) -> bool:
     return tx.terms_on(decision).channels[decision.channel].alone
 
 
-def refresh_result(tx: Transaction, decision: Decision) -> None:
+def refresh_result(tx: Transaction, decision: Decision, *, is_announced: bool = False) -> None:
     """Announce that a result has changed: by email, and in the channel if it has no result there yet.
 
     A motion that has no card has no result in the channel until something changes after its summary.
+    With `is_announced`, the caller's own announcement gives the change, so the channel needs no second message.
     """
     tx.changed(decision=decision.id)
     if find_held_batch(tx, decision) is not None:
         return
     _send_result_outside(tx, decision)
-    if not is_decided_alone(tx, decision):
+    if not is_decided_alone(tx, decision) and not (is_announced and decision.confidential is None):
         _post_to_channel(tx, "result", decision, decision.id, share=True)
 
 

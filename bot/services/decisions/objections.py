@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, notify, refresh_notification, refresh_result
+from bot.services.common.messages import announce, is_new_post, notify, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -82,7 +82,8 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
     """Record a member's objection to a vote recorded in their name, void it, and notify those concerned.
 
     After the close the ballot is not voided, and the announced result stays on record with the objection. The decision
-    is then disputed if it would not stand without that vote.
+    is then disputed if it would not stand without that vote. The member can change or renew the objection for as long as
+    the vote counts, unless a meeting has overruled it.
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
@@ -92,24 +93,36 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
     votes = _list_disputable(tx, decision, command.ballot)
     roles = frozenset({Role.RECORDED_FOR} if votes else ())
     finding = check_permission("objection", roles, decision=decision, terms=terms, now=now)
-    if finding is None and votes[-1].objected_at is not None:
+    facts = load_facts(tx, decision)
+    if (
+        finding is None
+        and votes[-1].objected_at
+        and (votes[-1].overruled_by or votes[-1].ballot not in facts.live_votes)
+    ):
         finding = not_met(terms, "already-objected", "membership", ballot=votes[-1].ballot)
     if (finding := finding or _check_minutes_open(tx, decision, votes[-1])) is not None:
         return refuse(tx, "objection", finding, decision)
     claim = command.claim if command.claim in (*Choice, "none") and not command.was_absent else None
-    if claim is not None and claim == load_facts(tx, decision).live_votes.get(votes[-1].ballot):
+    if claim is not None and claim == facts.live_votes.get(votes[-1].ballot):
         return FieldErrors(errors={"claim": Finding(code="objection-same", met=False, reading="entry")})
     words = clean_text(command.words, lines=True)
     if (problem := check_words(words, name="words", limit=REASON_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"words": problem})
+    return _store_objection(tx, facts, votes[-1], replace(command, words=words, claim=claim or ""))
 
-    vote, was_stopped = votes[-1], is_stopped(tx, load_facts(tx, decision))
-    tx.object_to_recorded(decision.id, vote.ballot, now, words, claim)
+
+def _store_objection(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, command: ObjectToVote) -> Objected:
+    """Store and announce an objection. One that replaces a standing objection keeps its time."""
+    decision, now, words, was_stopped = facts.decision, tx.now(), command.words, is_stopped(tx, facts)
+    since, earlier_words = (vote.objected_at, vote.objection) if vote.disowned else (None, "")
+    tx.object_to_recorded(decision.id, vote.ballot, since or now, words or earlier_words, command.claim or None)
     in_time = decision.state is DecisionState.OPEN and (decision.closes_at is None or now < decision.closes_at)
     voided = in_time and void_recorded_vote(tx, decision, vote, "objected")
-    if command.was_absent:
-        own = (other.seat for other in _list_disputable(tx, decision, "") if other.proxy is None)
-        record_absence(tx, decision, next(own, vote.seat), is_absent=True)
+    about, others = f"{decision.id}:{vote.ballot}", list[str]()
+    if command.was_absent or (vote.disowned and vote.proxy is None):
+        seat = next((other.seat for other in _list_disputable(tx, decision, "") if other.proxy is None), vote.seat)
+        is_covered = is_new_post(tx, "vote-objected", decision, about)
+        others = record_absence(tx, decision, seat, is_absent=command.was_absent, is_announced=is_covered)
     facts = load_facts(tx, decision)
     dispute = dispute_of(tx, facts)
     disputed = dispute is not None and not dispute.stands
@@ -117,7 +130,11 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
     logged_text = tx.text(words) if words else None
     tx.log(decision.body, "slack:ballot:objected", {**data, "words": logged_text}, decision=decision.id)
 
-    _announce_objection(tx, decision, vote, voided=voided)
+    notice = {"ballot": vote.ballot, "seat": vote.seat, "voided": voided}
+    _notify_concerned(tx, decision, vote, about, {**notice, "absent": command.was_absent, "others": others})
+    _refresh_receipt(tx, decision, vote, notice)
+    if decision.state is DecisionState.CLOSED:
+        refresh_result(tx, decision, is_announced=True)
     update_signatories(tx, facts, was_stopped=was_stopped)
     if disputed:
         update_agendas(tx, decision.body)
@@ -155,18 +172,15 @@ def void_recorded_vote(tx: Transaction, decision: Decision, vote: RecordedVote, 
     return True
 
 
-def _announce_objection(tx: Transaction, decision: Decision, vote: RecordedVote, *, voided: bool) -> None:
-    """Announce an objection, and refresh the decision's messages and the receipt of the member who objected."""
+def _refresh_receipt(tx: Transaction, decision: Decision, vote: RecordedVote, data: Mapping[str, object]) -> None:
+    """Update the vote's own receipt. One on a meeting's receipt gets its own only while the member can vote instead."""
     about = f"{decision.id}:{vote.ballot}"
-    data = {"ballot": vote.ballot, "seat": vote.seat, "voided": voided}
-    _notify_concerned(tx, decision, vote, about, data)
-    refresh_notification(tx, "recorded-receipt", decision, vote.person, about, data=data)
-    if decision.state is DecisionState.CLOSED:
-        refresh_result(tx, decision)
+    if decision.state is DecisionState.OPEN or tx.posted_at(f"recorded-receipt:{about}:{vote.person}") is not None:
+        refresh_notification(tx, "recorded-receipt", decision, vote.person, about, data=data)
 
 
 def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> ObjectionWithdrawn | Refusal:
-    """Permanently withdraw an objection to a recorded vote, and resume whatever it had held up.
+    """Withdraw an objection to a recorded vote, and resume whatever it had held up.
 
     While voting is open, the member casts the vote that was set aside as their own. This is refused once a new vote has
     taken the disputed result's place, because both would then be in force.
@@ -189,10 +203,11 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
 
     was_stopped = is_stopped(tx, facts)
     tx.withdraw_objection(decision.id, vote.ballot, tx.now())
-    record_absence(tx, decision, vote.seat, is_absent=False)
+    is_covered = is_new_post(tx, "vote-objected", decision, f"{decision.id}:{vote.ballot}:withdrawn")
+    others = record_absence(tx, decision, vote.seat, is_absent=False, is_announced=is_covered)
     facts = load_facts(tx, tx.decision(decision.id) or decision)
     update_signatories(tx, facts, was_stopped=was_stopped)
-    _resume_decision(tx, facts, vote, choice)
+    _resume_decision(tx, facts, vote, choice, others)
     update_agendas(tx, decision.body)
     return ObjectionWithdrawn(decision=decision.id, ref=decision.ref, ballot=vote.ballot)
 
@@ -220,18 +235,20 @@ def _cast_again(tx: Transaction, decision: Decision, vote: RecordedVote) -> Choi
     return result if isinstance(result, Refusal) else refuse_unknown("no-recorded-vote")
 
 
-def _resume_decision(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, choice: Choice) -> None:
+def _resume_decision(
+    tx: Transaction, facts: DecisionFacts, vote: RecordedVote, choice: Choice, others: list[str]
+) -> None:
     """Log and announce a withdrawn objection, and resume any pending signature or ratification."""
     decision, dispute = facts.decision, dispute_of(tx, facts)
     data = {"ballot": vote.ballot, "of_seat": vote.seat}
     disputed = dispute is not None and not dispute.stands
     tx.log(decision.body, "slack:objection:withdrawn", {**data, "disputed": disputed}, decision=decision.id)
     about = f"{decision.id}:{vote.ballot}"
-    _notify_concerned(tx, decision, vote, f"{about}:withdrawn", {**data, "withdrawn": True})
+    _notify_concerned(tx, decision, vote, f"{about}:withdrawn", {**data, "withdrawn": True, "others": others})
     receipt = {**data, "received": vote.received.value, "choice": choice.value}
-    refresh_notification(tx, "recorded-receipt", decision, vote.person, about, data=receipt)
+    _refresh_receipt(tx, decision, vote, receipt)
     if decision.state is DecisionState.CLOSED:
-        refresh_result(tx, decision)
+        refresh_result(tx, decision, is_announced=True)
         ask_signatories(tx, facts)
         settle_answer(tx, facts)
 

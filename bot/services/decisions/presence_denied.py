@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, notify, refresh_notification, refresh_result
+from bot.services.common.messages import announce, is_new_post, notify, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -93,18 +93,28 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
         return FieldErrors(errors={"words": problem})
 
     denial = _build_denial(tx, replace(command, decision=decision.id, words=words), counted)
-    if awaited or _is_new(tx, denial):
+    is_new = awaited or _is_new(tx, denial)
+    is_covered = is_new and is_new_post(tx, "count-denied", decision, _name_notice(denial))
+    if is_new:
         was_stopped, before = is_stopped(tx, facts), outcome_now(tx, facts)
         tx.add_denial(denial)
         facts = load_facts(tx, decision)
-        _process_denial(tx, facts, [denial], before, was_stopped=was_stopped, is_news=True)
+        _process_denial(tx, facts, [denial], before, was_stopped=was_stopped)
         if recorded is not None:
-            refresh_notification(tx, "counted", decision, person, told_of(decision, counted), data=said_of(counted))
+            _refresh_notice(tx, decision, recorded)
+    others = [] if denial.of_proxy else apply_to_meeting(tx, denial, is_announced=is_covered)
+    if is_new:
+        _announce_denial(tx, facts, denial, others)
     if denial.of_proxy:
         request_confirmations(tx, denial.meeting)
-    else:
-        apply_to_meeting(tx, denial)
     return Denied(decision=decision.id, ref=decision.ref, seat=counted.seat, disputed=_is_disputed(tx, facts))
+
+
+def _refresh_notice(tx: Transaction, decision: Decision, counted: Counted) -> None:
+    """Update the member's own notice of how they were counted, if they have one as well as the meeting's receipt."""
+    about = told_of(decision, counted)
+    if tx.posted_at(f"counted:{about}:{counted.person}") is not None:
+        refresh_notification(tx, "counted", decision, counted.person, about, data=said_of(counted))
 
 
 def _find_objector(tx: Transaction, decision: Decision) -> Counted | None:
@@ -132,9 +142,12 @@ def _build_denial(tx: Transaction, command: Deny, counted: Counted) -> Denial:
     )
 
 
-def apply_to_meeting(tx: Transaction, denial: Denial) -> None:
-    """Apply a member's answer on one decision to the others at that meeting, and follow up each that it affects."""
-    is_late = _are_minutes_approved(tx, denial.meeting)
+def apply_to_meeting(tx: Transaction, denial: Denial, *, is_announced: bool = False) -> list[str]:
+    """Apply a member's answer on one decision to the others at that meeting, and follow up each that it affects.
+
+    Each changed result is announced. With `is_announced`, its reference is returned for the caller's message instead.
+    """
+    is_late, affected = _are_minutes_approved(tx, denial.meeting), []
     for ident in list_business(tx, denial.meeting):
         decision = tx.lock_decision(ident, exclusive=True) if ident != denial.decision else None
         if decision is None:
@@ -146,7 +159,12 @@ def apply_to_meeting(tx: Transaction, denial: Denial) -> None:
             copies = [copy_denial(tx, replace(denial, said=said), ident, seat) for seat, said in changes.items()]
             facts = load_facts(tx, decision)
             is_news = is_stopped(tx, facts) is not was_stopped or outcome_now(tx, facts) != before
-            _process_denial(tx, facts, copies, before, was_stopped=was_stopped, is_news=is_news)
+            _process_denial(tx, facts, copies, before, was_stopped=was_stopped)
+            if is_news and is_announced:
+                affected.append(decision.ref)
+            elif is_news:
+                _announce_denial(tx, facts, copies[0], [])
+    return affected
 
 
 def _list_changes(tx: Transaction, facts: DecisionFacts, denial: Denial, *, is_late: bool) -> dict[str, Denies]:
@@ -178,17 +196,20 @@ def _is_withdrawn_by(tx: Transaction, earlier: Denial, denial: Denial) -> bool:
     return earlier.said is Denies.AGREEING and is_same_departure
 
 
-def record_absence(tx: Transaction, decision: Decision, seat: str, *, is_absent: bool) -> None:
+def record_absence(
+    tx: Transaction, decision: Decision, seat: str, *, is_absent: bool, is_announced: bool = False
+) -> list[str]:
     """Record or withdraw the absence of a member who objects to a vote that was recorded for them at a meeting.
 
-    The caller announces the objection to that vote, and refreshes the decision's messages.
+    The caller announces the objection to that vote, and refreshes the decision's messages. `is_announced` and the
+    result are as in `apply_to_meeting`.
     """
     tabled, person = tx.tabled(decision.id), tx.act.person
     if tabled is None or (is_absent and _are_minutes_approved(tx, tabled.meeting)):
-        return
+        return []
     claims = [row for row in tx.denials(decision.id) if (row.meeting, row.person) == (tabled.meeting, person)]
     if not is_absent and all(row.said is not Denies.ABSENT for row in claims):
-        return
+        return []
     for own_seat in [row.seat for row in claims] or [seat]:
         denial = Denial(
             team=decision.team,
@@ -203,7 +224,7 @@ def record_absence(tx: Transaction, decision: Decision, seat: str, *, is_absent:
         )
         tx.add_denial(denial)
         log_denial(tx, decision.body, denial, disputed=_is_disputed(tx, load_facts(tx, decision)))
-    apply_to_meeting(tx, denial)
+    return apply_to_meeting(tx, denial, is_announced=is_announced)
 
 
 def dispute_attendance(tx: Transaction, meeting: str, seat: str, person: str) -> None:
@@ -265,21 +286,14 @@ def _is_disputed(tx: Transaction, facts: DecisionFacts) -> bool:
 
 
 def _process_denial(
-    tx: Transaction,
-    facts: DecisionFacts,
-    stored: list[Denial],
-    before: Outcome | None,
-    *,
-    was_stopped: bool,
-    is_news: bool,
+    tx: Transaction, facts: DecisionFacts, stored: list[Denial], before: Outcome | None, *, was_stopped: bool
 ) -> None:
-    """Log and announce one member's denials, and resume any signature or ratification that is no longer blocked."""
+    """Log one member's denials, and resume any signature or ratification that is no longer blocked."""
     decision = facts.decision
     for denial in stored:
         log_denial(tx, decision.body, denial, disputed=_is_disputed(tx, facts))
-    _announce_denial(tx, facts, stored[0], is_news=is_news)
     update_signatories(tx, facts, was_stopped=was_stopped)
-    refresh_result(tx, decision)
+    refresh_result(tx, decision, is_announced=True)
     ask_signatories(tx, facts)
     settle_answer(tx, facts)
     update_agendas(tx, decision.body)
@@ -295,20 +309,20 @@ def _request_next_steps(tx: Transaction, facts: DecisionFacts, before: Outcome |
     ask_presider(tx, facts.decision, tx.terms_on(facts.decision), outcome)
 
 
-def _announce_denial(tx: Transaction, facts: DecisionFacts, denial: Denial, *, is_news: bool) -> None:
+def _name_notice(denial: Denial) -> str:
+    denied = f"{denial.decision}:{denial.meeting}:{denial.seat}"
+    return f"{denied}:{Denies.NOTHING}" if denial.said is Denies.NOTHING else denied
+
+
+def _announce_denial(tx: Transaction, facts: DecisionFacts, denial: Denial, others: list[str]) -> None:
     """Tell the channel, the secretariat and the recorder once about a denial, and once about its retraction.
 
-    Further changes of mind update those two messages. Unless it `is_news`, no new message is sent.
+    Further changes of mind update those two messages. `others` has the references of the other results that it affects.
     """
-    decision = facts.decision
+    decision, about = facts.decision, _name_notice(denial)
     recorders = {counted.by for counted in list_counted_at(tx, facts, denial.meeting, denial.person)}
-    data = {"person": denial.person, "seat": denial.seat, "said": denial.said.value, "words": denial.words}
-    denied = f"{decision.id}:{denial.meeting}:{denial.seat}"
-    about = f"{denied}:{Denies.NOTHING}" if denial.said is Denies.NOTHING else denied
-    author = denial.recorded_by or denial.person
-    people = sorted({*recorders, *tx.officers(decision.body, SECRETARIAT), denial.person} - {author})
-    if not is_news:
-        return
+    said = {"person": denial.person, "seat": denial.seat, "said": denial.said.value, "words": denial.words}
+    data, author = {**said, "others": others}, denial.recorded_by or denial.person
     announce(tx, "count-denied", decision, data, about=about)
-    for person in people:
+    for person in sorted({*recorders, *tx.officers(decision.body, SECRETARIAT), denial.person} - {author}):
         notify(tx, "count-denied", decision, person, about, data=data)

@@ -100,11 +100,13 @@ def _list_votes(tx: Transaction, facts: DecisionFacts, person: str) -> Iterator[
             and (vote.ballot in choices or (vote.disowned and not is_corrected))
         ):
             ending = "overruled" if vote.overruled_by else "withdrawn"
+            said = {denial.kind for denial in tx.denials(decision) if denial.person == person} if vote.disowned else ()
+            standing = "absent" if "absent" in said else "vote"
             yield OwnEntry(
                 decision=decision,
                 by=vote.recorded_by,
                 how="voted",
                 choice=choices[vote.ballot].value if vote.ballot in choices else "",
                 for_seat="" if facts.holders.get(vote.seat) == person else vote.seat,
-                objection="" if vote.objected_at is None else "vote" if vote.disowned else ending,
+                objection="" if vote.objected_at is None else standing if vote.disowned else ending,
             )

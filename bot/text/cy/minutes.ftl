@@ -213,8 +213,8 @@ minute-vote-disputed-by = Heriodd { $names } { $count ->
    *[other] y pleidleisiau a gofnodwyd ar eu rhan
 }.
 minute-vote-disputed = Aelodau a heriodd y bleidlais a gofnodwyd ar eu rhan: { $count }.
-minute-presence-disputed-by = Heriodd { $names } y cofnod o fod yn bresennol.
-minute-presence-disputed = Aelodau a heriodd y cofnod o fod yn bresennol: { $count }.
+minute-presence-disputed-by = Dywedodd { $names } eu bod yn absennol.
+minute-presence-disputed = Aelodau a ddywedodd eu bod yn absennol: { $count }.
 minute-silence-disputed-by = Heriodd { $names } y cofnod o beidio â phleidleisio.
 minute-silence-disputed = Aelodau a heriodd y cofnod o beidio â phleidleisio: { $count }.
 minute-count-corrected = Cofnodir bellach fod { $count } aelod a gafodd eu cyfrif yn absennol.

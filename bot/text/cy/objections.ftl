@@ -9,6 +9,7 @@ object-claim-no-vote = Ni phleidleisiais
 object-as-proxy = Fel procsi ar ran { $member }: { $answer }
 object-original = Fy mhleidlais wreiddiol: { $answer }
 object-withdraw = Rwy’n tynnu fy ngwrthwynebiad yn ôl
+object-withdraw-casts = Bydd y bleidlais wedyn yn cyfrif fel un a fwriwyd gennych chi.
 object-was-present = Roeddwn yn bresennol
 object-hint = Bydd y sianel yn gweld eich enw a’ch ateb.
     .away = Bydd y pwyllgor yn gweld eich enw a’ch ateb.
@@ -28,6 +29,14 @@ counted-said-present = Rydych wedi dweud nad oeddech wedi gadael. Mae’r pwyllg
 count-denied-vote = Mae { $who } yn dweud bod eu pleidlais wedi’i chofnodi’n anghywir.
 count-denied-count = Mae { $who } yn dweud bod y cyfrif yn anghywir.
 count-denied-present = Mae { $who } yn dweud bod y cofnod yn anghywir: nid oedd yr aelod wedi gadael.
+counts-absent = { $count ->
+    [one] Mae { $seats } yn dweud nad oedd yn bresennol.
+   *[other] Mae { $seats } yn dweud eu bod yn absennol.
+ }
+objection-affects = { $count ->
+    [one] Mae hyn hefyd yn effeithio ar { $refs }. Gwiriwch y canlyniad cyn gweithredu arno.
+   *[other] Mae hyn hefyd yn effeithio ar { $refs }. Gwiriwch y canlyniadau cyn gweithredu arnynt.
+ }
 counts-wrong = { $count ->
    *[other] Mae { $seats } yn dweud bod y cyfrif yn anghywir.
 }
@@ -37,6 +46,7 @@ correct-objects-count = Dywed { $who } fod y cyfrif yn anghywir.
 
 ## Minutes
 
+minute-recorded-agreed = Cofnodwyd y cytunwyd arno.
 minute-count-disputed-by = Heriodd { $names } y cyfrif.
 minute-count-disputed = Aelodau a heriodd y cyfrif: { $count }.
 

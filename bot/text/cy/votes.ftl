@@ -473,10 +473,6 @@ recorded-objected-void = Nid yw’r bleidlais honno’n cyfrif bellach.
 recorded-objected-late = Roedd y bleidlais wedi cau. Y canlyniad nawr yw: { $status }
 recorded-stands-again = Rydych wedi tynnu eich gwrthwynebiad yn ôl. Mae’r bleidlais a gofnodwyd yn cyfrif fel eich un chi.
 vote-objected = Mae { $who } yn dweud bod y bleidlais a gofnodwyd ar ran yr aelod yn anghywir.
-button-withdraw-objection = Tynnu’r gwrthwynebiad yn ôl
-withdraw-objection-title = Tynnu’n ôl?
-withdraw-objection-sure = Bydd y bleidlais a gofnodwyd yn cyfrif fel eich un chi. Ni allwch ddadwneud hyn.
-objection-withdrawn = Mae { $who } wedi tynnu’r gwrthwynebiad yn ôl. Mae’r bleidlais a gofnodwyd yn cyfrif.
 
 ## Deputies and proxies on one vote
 

@@ -221,11 +221,11 @@ minute-vote-disputed = { $count ->
     [one] 1 member disputed the vote recorded for them.
    *[other] { $count } members disputed the votes recorded for them.
 }
-minute-presence-disputed-by = { CAP($names) } disputed being recorded as present.
+minute-presence-disputed-by = { CAP($names) } said that they were absent.
 minute-presence-disputed = { $count ->
     [one] 1 member
    *[other] { $count } members
-} disputed being recorded as present.
+} said that they were absent.
 minute-silence-disputed-by = { CAP($names) } disputed being recorded as not voting.
 minute-silence-disputed = { $count ->
     [one] 1 member

@@ -9,6 +9,7 @@ object-claim-no-vote = I did not vote
 object-as-proxy = As proxy for { $member }: { $answer }
 object-original = My original vote: { $answer }
 object-withdraw = I withdraw my objection
+object-withdraw-casts = The vote then counts as one that you cast yourself.
 object-was-present = I was present
 object-hint = The channel sees your name and answer.
     .away = The committee sees your name and answer.
@@ -28,6 +29,14 @@ counted-said-present = You said you had not left. The committee has been told.
 count-denied-vote = { $who } says their vote is recorded incorrectly.
 count-denied-count = { $who } says the count is wrong.
 count-denied-present = { $who } says the record is incorrect: they had not left.
+counts-absent = { $count ->
+    [one] { $seats } says they were absent.
+   *[other] { $seats } say they were absent.
+ }
+objection-affects = { $count ->
+    [one] This also affects { $refs }. Check its result before acting on it.
+   *[other] This also affects { $refs }. Check their results before acting on them.
+ }
 counts-wrong = { $count ->
     [one] { $seats } says the count is wrong.
    *[other] { $seats } say the count is wrong.
@@ -38,6 +47,7 @@ correct-objects-count = { $who } says that the count is wrong.
 
 ## Minutes
 
+minute-recorded-agreed = It was recorded as agreed.
 minute-count-disputed-by = { CAP($names) } disputed the count.
 minute-count-disputed = { $count ->
     [one] 1 member

@@ -507,10 +507,6 @@ recorded-objected-void = That vote no longer counts.
 recorded-objected-late = Voting had closed. The result is now: { $status }
 recorded-stands-again = You withdrew your objection. The recorded vote counts as yours.
 vote-objected = { $who } says the vote recorded for them is incorrect.
-button-withdraw-objection = Withdraw objection
-withdraw-objection-title = Withdraw objection?
-withdraw-objection-sure = The recorded vote will count as yours. This can’t be undone.
-objection-withdrawn = { $who } has withdrawn their objection. The recorded vote counts.
 
 ## Deputies and proxies on one vote
 

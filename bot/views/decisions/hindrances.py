@@ -2,16 +2,21 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING, TypeGuard
 
 from bot.text import Words, holder_of, own
 from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from bot.rules.terms.parts import Terms
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.record.decision_status import DecisionStatus
     from bot.services.record.disputes import Dispute
+
+_DENIALS = {"absent": "counts-absent", "count": "counts-wrong", "corrected": "counts-corrected"}
 
 
 def in_dispute(brief: DecisionBrief) -> bool:
@@ -50,20 +55,28 @@ def describe_successor(dispute: Dispute, words: Words) -> str:
     return words.say("rescinded-by" if dispute.rescinded else "overtaken-by", ref=dispute.again)
 
 
-def objections(brief: DecisionBrief, words: Words) -> str:
-    """Say who objects to a vote or attendance recorded for them, and the effect. Return "" if no one does."""
+def objections(brief: DecisionBrief, words: Words, *, but: str = "") -> str:
+    """Say who objects to a vote or attendance recorded for them, and the effect. Return "" if no one does.
+
+    `but` is a seat whose objection the caller has already described.
+    """
     dispute = brief.dispute
     if dispute is None:
         return ""
-    seats = dispute.seats
-    sentences = [_say_with_holders("votes-objected", seats, brief.terms, words), denied(dispute, brief.terms, words)]
+    absent = {denial.seat for denial in dispute.denials if denial.kind == "absent"}
+    seats = tuple(seat for seat in dispute.seats if seat not in absent)
+    others = replace(dispute, denials=tuple(denial for denial in dispute.denials if denial.seat != but))
+    sentences = [
+        _say_with_holders("votes-objected", tuple(seat for seat in seats if seat != but), brief.terms, words),
+        denied(others, brief.terms, words).strip(),
+    ]
     if dispute.overtaken:
         sentences.append(describe_successor(dispute, words))
     elif dispute.refused and not dispute.stands:
         sentences += [words.say("refusal-disputed"), way_out(dispute, words)]
     elif not dispute.refused and not (dispute.fallen and dispute.stands):
         how = "stands" if dispute.stands else "disputed"
-        subject = "claims" if any(denial.claim for denial in dispute.denials) else "counts"
+        subject = "claims" if dispute.seats or any(denial.claim for denial in dispute.denials) else "counts"
         sentences.append(words.say(f"votes-objected-{how}" if seats else f"{subject}-denied-{how}", count=len(seats)))
         sentences.append(way_out(dispute, words))
     return " ".join(sentence for sentence in sentences if sentence)
@@ -71,9 +84,9 @@ def objections(brief: DecisionBrief, words: Words) -> str:
 
 def denied(dispute: Dispute, terms: Terms, words: Words) -> str:
     """Name the members who deny being present as counted, and say if the ratification falls as a result."""
-    seats: dict[str, tuple[str, ...]] = dict.fromkeys(("counts-denied", "counts-wrong", "counts-corrected"), ())
+    seats: dict[str, tuple[str, ...]] = dict.fromkeys(("counts-denied", *_DENIALS.values()), ())
     for denial in dispute.denials:
-        key = {"count": "counts-wrong", "corrected": "counts-corrected"}.get(denial.kind, "counts-denied")
+        key = _DENIALS.get(denial.kind, "counts-denied")
         seats[key] += (denial.seat,)
     sentence = " ".join(_say_with_holders(key, group, terms, words) for key, group in seats.items() if group)
     return f"{sentence} {words.say('ratification-fallen')}" if dispute.fallen else sentence
@@ -83,6 +96,14 @@ def _say_with_holders(key: str, seats: tuple[str, ...], terms: Terms, words: Wor
     if not seats:
         return ""
     return words.say(key, count=len(seats), seats=words.listing(holder_of(terms, seat, words) for seat in seats))
+
+
+def describe_others(data: Mapping[str, object], words: Words) -> str:
+    """Name the other results that an objection or its withdrawal changed, from the data of its notice."""
+    refs = data.get("others")
+    if not isinstance(refs, list | tuple) or not refs:
+        return ""
+    return words.say("objection-affects", refs=words.listing(map(str, refs)), count=len(refs))
 
 
 def disputed(brief: DecisionBrief, words: Words) -> str:

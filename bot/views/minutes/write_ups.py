@@ -120,7 +120,7 @@ def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, i
     own_entries = (entry for entry in entries if entry.how != "deputy")
     is_withdrawn = row.status is not None and row.status.state == "withdrawn"
     can_object = not is_withdrawn and any(
-        entry.how != "voted" or entry.objection in ("", "vote") for entry in own_entries
+        entry.how != "voted" or entry.objection != "overruled" for entry in own_entries
     )
     incorrect = button("vote.object", label, decision.id, words.say("colon", label=label, said=decision.ref))
     return section(strong(title), facts, *lines, accessory=incorrect if can_object else None)

@@ -30,7 +30,6 @@ from bot.views.meetings.result_status import classify_ratification
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
 from bot.views.papers.runs import NAME, labelled, runs, typed
 from storage.facts import ItemKind, ItemState, SittingState
-from storage.facts.around_meetings import Denies
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -170,9 +169,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for or outcome.awaits_nomination
     result = "unconfirmed" if is_unconfirmed else _LABELS.get(outcome.result, "no-decision")
     label = _make_result_label("disputed" if is_disputed else result, put, outcome, brief, words)
-    # "Agreed" is stored as a show of hands, so the minutes mention one only if the meeting was divided.
-    by_hands = put.by_show_of_hands and bool(outcome.votes_against or outcome.abstentions or dispute)
-    details = [_add_amount(decision, words), words.say("minute-show-of-hands") if by_hands else ""]
+    details = [_add_amount(decision, words), _describe_method(put, outcome, dispute, words)]
     details.append(words.say("minute-rescinds", ref=put.rescinds) if put.rescinds else "")
     if (is_unconfirmed or is_disputed) and has_casting_vote(outcome):
         details.append(words.say("minute-casting-vote-used"))
@@ -195,6 +192,17 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     if dispute is not put.dispute:
         parts += _make_paragraph([words.say("minutes-since", said=describe_standing(put, words))], words)
     return parts
+
+
+def _describe_method(put: PutBrief, outcome: Outcome, dispute: Dispute | None, words: Words) -> str:
+    """Mention a show of hands only if the meeting was divided, because "Agreed" is stored as one too."""
+    if not put.by_show_of_hands:
+        return ""
+    if outcome.votes_against or outcome.abstentions:
+        return words.say("minute-show-of-hands")
+    if dispute is None:
+        return ""
+    return words.say("minute-show-of-hands" if outcome.result is Result.LOST else "minute-recorded-agreed")
 
 
 def _describe_how_reached(reached: HowReached, decision: Decision, brief: MeetingBrief, words: Words) -> list[str]:
@@ -225,12 +233,12 @@ def _describe_objections(put: PutBrief, dispute: Dispute | None, brief: MeetingB
     corrected = {denial.seat for denial in dispute.denials if denial.recorded_by}.difference(dispute.seats)
     seats = [] if put.agreed else [seat for seat in _list_objectors(dispute) if seat not in corrected]
     sentences = [words.say("minute-count-corrected", count=len(corrected))] if corrected else []
-    absent = {denial.seat for denial in dispute.denials if denial.said is Denies.ABSENT}
+    absent = {denial.seat for denial in dispute.denials if denial.kind == "absent"}
     by_proxy = {denial.seat for denial in dispute.denials if denial.of_proxy}
     miscounted = {denial.seat for denial in dispute.denials if denial.kind == "count"}
     groups: dict[str, list[str]] = {}
     for seat in seats:
-        fact = "vote" if seat in (*dispute.seats, *by_proxy) else "presence" if seat in absent else "silence"
+        fact = "presence" if seat in absent else "vote" if seat in (*dispute.seats, *by_proxy) else "silence"
         fact = "count" if seat in miscounted else fact
         groups.setdefault(f"minute-{fact}-disputed", []).append(seat)
     for key, group in groups.items():

@@ -19,7 +19,7 @@ from bot.views.decisions.rescinding import offer_rescinding
 from bot.views.decisions.ties import CASTING_ANSWERS
 from bot.views.votes.chairs_actions import list_correction_buttons
 from bot.views.votes.committed import render_amount_button
-from bot.views.votes.recorded_votes import stand_by, withdrawable
+from bot.views.votes.recorded_votes import can_object, stand_by, withdrawable
 from bot.views.votes.steps import casting
 
 if TYPE_CHECKING:
@@ -80,7 +80,7 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
         controls += [_make_button(brief, action, key, words) for action, key in may_need_approval(brief, seats)]
     if any(vote.person == reader.person.id and withdrawable(brief, vote) for vote in brief.recorded):
         controls.append(stand_by(brief, words))
-    if words.is_away and (reader.counted or _list_disputable(brief, reader)):
+    elif words.is_away and (reader.counted or _list_disputable(brief, reader)):
         controls.append(_make_button(brief, "vote.object", "title-object", words))  # Slack has a command for it.
     controls += [element for row in to_next_agenda(brief, words) for element in row["elements"]]
     if can_start_again(brief) and ended_in_vain(brief):
@@ -200,4 +200,4 @@ def _name_decision(decision: Decision, words: Words) -> str:
 
 
 def _list_disputable(brief: DecisionBrief, reader: ReaderBrief) -> list[RecordedVote]:
-    return [vote for vote in brief.recorded if vote.can_be_disputed_by(reader.person.id) and not vote.objected_at]
+    return [vote for vote in brief.recorded if vote.can_be_disputed_by(reader.person.id) and can_object(brief, vote)]

@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.text import strong
 from bot.views.components import form, pages
-from bot.views.components.blocks import actions, context, section
+from bot.views.components.blocks import context, section
 from bot.views.decisions.layout import get_title
 from bot.views.decisions.wording import running
 from bot.views.votes.naming import member
 from bot.views.votes.presence_denied import MAX_REASON_LENGTH
-from bot.views.votes.recorded_votes import stand_by, withdrawable
+from bot.views.votes.recorded_votes import can_object, describe_objection, withdrawable
 from storage.facts.around_meetings import VOTE_CLAIMS, Claim, Denies
 
 if TYPE_CHECKING:
@@ -40,21 +40,25 @@ def render_objection(brief: DecisionBrief, words: Words) -> Block:
     if reader is None:
         return _render_refusal(brief, words)
     votes = _list_votes(brief, reader)
-    fresh = [vote for vote in votes if vote.objected_at is None]
-    main = votes[-1] if reader.counted is None and fresh and votes[-1] in fresh else None
+    open_votes = [vote for vote in votes if can_object(brief, vote)]
+    main = votes[-1] if reader.counted is None and open_votes and votes[-1] in open_votes else None
     denial = _find_denial(brief, reader)
     if reader.counted is not None:
         recorded = words.say(f"counted-{reader.counted.how}", answer=reader.counted.answer or "none")
         options = _offer_on_count(reader.counted, denial, words)
     else:
         recorded = _describe_vote(brief, reader, main, words) if main else ""
-        options = _offer_on_vote(brief, reader, main, words) if main else []
-    options += _offer_further(brief, reader, [vote for vote in fresh if vote is not main], words)
-    has_withdrawal = any(withdrawable(brief, vote) and not vote.proxy for vote in votes)
-    options += [] if has_withdrawal and reader.counted is None else _offer_withdrawal(brief, reader, denial, words)
+        options = _offer_on_vote(brief, reader, main, denial, words) if main else []
+    options += _offer_further(brief, reader, [vote for vote in open_votes if vote is not main], words)
+    standing = [vote for vote in votes if withdrawable(brief, vote)]
+    options += [_offer_vote_withdrawal(brief, reader, vote, denial, words) for vote in standing]
+    if reader.counted is not None or all(vote.proxy for vote in standing):
+        options += _offer_withdrawal(brief, reader, denial, words)
     intro = section(strong(get_title(brief, words)), recorded)
-    earlier = [block for vote in votes if vote not in fresh for block in _render_objected(brief, reader, vote, words)]
-    said = [context(words.say(f"counted-said-{denial.kind}"))] if denial else []
+    earlier = [_render_objected(brief, reader, vote, words) for vote in votes if vote.objected_at and vote is not main]
+    own_word = describe_objection(brief, main, words) if main else ""
+    last_word = words.say(f"counted-said-{denial.kind}") if denial else own_word
+    said = [context(last_word)] if last_word else []
     if options:
         fields = _ask(brief, reader, options, words)
         return form.sheet(CALLBACK, "not-so", [intro, *fields, *said, *earlier], words, about=brief.id)
@@ -94,6 +98,7 @@ def _ask(brief: DecisionBrief, reader: ReaderBrief, options: list[Option], words
     values = {value.rpartition(":")[2] for value, _, _ in options}
     is_vote_hidden = Denies.AGREEING not in values and not values.isdisjoint(VOTE_CLAIMS[:-1])
     hint = words.say("object-intro" if running(brief) else "object-hint-vote" if is_vote_hidden else "object-hint")
+    hint = words.say("object-hint") if values == {Denies.NOTHING} else hint
     field = form.Field(name=ON_COUNT if reader.counted else ON_VOTE, label=words.say("object-claim"), hint=hint)
     if len(options) <= MAX_RADIO_BUTTONS:
         answer = form.picked(field, options)
@@ -109,7 +114,7 @@ def _offer_on_count(counted: Counted, denial: Denial | None, words: Words) -> li
     if counted.how.is_of_proxy:
         key = "proxy-objection-set-aside" if counted.how == "set-aside" else "proxy-objection-counted"
         return [(Denies.AGREEING, words.say(key), "")]
-    note = words.say("not-so-withdraws") if denial and denial.said is Denies.ABSENT else ""
+    note = _warn_of_presence(denial, words)
     keys = {
         Denies.ABSENT.value: "not-so-absent-proxied" if counted.how == "proxied" else "not-so-absent",
         Denies.AGREEING.value: "not-so-agreeing",
@@ -124,7 +129,7 @@ def _offer_on_count(counted: Counted, denial: Denial | None, words: Words) -> li
 
 def _offer_withdrawal(brief: DecisionBrief, reader: ReaderBrief, denial: Denial | None, words: Words) -> list[Option]:
     """A member whose proxy counts only if they were absent can also confirm that they were present."""
-    note = words.say("not-so-withdraws") if denial and denial.said is Denies.ABSENT else ""
+    note = _warn_of_presence(denial, words)
     if reader.counted is not None and reader.counted.how == "proxied":
         return [(Denies.NOTHING, words.say("not-so-nothing-proxied"), note)]
     if denial is None or (brief.dispute is not None and brief.dispute.is_left_to_new_vote):
@@ -140,10 +145,28 @@ def _list_claims(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote, 
     return [(claim, words.say(f"object-claim-{claim}")) for claim in VOTE_CLAIMS if claim.value != choice]
 
 
-def _offer_on_vote(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote, words: Words) -> list[Option]:
-    options = [(claim, label, "") for claim, label in _list_claims(brief, reader, vote, words)]
+def _offer_on_vote(
+    brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote, denial: Denial | None, words: Words
+) -> list[Option]:
+    note = _warn_of_presence(denial, words) if vote.disowned and not vote.proxy else ""
+    options = [(claim, label, note) for claim, label in _list_claims(brief, reader, vote, words)]
     absent = (Denies.ABSENT, words.say("not-so-absent"), words.say("not-so-whole-meeting"))
     return [*options, absent] if vote.by_show_of_hands else options
+
+
+def _offer_vote_withdrawal(
+    brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote, denial: Denial | None, words: Words
+) -> Option:
+    label = words.say("object-withdraw")
+    if vote.proxy or reader.counted is not None:
+        name = member(brief, vote.seat, words)
+        label = words.say("object-as-proxy" if vote.proxy else "object-original", member=name, answer=label)
+    note = words.say("object-withdraw-casts") if running(brief) else _warn_of_presence(denial, words)
+    return f"{VOTE}{vote.ballot}:{Denies.NOTHING}", label, note
+
+
+def _warn_of_presence(denial: Denial | None, words: Words) -> str:
+    return words.say("not-so-withdraws") if denial and denial.said is Denies.ABSENT else ""
 
 
 def _offer_further(brief: DecisionBrief, reader: ReaderBrief, votes: list[RecordedVote], words: Words) -> list[Option]:
@@ -171,14 +194,7 @@ def _describe_vote(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote
     return words.say(key, choice=words.say(f"choice-{choice}"), member=member(brief, vote.seat, words))
 
 
-def _render_objected(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote, words: Words) -> list[Block]:
-    """Say what became of an objection to a recorded vote, with the button that withdraws it."""
-    if not vote.disowned:
-        state = [words.say("recorded-overruled" if vote.overruled_by else "recorded-stands-again")]
-    else:
-        is_void = vote.ballot not in brief.taken_down
-        state = [words.say("recorded-objected"), words.say("recorded-objected-void") if is_void else ""]
-    blocks = [section(_describe_vote(brief, reader, vote, words), *state)]
-    if withdrawable(brief, vote):
-        blocks.append(actions(f"withdraw.{vote.ballot}", stand_by(brief, words, vote.ballot)))
-    return blocks
+def _render_objected(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote, words: Words) -> Block:
+    """Say what became of an objection to a recorded vote."""
+    void = words.say("recorded-objected-void") if vote.disowned and vote.ballot not in brief.taken_down else ""
+    return section(_describe_vote(brief, reader, vote, words), describe_objection(brief, vote, words), void)

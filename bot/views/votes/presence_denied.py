@@ -11,7 +11,7 @@ from bot.views.components.blocks import Message, actions
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import to_open_again
-from bot.views.decisions.hindrances import objections
+from bot.views.decisions.hindrances import describe_others, objections
 from bot.views.decisions.layout import Quote, compose_about
 from bot.views.votes.naming import by_name, speaker
 
@@ -71,4 +71,5 @@ def count_denied(brief: DecisionBrief, data: Data, words: Words) -> Message:
         f"count-denied-{denial.kind if denial else 'nothing'}", who=speaker(brief, by_name(brief, who), seat, words)
     )
     reason = Quote(own(denial.words, MAX_REASON_LENGTH) if denial else "")
-    return compose_about(brief, words, lead, reason, objections(brief, words), *to_open_again(brief, words))
+    effect, others = objections(brief, words, but=seat), describe_others(data, words)
+    return compose_about(brief, words, lead, reason, effect, others, *to_open_again(brief, words))

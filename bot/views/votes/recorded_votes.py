@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.text import Words, own, person
-from bot.views.components.blocks import Block, Message, actions, asking_first, button, quote, rich
+from bot.views.components.blocks import Block, Message, actions, button, quote, rich
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import by_when
-from bot.views.decisions.hindrances import objections
+from bot.views.decisions.hindrances import describe_others, objections
 from bot.views.decisions.readers import since_cast
 from bot.views.decisions.status import describe_status
 from bot.views.decisions.vote_blocks import render_notice
@@ -95,26 +95,37 @@ def _describe_recorded(brief: DecisionBrief, vote: RecordedVote, choice: str, wo
 
 
 def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> Message:
-    objected = words.say("recorded-objected")
+    objected = describe_objection(brief, vote, words)
     if vote.disowned and (running(brief) or vote.ballot not in brief.taken_down):
         request = _ask_again(brief, vote, words)
         lines = [objected, words.say("recorded-objected-void"), request]
         return render_notice(
             brief, words, lines, *([] if vote.proxy or not request else [buttons.voting(brief, words)])
         )
-    if vote.withdrawn_at is not None:
-        return render_notice(
-            brief,
-            words,
-            [words.say("recorded-overruled" if vote.overruled_by else "recorded-stands-again")],
-            buttons.explain(brief, words),
-        )
-    rows = (
-        [actions("object", stand_by(brief, words, vote.ballot if vote.by_show_of_hands else ""))]
-        if withdrawable(brief, vote)
-        else []
-    )
-    return render_notice(brief, words, [objected, _describe_too_late(brief, words)], *rows)
+    if vote.disowned:
+        lines = [objected, _describe_too_late(brief, words)]
+        return render_notice(brief, words, lines, actions("object", stand_by(brief, words)))
+    if can_object(brief, vote):
+        incorrect = buttons.about(brief, "vote.object", words.say("title-object"), words)
+        return render_notice(brief, words, [objected], actions("object", incorrect))
+    return render_notice(brief, words, [objected], buttons.explain(brief, words))
+
+
+def describe_objection(brief: DecisionBrief, vote: RecordedVote, words: Words) -> str:
+    """Tell a member what became of their objection to a vote. Return "" if they have made none."""
+    if vote.disowned:
+        return words.say("counted-said-absent" if _says_absent(brief, vote) else "recorded-objected")
+    return words.say("recorded-overruled" if vote.overruled_by else "recorded-stands-again") if vote.objected_at else ""
+
+
+def _says_absent(brief: DecisionBrief, vote: RecordedVote) -> bool:
+    denials = brief.dispute.denials if brief.dispute is not None and vote.by_show_of_hands else ()
+    return any((denial.person, denial.kind) == (vote.person, "absent") for denial in denials)
+
+
+def can_object(brief: DecisionBrief, vote: RecordedVote) -> bool:
+    """Return whether the member can make an objection to a vote, change it, or make it again."""
+    return vote.objected_at is None or (vote.ballot in brief.taken_down and not vote.overruled_by)
 
 
 def _describe_too_late(brief: DecisionBrief, words: Words) -> str:
@@ -130,12 +141,9 @@ def withdrawable(brief: DecisionBrief, vote: RecordedVote) -> bool:
     return brief.state == "closed" and vote.disowned and vote.ballot in brief.taken_down and not again
 
 
-def stand_by(brief: DecisionBrief, words: Words, ballot: str = "") -> Block:
-    """Return the button that withdraws an objection to a recorded vote. It is final, so it asks first."""
-    label = words.say("button-withdraw-objection")
-    question = words.say("withdraw-objection-sure")
-    withdraw = buttons.about(brief, "objection.withdraw", label, words) | {"value": f"{brief.id} {ballot}".strip()}
-    return asking_first(withdraw, words.say("withdraw-objection-title"), question, label, words.say("close-form"))
+def stand_by(brief: DecisionBrief, words: Words, ballot: str = "") -> Block:  # noqa: ARG001
+    """Return the button that opens the form in which an objection is changed or withdrawn. `ballot` is ignored."""
+    return buttons.about(brief, "vote.object", words.say("button-confirm-again"), words)
 
 
 def vote_objected(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
@@ -143,15 +151,17 @@ def vote_objected(brief: DecisionBrief, data: Data, words: Words) -> Message | N
     vote = _find_vote(brief, data)
     if vote is None:
         return None
-    who, effect = by_name(brief, vote.person), objections(brief, words)
-    if data.get("withdrawn") is True:
-        return render_notice(brief, words, [words.say("objection-withdrawn", who=who), effect])
-    if data.get("voided") is True:
-        effect = words.say("recorded-objected-void")
-    objected = words.say("vote-objected", who=who)
+    who, others = by_name(brief, vote.person), describe_others(data, words)
+    if vote.withdrawn_at is not None and not vote.overruled_by:
+        return render_notice(
+            brief, words, [words.say("count-denied-nothing", who=who), objections(brief, words), others]
+        )
+    is_void = data.get("voided") is True
+    effect = words.say("recorded-objected-void") if is_void else objections(brief, words, but=vote.seat)
+    is_absent = data.get("absent") is True if is_void else _says_absent(brief, vote)
+    objected = words.say("count-denied-absent" if is_absent else "vote-objected", who=who)
     reason = [rich(quote(own(vote.objection, MAX_EVIDENCE_LENGTH)))] if vote.objection else []
-    effect = effect.removeprefix(objected).lstrip()  # a sole objection is described in the same sentence
-    lines = [objected, effect or _describe_too_late(brief, words)]
+    lines = [objected, effect or _describe_too_late(brief, words), others]
     return render_notice(brief, words, lines, *reason, *_offer_new_vote(brief, text_of(data, "prompt"), words))
 
 

@@ -50,7 +50,9 @@ async def test_neither_of_two_motions_stands_without_the_sixth_member(either):
     await signs(world, second)
     await says(world, first, "gp", Denies.ABSENT, words="I was at the parking appeal.")
     assert [await is_stopped(world, decision) for decision in (first, second)] == [True, True]
-    assert sorted(await list_announced(world)) == sorted([first, second])
+    (post,) = await Inbox(world, "count-denied").texts(CHANNEL)
+    assert f"This also affects {(await world.brief(second)).ref}." in post
+    assert post.count("absent") == 1
     assert [(notice["to"], notice["decision"]) for notice in await world.parcels("signed-disputed")] == [
         (SIGNATORY, second)
     ]

@@ -89,8 +89,27 @@ async def test_a_recorded_hand_is_shown_and_only_other_answers_are_offered(world
     assert "Your vote is recorded as Against." in text
     assert labels == ["I voted for", "I abstained", SILENT, ABSENT]
     accepted(await world.do(object_to_vote, ObjectToVote, GP, decision=motion, claim="for"))
-    form = render_objection(await world.brief(motion, GP), words())
-    assert ("objection.withdraw" in str(form), "submit" in form) == (True, False)
+    assert (await open_form(world, motion, GP))[1] == [*labels, WITHDRAW]
+    accepted(await world.do(withdraw_objection, WithdrawObjection, GP, decision=motion))
+    assert (await open_form(world, motion, GP))[1] == labels
+
+
+async def test_an_objection_to_a_hand_can_be_changed_withdrawn_and_made_again(either, tmp_path):
+    world = either
+    meeting, motion = await hold_meeting(world)
+
+    async def objects(**answer):
+        accepted(await world.do(object_to_vote, ObjectToVote, DENTAL, decision=motion, **answer))
+        assert await is_stopped(world, motion)
+        return [row.claim for row in (await read(world, meeting)).options.objections]
+
+    assert await objects(was_absent=True) == ["absent"]
+    assert await objects(claim="abstain") == ["abstain"]
+    accepted(await world.do(withdraw_objection, WithdrawObjection, DENTAL, decision=motion))
+    assert not await is_stopped(world, motion)
+    assert await objects(claim="against") == ["against"]
+    assert all("now says" not in text for text in await Inbox(world, "vote-objected").texts(CHANNEL))
+    assert await audit(world, tmp_path) == ""
 
 
 async def test_a_consensus_offers_disagreeing_abstaining_and_absence(world):

@@ -85,7 +85,8 @@ async def test_an_objection_is_withdrawn_once_and_only_by_whoever_made_it(world)
         refused(await withdraws(world, decision, who), "no-recorded-vote")
     await withdraws(world, decision)
     refused(await withdraws(world, decision), "no-objection")
-    refused(await objects(world, decision, BY_PHONE), "already-objected")
+    await objects(world, decision, BY_PHONE)
+    assert not (await dispute(world, decision)).stands
 
 
 async def test_what_was_void_before_the_close_is_not_brought_back(world):
@@ -101,7 +102,7 @@ async def test_withdrawing_while_voting_is_open_counts_the_vote_again(world):
     await takes_down(world, decision, BY_PHONE)
     (recorded,) = await world.look(lambda tx: tx.ballots(decision))
     await objects(world, decision, BY_PHONE)
-    assert "objection.withdraw" in str(render_objection(await world.brief(decision, PEOPLE[BY_PHONE]), words()))
+    assert "I withdraw my objection" in str(render_objection(await world.brief(decision, PEOPLE[BY_PHONE]), words()))
     assert isinstance(await withdraws(world, decision), ObjectionWithdrawn)
     (restored,) = await world.look(lambda tx: tx.ballots(decision))
     assert (restored.seat, restored.choice) == (BY_PHONE, recorded.choice)

@@ -156,8 +156,14 @@ AFTER_THE_CLOSE = (
         sees=("Objection recorded",),
     ),
     Step(who=GP, sees=("is incorrect", "so it stands", "I did not call.")),
-    Step(who=DENTIST, at=MESSAGES, on=("Voting had closed. The result is now",), taps="objection.withdraw", sure=True),
-    Step(who=GP, sees=("has withdrawn their objection",)),
+    Step(
+        who=DENTIST,
+        at=MESSAGES,
+        on=("Voting had closed. The result is now",),
+        taps="vote.object",
+        fills={"claim": "I withdraw my objection"},
+    ),
+    Step(who=GP, sees=("now says the record is correct",)),
 )
 
 

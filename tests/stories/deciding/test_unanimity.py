@@ -26,3 +26,43 @@ async def test_a_motion_is_carried_only_if_both_partners_agree(demo):
     assert "clause 4.3" in await room.explains(CCG, "Falls pilot")
     await closed(room)
     assert "Falls pilot" in await room.types(CHAIR, "/quorate agenda")
+
+
+async def test_an_absence_from_an_agreed_motion_is_posted_once_and_can_be_withdrawn_and_said_again(demo):
+    room = Room(demo, "C0PMG", datetime.fromisoformat((await demo.move(seconds=1))["now"]))
+    await room.types(COUNCIL, "/quorate agenda")
+    await room.taps(COUNCIL, "agenda.add")
+    await room.sends(COUNCIL, title="Winter beds")
+    await room.leaves(COUNCIL)
+    await begun(room, room.at(30, 10))
+    chair = room.console(CHAIR)
+    await chair.go_to("Winter beds")
+    await chair.put("That we open the ward.", "agreed", **{"class": "ordinary"})
+    await closed(room)
+
+    def list_messages():
+        return [demo.slack.messages(place, CCG) for place in ("C0PMG", demo.slack.dm_channel(CCG))]
+
+    async def answer(label):
+        await demo.answer(CCG, "Check how", "vote.object")
+        await room.console(CCG).choose("claim", label)
+        assert (await demo.slack.submit(CCG, {})).errors == {}
+
+    await demo.told(CCG, "Check how")
+    await room.said("Winter beds")
+    posts, messages = map(len, list_messages())
+    await answer("I was absent")
+    await demo.told(CCG, "You said you were absent")
+    await demo.told(CCG, "Objection recorded")
+    post = await room.said("they were absent")
+    assert (post.count("absent"), post.count(" says ")) == (1, 1)
+    assert [*map(len, list_messages())] == [posts + 1, messages + 1]
+    minutes = await room.types(CHAIR, "/quorate minutes")
+    assert "It was recorded as agreed." in minutes
+    assert "said that they were absent." in minutes
+    assert "show of hands" not in minutes
+
+    await answer("I withdraw my objection")
+    await room.said("now says the record is correct")
+    await answer("I abstained")
+    await room.said("says the vote recorded for them is incorrect")

@@ -18,6 +18,7 @@ from bot.views.decisions.result import result
 from bot.views.messages import RENDER
 from bot.views.people import members
 from bot.views.votes import explanation as pages
+from bot.views.votes.objection import render_objection
 from storage.facts import DecisionState, PlaceKind
 from tests.views import briefs as b
 from tests.views.body_briefs import membership
@@ -129,9 +130,10 @@ def test_whoever_objected_after_the_close_can_withdraw_it_until_the_matter_is_op
         changes = {"recorded": (vote,), "taken_down": frozenset({vote.ballot}), "dispute": dispute}
         brief = b.closed(reader=b.reader("dental"), **changes)
         text, tapped = told("recorded-receipt", brief, {"ballot": vote.ballot, "choice": "for"})
-        page = [one["action_id"] for one in buttons(pages.explanation(brief, SAY)["blocks"])]
-        assert ("objection.withdraw" in page) is ("objection.withdraw" in tapped)
-        return text, "objection.withdraw" in tapped
+        can_withdraw = "I withdraw my objection" in str(render_objection(brief, SAY))
+        assert "vote.object" in tapped
+        assert ("Change answer" in str(pages.explanation(brief, SAY))) is can_withdraw
+        return text, can_withdraw
 
     assert offered(vote)[1]
     assert not offered(vote, again="cluster-2026-9", is_left_to_new_vote=True)[1]

@@ -194,7 +194,7 @@ async def test_a_proxy_holder_is_asked_which_vote_is_incorrect(world, motion):
     assert (await world.do(object_to_vote, ObjectToVote, GP, decision=motion, ballot=ballot)).voided
     assert await world.look(lambda tx: tx.proxy_votes(motion)) == ()
     assert await world.look(lambda tx: tx.live_ballot(motion, "gp")) is not None
-    assert "objection.withdraw" in str(render_objection(await world.brief(motion, GP), words()))
+    assert "I withdraw my objection" in str(render_objection(await world.brief(motion, GP), words()))
     await world.do(withdraw_objection, WithdrawObjection, GP, decision=motion, ballot=ballot)
     assert [vote.seat for vote in await world.look(lambda tx: tx.proxy_votes(motion))] == ["mental-health"]
 
