@@ -22,6 +22,8 @@ class NoteDraft:
     motion_text: str | None = None
     """The motion that is being typed under the item, or None if there is none."""
     motion_cost: str | None = None
+    hands: str | None = None
+    """The numbers or names that are being entered for a show of hands, as JSON."""
 
     @property
     def base(self) -> str:

@@ -54,7 +54,7 @@ NOT_PERSONAL = {
         *("earlierdecisions.ref", "earlierdecisions.title", "earlierdecisions.result", "fundings.project"),
         *("guidances.title", "guidances.words", "letterheads.name", "marks.title", "marks.whom", "marks.note"),
         *("matterquestions.form", "meetingentries.note", "movings.reason", "notedrafts.shown", "notedrafts.typed"),
-        *("notedrafts.saved", "notedrafts.motion_text", "notedrafts.motion_cost"),
+        *("notedrafts.saved", "notedrafts.motion_text", "notedrafts.motion_cost", "notedrafts.hands"),
         *("petitions.title", "petitions.form", "proposals.title", "proposals.text", "proposals.reason"),
         *("proposals.form", "ratifications.note", "recordcorrections.preview"),
         *("sentups.title", "sentups.words", "sentups.attention", "sentups.concern", "sentups.own"),

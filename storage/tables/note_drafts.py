@@ -19,3 +19,4 @@ class NoteDrafts(Row, table=True):
     saved: str | None = column(Text(), nullable=True)
     motion_text: str | None = column(Text(), nullable=True)
     motion_cost: str | None = column(Text(), nullable=True)
+    hands: str | None = column(Text(), nullable=True)

@@ -30,7 +30,15 @@ from bot.services.console.commands import (
     set_progress,
     take_step,
 )
-from bot.services.console.note_drafts import KeepDraft, SaveDrafts, TypedMotion, has_drafts, keep_draft, save_drafts
+from bot.services.console.note_drafts import (
+    KeepDraft,
+    SaveDrafts,
+    TypedHands,
+    TypedMotion,
+    has_drafts,
+    keep_draft,
+    save_drafts,
+)
 from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
@@ -40,6 +48,7 @@ from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.services.read_models.meeting_to_run import find_meetings_to_run
 from bot.services.read_models.meetings import MeetingsQuery
+from bot.services.votes.counts import COUNT_FIELD
 from bot.views.components import form
 from bot.views.components.boxes import TYPING, add_spare_boxes, restore_boxes
 from bot.views.console import forms
@@ -124,7 +133,13 @@ def _read_draft(tap: Interaction) -> KeepDraft | None:
     item, shown = ("", "") if name == WELCOME else (name.removeprefix(NOTES), tap.prefilled[name])
     act = replace(tap.act_on_page, request="")
     return KeepDraft(
-        act=act, meeting=_get_meeting(tap), item=item, shown=shown, typed=tap.entered(name), motion=_read_motion(tap)
+        act=act,
+        meeting=_get_meeting(tap),
+        item=item,
+        shown=shown,
+        typed=tap.entered(name),
+        motion=_read_motion(tap),
+        hands=_read_hands(tap),
     )
 
 
@@ -134,6 +149,14 @@ def _read_motion(tap: Interaction) -> TypedMotion | None:
     text, cost, before = tap.entered("text"), tap.entered("amount"), tap.prefilled
     is_edited = (text, cost) != (before["text"], before["amount"])
     return TypedMotion(step=read_step(tap.view)[0], text=text, cost=cost, is_edited=is_edited)
+
+
+def _read_hands(tap: Interaction) -> TypedHands | None:
+    numbers = {name: value for name, value in tap.all_entered.items() if name.startswith(COUNT_FIELD)}
+    names = read_entered(tap).hands
+    return (
+        TypedHands(step=read_step(tap.view)[0], numbers=numbers, names=names) if numbers or names.fingerprint else None
+    )
 
 
 async def _save_notes(desk: HandlerContext, tap: Interaction) -> object:
@@ -155,7 +178,7 @@ async def _save_notes(desk: HandlerContext, tap: Interaction) -> object:
     if isinstance(saved, Refusal):
         await desk.store.run(keep_draft, draft)
         await _save_drafts(desk, tap)
-    elif draft.motion is not None and not isinstance(saved, FieldErrors):
+    elif (draft.motion or draft.hands) and not isinstance(saved, FieldErrors):
         await desk.store.run(keep_draft, replace(draft, typed=draft.shown))
     return saved
 
@@ -172,7 +195,7 @@ async def _save_drafts(desk: HandlerContext, tap: Interaction) -> None:
 
 
 async def change_notes(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Handle typing in a motion or any form's notes, or the choice of an item whose notes did not fit in the form."""
+    """Handle typing in a motion, a count or notes, or the choice of an item whose notes did not fit in the form."""
     words = await desk.words(tap)
     if item := tap.entered(OTHER_ITEM):
         if brief := await read_meeting_brief(desk, tap, _get_meeting(tap).partition(" ")[0]):

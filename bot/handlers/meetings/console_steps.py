@@ -174,7 +174,13 @@ async def _put_at_once(desk: HandlerContext, tap: Interaction, item: str) -> Ans
         entered = Entered(
             values={"how": tap.entered("next")}, nonce=request, request=request, boxes=read_boxes(tap.view)
         )
-        return _update(render_console(console, words, entered))
+        view, errors = (
+            render_console(console, words, entered),
+            result.errors if result else motions.foresee_errors(console),
+        )
+        shown = {block["block_id"] for block in view["blocks"] if block["type"] == "input"}
+        lacking = {name: finding for name, finding in errors.items() if name not in shown}
+        return _update(_add_above_notes(view, view["blocks"], list(motions.ask_further(console, lacking, words))))
     return _update(await _render_next(desk, tap, result))
 
 
@@ -232,8 +238,12 @@ def _show_field_errors(
         return _show_errors(tap, errors, has_saved_notes=has_saved_notes)
     view = form.amend(tap.view, errors)
     blocks = [block for block in view["blocks"] if not block.get("block_id", "").startswith((NOTICE, MISSING_FIELD))]
+    return _update(_add_above_notes(view, blocks, added))
+
+
+def _add_above_notes(view: Block, blocks: list[Block], added: list[Block]) -> Block:
     at = next(at for at, block in enumerate(blocks) if block.get("block_id", "").startswith(NOTES))
-    return _update({**view, "blocks": [*blocks[:at], *added, *blocks[at:]]})
+    return {**view, "blocks": [*blocks[:at], *added, *blocks[at:]]}
 
 
 def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:

@@ -10,6 +10,7 @@ from bot.handlers.core.meeting_answers import (
     ask_which_meeting,
     make_meeting_command,
     make_meeting_handler,
+    open_meeting_modal,
     read_meeting_brief,
     refresh_current_modal,
     refresh_run_modal,
@@ -21,6 +22,7 @@ from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.fields import clean_text
+from bot.services.console.reading import read_console
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
@@ -33,7 +35,7 @@ from bot.services.minutes.actions import (
     finish_action,
 )
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
-from bot.services.people.meeting_facts import ItemQuery
+from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.meeting import meeting_of_decision, meeting_of_item
 from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
 from bot.views.components import pages
@@ -187,6 +189,13 @@ async def actions(desk: HandlerContext, tap: Interaction) -> Answer:
 # --- the close and the minutes ------------------------------------------------------------------------
 
 
+async def ask_to_close(desk: HandlerContext, tap: Interaction) -> Answer:
+    console = await desk.read(read_console, MeetingQuery(act=tap.act, meeting=tap.value, channel=tap.channel))
+    unput = console.unput_motions if console else frozenset()
+    await open_meeting_modal(desk, tap, lambda brief, words: closing.closing(brief, words, unput))
+    return None
+
+
 async def close(desk: HandlerContext, tap: Interaction) -> Answer:
     """Close a meeting, from the submitted form."""
     confirmed = tap.entered("confirmed") == "yes"
@@ -233,7 +242,7 @@ ACTIONS = {
     "meeting.close-vote": end_vote,
     "meeting.action": make_meeting_handler(meeting_forms.action, "action"),
     "action.done": finish,
-    "meeting.close": make_meeting_handler(closing.closing),
+    "meeting.close": ask_to_close,
     "minutes.show": make_meeting_handler(drafted.minutes),
     "minutes.send": send,
     "minutes.approve": approve,

@@ -7,9 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.entitled import set_aside_lost_votes
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, enumerate_answers, enumerate_rulings, judge_votes
-from bot.rules.facts.findings import Finding, Waiting
+from bot.rules.facts.findings import Finding, Result, Waiting
 
 if TYPE_CHECKING:
+    from bot.rules.facts.findings import Outcome
     from bot.rules.facts.record import Record, UnnamedCount
     from bot.rules.terms.parts import Terms
 
@@ -31,6 +32,20 @@ def check_count(terms: Terms, record: Record, count: UnnamedCount) -> Finding | 
         for tried, scenario in enumerate(scenarios)
     )
     return Finding(code="names-needed", met=False, facts={"why": awaited.value}) if needs_names else None
+
+
+def has_head_count(terms: Terms, outcome: Outcome) -> bool:
+    """Return whether a count without names gave figures for people, although it is organisations that vote.
+
+    It does when the organisations' figures depend on who voted. The outcome then has no base.
+    """
+    has_figures = outcome.present is not None and outcome.result is not Result.INQUORATE
+    return terms.ballots.unit == "organisation" and has_figures and outcome.base is None
+
+
+def judge_count(terms: Terms, record: Record, count: UnnamedCount) -> Outcome:
+    """Return what a count would decide. Anyone who awaits a ruling may vote so far."""
+    return judge_votes(terms, next(enumerate_rulings(terms, replace(record, unnamed=count, entry=None))))
 
 
 def could_missing_hands_matter(terms: Terms, record: Record, count: UnnamedCount, missing: int) -> bool:

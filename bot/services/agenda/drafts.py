@@ -72,14 +72,14 @@ def forget_notes(tx: Transaction, draft: NoteDraft) -> None:
 
 
 def forget_motions(tx: Transaction, meeting: str, item: str) -> None:
-    """Drop the motions that were being typed under an item, because one has been submitted."""
+    """Drop the motions and votes that were being entered under an item, because one has been submitted."""
     for draft in tx.note_drafts_at(meeting):
-        if draft.item == item and draft.motion_text is not None:
-            store_draft(tx, replace(draft, motion_text=None, motion_cost=None))
+        if draft.item == item and (draft.motion_text is not None or draft.hands is not None):
+            store_draft(tx, replace(draft, motion_text=None, motion_cost=None, hands=None))
 
 
 def store_draft(tx: Transaction, draft: NoteDraft) -> None:
-    if draft.has_notes or draft.motion_text is not None:
+    if draft.has_notes or draft.motion_text is not None or draft.hands is not None:
         tx.put_note_draft(draft)
     else:
         tx.delete_note_draft(draft.person, draft.meeting, draft.item)

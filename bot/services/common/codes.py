@@ -378,6 +378,7 @@ CODES: Mapping[str, str] = {
     "count-changed": "Those who can vote have changed since a count without names was entered. Facts: none.",
     "count-not-a-number": "A figure in a count without names is not a whole number. Facts: none.",
     "count-empty": "A count without names has no votes, or no figure for those in favour. Facts: none.",
+    "count-of-people": "A count without names does not show how many organisations voted each way.",
     "count-incomplete": "A count without names leaves out people who could change the result. Facts: missing.",
     "hands-most": "The recorder has not said how most voted. Facts: none.",
     "hands-unseen": "The names on each side have not been shown yet. Facts: none.",

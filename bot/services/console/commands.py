@@ -177,6 +177,7 @@ def record_hands(tx: Transaction, command: RecordHands | RecordCount) -> HandsRe
     if not isinstance(result, HandsRecorded) or tabled is None:
         return result
     tx.update_item(tabled.item, progress="")
+    forget_motions(tx, tabled.meeting, tabled.item)
     meeting, motion = load_meeting(tx, tabled.meeting), tx.decision(command.decision)
     if result.result or meeting is None or motion is None:
         return result

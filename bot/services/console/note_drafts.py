@@ -1,21 +1,25 @@
-"""Keep notes and motions as they are typed, because Slack does not say what a screen held when it was closed.
+"""Keep notes, motions and votes as they are typed, because Slack does not say what a screen held when it was closed.
 
 A draft is overwritten in place and is no part of the record, so the audit log gets one entry however long the typing.
 """
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+import json
+from dataclasses import asdict, dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.drafts import Saving, can_write_notes, forget_notes, save_draft, store_draft
 from bot.services.agenda.notes import list_added_lines
 from bot.services.console.steps import find_step
 from bot.services.people.at_meeting import load_meeting
+from bot.services.votes.show_of_hands import HandsEntered
 from storage.facts import Act, SittingState
 from storage.facts.note_drafts import NoteDraft
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
 
@@ -32,6 +36,15 @@ class TypedMotion:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class TypedHands:
+    """A show of hands on the screen for the step whose key is `step`: the numbers by field, or else the names."""
+
+    step: str
+    numbers: Mapping[str, str]
+    names: HandsEntered
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class KeepDraft:
     """`item` is empty before the meeting starts. `shown` and `typed` are as in `SaveNotes`."""
 
@@ -41,6 +54,7 @@ class KeepDraft:
     shown: str
     typed: str
     motion: TypedMotion | None = None
+    hands: TypedHands | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,6 +85,10 @@ def keep_draft(tx: Transaction, command: KeepDraft) -> None:
     draft = replace(earlier, stamp=stamp, shown=command.shown, typed=command.typed, saved=saved)
     if (motion := command.motion) is not None and _should_keep_motion(tx, meeting, earlier, motion):
         draft = replace(draft, motion_text=motion.text, motion_cost=motion.cost)
+    if (hands := command.hands) is not None and can_write_notes(tx, meeting, command.item, person):
+        step = find_step(tx, meeting)
+        if step.key == hands.step:
+            draft = replace(draft, hands=json.dumps({"decision": step.decision, **asdict(hands)}))
     store_draft(tx, draft)
 
 
@@ -87,6 +105,17 @@ def find_motion_draft(tx: Transaction, reader: str, meeting: str, item: str) -> 
     """Return the reader's draft of a motion under an item, or else the latest of anyone else's."""
     drafts = [draft for draft in tx.note_drafts_at(meeting) if draft.item == item and draft.motion_text is not None]
     return max(drafts, key=lambda draft: (draft.person == reader, draft.stamp), default=None)
+
+
+def find_hands_draft(tx: Transaction, reader: str, meeting: str, decision: str) -> TypedHands | None:
+    """Return the reader's draft of the votes on a motion, or else the latest of anyone else's."""
+    drafts = sorted(tx.note_drafts_at(meeting), key=lambda draft: (draft.person == reader, draft.stamp), reverse=True)
+    for stored in (json.loads(draft.hands) for draft in drafts if draft.hands):
+        if stored["decision"] == decision:
+            exceptions = {answer: tuple(keys) for answer, keys in stored["names"]["exceptions"].items()}
+            names = HandsEntered(**{**stored["names"], "exceptions": exceptions})
+            return TypedHands(step=stored["step"], numbers=stored["numbers"], names=names)
+    return None
 
 
 def find_draft(tx: Transaction, person: str, meeting: str, item: str) -> NoteDraft | None:

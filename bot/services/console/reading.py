@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.common.permissions import PERMISSIONS
-from bot.services.console.note_drafts import find_draft, find_motion_draft
+from bot.services.console.note_drafts import TypedHands, find_draft, find_hands_draft, find_motion_draft
 from bot.services.console.starting import Expected, list_expected
 from bot.services.console.steps import MeetingStep, Stage, find_step
 from bot.services.corrections.settling import count_doubts
@@ -101,6 +101,10 @@ class Console:
     """The notes that the reader has typed before the start."""
     motion_draft: tuple[str, str] | None = None
     """The wording and cost of a motion that was being typed under the item."""
+    hands_draft: TypedHands | None = None
+    """The votes that were being entered on the open motion."""
+    unput_motions: frozenset[str] = frozenset()
+    """The items under which a motion was typed and has not been put."""
 
     @property
     def is_waiting(self) -> bool:
@@ -129,11 +133,21 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         can_appoint=_is_in_charge(tx, meeting, reader),
         is_early=before_its_time(meeting, tx.now()) is not None,
     )
-    if shown.reader is None or not shown.reader.may_run or console.is_hidden:
+    if shown.reader is None or not shown.reader.may_run:
+        return console
+    console = replace(console, unput_motions=_find_unput_motions(tx, shown, reader))
+    if console.is_hidden:
         return console
     if step.stage is Stage.NOT_QUORATE and console.item is not None:
         console = replace(console, uncounted_proxies=count_uncounted_proxies(tx, meeting, console.item.item))
     return _add_details(tx, query, meeting, console)
+
+
+def _find_unput_motions(tx: Transaction, meeting: MeetingBrief, reader: str) -> frozenset[str]:
+    """Leave out the items that were deferred, and those that the reader may not read."""
+    typed = {draft.item for draft in tx.note_drafts_at(meeting.meeting.id) if (draft.motion_text or "").strip()}
+    items = (entry.item for entry in meeting.items if entry.item.id in typed or entry.item.motion_text)
+    return frozenset(item.id for item in items if item.state != "deferred" and not is_item_hidden(tx, item.id, reader))
 
 
 def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, console: Console) -> Console:
@@ -164,7 +178,8 @@ def _add_vote_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFact
         listed = find_show_of_hands(tx, HandsQuery(act=query.act, decision=step.decision))
         console = replace(console, hands=listed if isinstance(listed, ShowOfHands) and listed.hands else None)
     if step.stage is Stage.HANDS and console.hands is not None:
-        return replace(console, count_form=find_count_form(tx, console.hands))
+        draft = find_hands_draft(tx, reader, meeting.meeting.id, step.decision)
+        return replace(console, count_form=find_count_form(tx, console.hands), hands_draft=draft)
     if step.stage is Stage.VOTE and (vote := tx.decision(step.decision)) is not None:
         outstanding = list_outstanding_votes(tx.terms_on(vote), load_facts(tx, vote))
         return replace(

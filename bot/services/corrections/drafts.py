@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.rules.engine.count_check import has_head_count
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
@@ -18,6 +19,7 @@ from bot.services.minutes.minutes import approved_already
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import decision_told
 from bot.services.record.ratification_roll import load_as_held
+from bot.services.votes.counts import BY_ORGANISATION
 from storage.facts.record_corrections import (
     AttendanceChange,
     CorrectionState,
@@ -169,8 +171,12 @@ def _check_numbers(tx: Transaction, meeting: Meeting, drafts: list[RecordCorrect
     if not isinstance(change, ResultChange) or change.numbers is None:
         return None
     effects = preview_corrections(tx, meeting, join_waiting(tx, meeting.id, drafts)).effects
-    outcomes = (effect.after.outcome for effect in effects if effect.decision == change.decision)
-    problems = (outcome.count_problem for outcome in outcomes if outcome is not None)
+    outcomes = filter(None, (effect.after.outcome for effect in effects if effect.decision == change.decision))
+    terms = tx.terms_on(motion) if (motion := tx.decision(change.decision)) else None
+    problems = (
+        outcome.count_problem or (BY_ORGANISATION if terms and has_head_count(terms, outcome) else None)
+        for outcome in outcomes
+    )
     return next((problem for problem in problems if problem and problem.code != "tie-revealed"), None)
 
 

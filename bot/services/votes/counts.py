@@ -7,7 +7,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.entitled import list_entitled
-from bot.rules.engine.count_check import check_count, could_missing_hands_matter
+from bot.rules.engine.count_check import check_count, could_missing_hands_matter, has_head_count, judge_count
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice, UnnamedCount
 from bot.services.common.fields import FieldErrors
@@ -29,6 +29,7 @@ COUNT_FIELD = "count."
 MISSING_FIELD = "missing."
 """The prefix of the block ID of the box that confirms a count that leaves people out. The figures follow."""
 MAX_DIGITS = 3
+BY_ORGANISATION = Finding(code="count-of-people", met=False, reading="entry")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,6 +42,8 @@ class CountForm:
     """How many instructed proxies are added to the count."""
     has_shared_votes: bool
     """Several of these people have one vote between them, so that a divided count is likely to need names."""
+    votes: int = 0
+    """How many votes they have between them."""
 
     def name_field(self, choice: Choice) -> str:
         return f"{COUNT_FIELD}{self.fingerprint}.{choice}"
@@ -86,6 +89,7 @@ def find_count_form(tx: Transaction, listed: ShowOfHands) -> CountForm | None:
         fingerprint=sha256(repr((listed.decision, voters)).encode()).hexdigest()[:16],
         votes_in=listed.votes_in,
         has_shared_votes=len(voters) > len(listed.hands),
+        votes=len(listed.hands),
     )
 
 
@@ -105,6 +109,8 @@ def check_entered_count(tx: Transaction, command: RecordCount) -> CheckedCount |
     terms, record = tx.terms_on(decision), build_record(load_facts(tx, decision))
     if problem := check_count(terms, record, count):
         return FieldErrors(errors={form.name_field(Choice.FOR): problem})
+    if form.has_shared_votes and has_head_count(terms, judge_count(terms, record, count)):
+        return FieldErrors(errors={form.name_field(Choice.FOR): BY_ORGANISATION})
     missing, box = len(form.voters) - count.total, MISSING_FIELD + "-".join(map(str, count.figures))
     is_unexplained = command.can_ask and missing > 0 and not command.entered.get(box)
     if is_unexplained and could_missing_hands_matter(terms, record, count, missing):

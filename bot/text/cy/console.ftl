@@ -160,3 +160,4 @@ console-counts = { $decisions ->
     [one] , 1 cam gweithredu
    *[other] , { $actions } cam gweithredu
  }
+closing-unput = Teipiwyd cynnig ond ni chafodd ei roi gerbron. Ni fydd yn y cofnodion oni bai eich bod yn mynd yn ôl a’i roi gerbron:

@@ -6,6 +6,7 @@ count-voters = Yn bresennol ac yn gallu pleidleisio: { $people }{ $proxies ->
     [0] { "" }
    *[other] , a { $proxies } drwy brocsi rhydd
  }.
+count-shared = Pobl sy’n pleidleisio: { $people }. Sefydliadau: { $votes }. Cyfrwch bobl yma. Os ydynt yn rhanedig, dewiswch Cofnodi enwau.
 count-instructed = Peidiwch â chynnwys procsis â chyfarwyddyd ({ $count }). Cânt eu hychwanegu i chi.
 count-record-names = Cofnodi enwau
 count-record-numbers = Cofnodi niferoedd
@@ -21,6 +22,7 @@ finding-count-has-names = Mae pleidlais rhywun eisoes wedi’i chofnodi wrth ei 
 finding-count-changed = Mae rhywun wedi cyrraedd, gadael, pleidleisio neu ddatgan buddiant ers y cyfrif
     .next = Cofnodwch y cyfrif eto.
 finding-count-not-a-number = Rhowch rif cyfan, fel 5
+finding-count-of-people = Dewiswch Cofnodi enwau. Mae’r rhifau hyn yn cyfrif pobl, heb ddangos sut y pleidleisiodd pob sefydliad
 finding-count-empty = Nodwch faint a bleidleisiodd
 
 ## Results

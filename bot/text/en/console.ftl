@@ -160,3 +160,4 @@ console-counts = { $decisions ->
     [one] , 1 action
    *[other] , { $actions } actions
  }
+closing-unput = A motion was typed but not put. It won’t be in the minutes unless you go back and put it:

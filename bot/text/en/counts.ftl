@@ -7,6 +7,10 @@ count-voters = { $people } present can vote{ $proxies ->
     [one] , and 1 by free proxy
    *[other] , and { $proxies } by free proxy
  }.
+count-shared = { $people } people vote for { $votes ->
+    [one] 1 organisation
+   *[other] { $votes } organisations
+ }. Count people here. If they are divided, choose Record names.
 count-instructed = { $count ->
     [one] Leave out 1 instructed proxy, which is added for you.
    *[other] Leave out { $count } instructed proxies, which are added for you.
@@ -25,6 +29,7 @@ finding-count-has-names = Someone’s vote is already recorded by name, so numbe
 finding-count-changed = Someone has arrived, left, voted or declared an interest since the count was taken
     .next = Enter the count again.
 finding-count-not-a-number = Enter a whole number, such as 5
+finding-count-of-people = Choose Record names. These numbers count people, and don’t show how each organisation voted
 finding-count-empty = Enter how many voted
 
 ## Results

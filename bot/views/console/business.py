@@ -22,7 +22,7 @@ from bot.views.console.motions import describe_result
 from bot.views.console.parts import MAX_NAME, Entered, Middle, ask, get_item, list_choices, name_person, render_quote
 from bot.views.decisions.hindrances import way_out
 from bot.views.meetings.before_vote import dispute_line
-from bot.views.meetings.closing import render_log, render_ties
+from bot.views.meetings.closing import render_log, render_ties, render_unput_motions
 from bot.views.meetings.items import declared_on, item_title
 from bot.views.meetings.meeting import state_of
 from bot.views.meetings.pages import waiting
@@ -335,7 +335,11 @@ def render_end(console: Console, _entered: Entered, words: Words) -> Middle:
     blocks += render_times(brief, words)
     if brief.terms.meetings.closing.financial_log:
         blocks += render_log(brief, words)
-    blocks += [*render_ties(brief, words), *waiting(brief, words)]
+    blocks += [
+        *render_ties(brief, words),
+        *render_unput_motions(brief, console.unput_motions, words),
+        *waiting(brief, words),
+    ]
     if left:
         titles = bullets(item_title(item, words) for item in left)
         blocks.append(rich(paragraph(words.say("closing-left"), bold=True), titles))

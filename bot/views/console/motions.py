@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result, Waiting
+from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.services.common.fields import parse_amount
 from bot.services.console.steps import Stage
 from bot.services.console.ways import list_ways
+from bot.services.decisions.amounts import money_named
 from bot.services.decisions.decision_types import is_type_settled
 from bot.services.meetings.running import is_split
 from bot.services.record.matter_links import FIELD_PREFIX
@@ -46,7 +48,6 @@ from bot.views.people.proxy_votes import ask_different_question
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from bot.services.console.reading import Console
     from bot.services.read_models.items import ItemBrief
@@ -58,7 +59,7 @@ AGREED, HANDS, SLACK = "agreed", "hands", "vote"
 HANDS_FORM, NAMES, NUMBERS = "hands-form", "names", "numbers"
 """The entered value that asks for one form of a show of hands, and its two choices."""
 MOTION_TYPING = "console.motion"
-"""The action ID under which Slack reports typing in the motion or its cost."""
+"""The action ID under which Slack reports typing in the motion, its cost or its count."""
 DETAILS = "papers"
 """The entered value that shows a motion's rarely needed fields. It is the name of one of them."""
 NO_CASTING_VOTE = "none"
@@ -176,6 +177,13 @@ def _suggest_class(terms: Terms, *, has_cost: bool) -> str:
     return fitting[0] if len(fitting) == 1 else ""
 
 
+def foresee_errors(console: Console) -> dict[str, Finding]:
+    """Return the question that putting the waiting motion would raise, if it names an amount and has no cost."""
+    item = get_item(console).item
+    named = "" if item.motion_cost else money_named(item.motion_text or "")
+    return {MONEY: Finding(code="money-unsaid", met=False, reading="entry", facts={"named": named})} if named else {}
+
+
 def ask_further(console: Console, errors: Mapping[str, Finding], words: Words) -> Iterator[Block]:
     """Yield a field to fix each of a motion's validation errors, which the screen did not ask about at first."""
     item, terms = get_item(console), console.meeting.terms
@@ -205,8 +213,11 @@ def render_hands(console: Console, entered: Entered, words: Words) -> Middle:
     if console.hands is None:
         blocks.append(section(strong(words.say("console-waiting-hands"))))
         return Middle(blocks=blocks, submit="console-save-notes", menu=switch)
+    if (draft := console.hands_draft) is not None and not entered.values:
+        entered = replace(entered, values=draft.numbers, hands=draft.names)
     if console.count_form is not None and _shows_numbers(console.count_form, entered):
-        blocks += render_count_form(console.count_form, entered.values, words)
+        fields = render_count_form(console.count_form, entered.values, words)
+        blocks += [form.report_typing(block, MOTION_TYPING) if block["type"] == "input" else block for block in fields]
         buttons = [button("console.names", words.say("count-record-names"), console.step.key)]
     else:
         blocks += render_show_of_hands(console.hands, entered.hands, words)

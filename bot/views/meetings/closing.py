@@ -19,6 +19,8 @@ from bot.views.meetings.result_status import name_ratification
 from bot.views.meetings.times import render_times
 
 if TYPE_CHECKING:
+    from collections.abc import Collection
+
     from bot.services.read_models.items import ItemBrief, PutBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.budgets import FundingBrief
@@ -29,11 +31,11 @@ ASKED = frozenset({"matter", "declarations", "noting"})
 """The types of item that discussion alone can complete. Minutes and ratifications need a formal step."""
 
 
-def closing(brief: MeetingBrief, words: Words) -> Block:
+def closing(brief: MeetingBrief, words: Words, unput_motions: Collection[str] = ()) -> Block:
     """Render the form that closes a meeting.
 
     It asks whether the current item is finished, asks for the times and any financial log that the terms require, and
-    lists the unfinished items.
+    lists the unfinished items. `unput_motions` has the items under which a motion was typed and not put.
     """
     unfinished = [
         entry for entry in brief.items if entry.item.state == "accepted" and not (entry.decided or entry.item.standing)
@@ -41,7 +43,7 @@ def closing(brief: MeetingBrief, words: Words) -> Block:
     current = next(
         (entry for entry in unfinished if entry.item.id == brief.sitting.item and entry.item.kind.value in ASKED), None
     )
-    blocks = [which(brief, words), *render_ties(brief, words)]
+    blocks = [which(brief, words), *render_ties(brief, words), *render_unput_motions(brief, unput_motions, words)]
     if current is not None:
         field = Field(name="taken", label=words.say("closing-taken", item=item_title(current, words)))
         choices = [(name, words.say(f"closing-taken-{name}"), "") for name in ("done", "later")]
@@ -55,6 +57,12 @@ def closing(brief: MeetingBrief, words: Words) -> Block:
         titles = bullets(item_title(entry, words) for entry in unfinished)
         blocks.append(rich(paragraph(words.say("closing-left"), bold=True), titles))
     return form.sheet("meeting.close", "closing", blocks, words, about=brief.meeting.id)
+
+
+def render_unput_motions(brief: MeetingBrief, items: Collection[str], words: Words) -> list[Block]:
+    """Warn that a motion that was typed under these items will not be in the minutes."""
+    titles = [item_title(entry, words) for entry in brief.items if entry.item.id in items]
+    return [rich(paragraph(words.say("closing-unput"), bold=True), bullets(titles))] if titles else []
 
 
 def render_ties(brief: MeetingBrief, words: Words) -> list[Block]:

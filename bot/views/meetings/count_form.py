@@ -28,7 +28,9 @@ def render_count_form(listed: CountForm, values: Mapping[str, str], words: Words
     """Render the three fields. Their IDs change with the voters, which clears what was typed for other voters."""
     proxies = sum(bool(voter.proxy) for voter in listed.voters)
     lines = [
-        words.say("count-voters", people=len(listed.voters) - proxies, proxies=proxies),
+        words.say("count-shared", people=len(listed.voters), votes=listed.votes)
+        if listed.has_shared_votes
+        else words.say("count-voters", people=len(listed.voters) - proxies, proxies=proxies),
         words.say("count-instructed", count=listed.votes_in) if listed.votes_in else "",
     ]
     fields = (

@@ -169,7 +169,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for or outcome.awaits_nomination
     result = "unconfirmed" if is_unconfirmed else _LABELS.get(outcome.result, "no-decision")
     label = _make_result_label("disputed" if is_disputed else result, put, outcome, brief, words)
-    details = [_add_amount(decision, words), _describe_method(put, outcome, dispute, words)]
+    details = [_add_amount(decision, words), _describe_method(minuted, outcome, put.terms or brief.terms, words)]
     details.append(words.say("minute-rescinds", ref=put.rescinds) if put.rescinds else "")
     if (is_unconfirmed or is_disputed) and has_casting_vote(outcome):
         details.append(words.say("minute-casting-vote-used"))
@@ -194,15 +194,14 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     return parts
 
 
-def _describe_method(put: PutBrief, outcome: Outcome, dispute: Dispute | None, words: Words) -> str:
-    """Mention a show of hands only if the meeting was divided, because "Agreed" is stored as one too."""
-    if not put.by_show_of_hands:
+def _describe_method(put: PutBrief, outcome: Outcome, terms: Terms, words: Words) -> str:
+    """Say how a divided or disputed vote was taken. Without consensus in the terms, "Agreed" is stored as hands."""
+    is_divided = bool(outcome.votes_against or outcome.abstentions)
+    if not put.by_show_of_hands or not (is_divided or put.dispute):
         return ""
-    if outcome.votes_against or outcome.abstentions:
-        return words.say("minute-show-of-hands")
-    if dispute is None:
-        return ""
-    return words.say("minute-show-of-hands" if outcome.result is Result.LOST else "minute-recorded-agreed")
+    has_consensus = as_for(terms, put.decision.decision_class).consensus is not None
+    is_counted = is_divided or has_consensus or outcome.result is Result.LOST
+    return words.say("minute-show-of-hands" if is_counted else "minute-recorded-agreed")
 
 
 def _describe_how_reached(reached: HowReached, decision: Decision, brief: MeetingBrief, words: Words) -> list[str]:

@@ -47,8 +47,8 @@ async def put_motion(world, meeting, **motion):
     return accepted(await put(world, meeting, SECRETARY, item.id, text="That we hold flu clinics.", **motion)).decision
 
 
-async def find_form(world, decision):
-    listed = await world.ask(find_show_of_hands, HandsQuery, SECRETARY, decision=decision)
+async def find_form(world, decision, by=SECRETARY):
+    listed = await world.ask(find_show_of_hands, HandsQuery, by, decision=decision)
     return await world.look(lambda tx: find_count_form(tx, listed))
 
 

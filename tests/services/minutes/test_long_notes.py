@@ -10,6 +10,9 @@ from urllib.parse import quote_plus
 from docx import Document as WordDocument
 from pypdf import PdfReader
 
+from bot.rules.facts.record import Ruling
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.console.note_drafts import KeepDraft, SaveDrafts, TypedMotion, keep_draft, save_drafts
 from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.console.reading import read_console
@@ -18,6 +21,7 @@ from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.slack_simulator.blocks.surfaces import check_view, name_blocks
 from bot.text import words
+from bot.views.console.screen import render_console
 from bot.views.minutes.drafted import minutes
 from bot.views.minutes.notes import notes, show_other_item
 from bot.web.slack_http import MAX_BYTES
@@ -25,7 +29,8 @@ from bot.writers import plain, written
 from tests.services.meeting_world import LEAD, gathered, look, matters
 from tests.services.minutes.stored_world import hold_meeting, read, send
 from tests.services.proof.test_erasing import SAID, erased, everything
-from tests.services.world import SECRETARY
+from tests.services.secrecy.months import accepted
+from tests.services.world import ATTENDING, SECRETARY
 
 WORDS = [f"w{number:05}" for number in range(2857)]
 LONG = " ".join(WORDS) + "!!"
@@ -147,6 +152,31 @@ async def test_nothing_is_saved_from_someone_who_does_not_run_the_meeting(world)
     assert (await world.ask(read_console, MeetingQuery, LEAD, meeting=meeting)).motion_draft is None
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     assert (await world.look(lambda tx: tx.item(item))).note == ""
+
+
+async def test_a_confidential_items_draft_motion_is_shown_only_to_those_who_can_read_the_item(world):
+    meeting = await gathered(world, matters="Flu clinics")
+    item = (await matters(world, meeting))[0].id
+    accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=item, reason="Staff pay"))
+    await world.do(take_item, TakeItem, LEAD, item=item)
+    await type_motion(world, meeting, item, "Zebra")
+
+    async def can_see(person):
+        console = await world.ask(read_console, MeetingQuery, person, meeting=meeting)
+        return console is not None and (
+            bool(console.unput_motions) or "Zebra" in f"{console.motion_draft}{render_console(console, words())}"
+        )
+
+    assert await can_see(LEAD)
+    assert not any([await can_see(person) for person in (*ATTENDING.values(), "U0STRANGER")])
+    declared = accepted(
+        await world.do(declare_on_item, DeclareOnItem, LEAD, item=item, kind="personal", nature="My pay")
+    )
+    (request,) = await world.parcels("item-ruling")
+    accepted(
+        await world.do(rule_on_item, RuleOnItem, request["to"], conflict=declared.conflict, ruling=Ruling.WITHDRAW)
+    )
+    assert (await can_see(SECRETARY), await can_see(LEAD)) == (True, False)
 
 
 async def test_erasure_reaches_a_motion_in_a_draft_and_what_was_saved_from_it(either):

@@ -84,13 +84,16 @@ def test_a_vote_is_not_unanimous_while_a_member_disputes_their_hand():
     assert f"1 member {ending}" in said_in(minutes(replace(brief, items=items), EN))
 
 
-@pytest.mark.parametrize(("said", "fact"), [(Denies.ABSENT, "present"), (Denies.AGREEING, "not voting")])
+@pytest.mark.parametrize(
+    ("said", "fact"),
+    [(Denies.ABSENT, "said that they were absent"), (Denies.AGREEING, "disputed being recorded as not voting")],
+)
 def test_a_member_with_no_vote_recorded_is_not_said_to_dispute_one(said, fact):
     motion = Motion()
     motion.record(motion.enter(none=["dental"]))
     motion.life.run(deny, Deny, "dental", decision=motion.id, said=said)
     text = read(motion.life, Document.MINUTES, close(motion.life))
-    assert f"disputed being recorded as {fact}. This did not affect the result." in text
+    assert f"{fact}. This did not affect the result." in text
     assert "disputed the vote" not in text
 
 

@@ -37,7 +37,7 @@ async def test_an_absence_from_an_agreed_motion_is_posted_once_and_can_be_withdr
     await begun(room, room.at(30, 10))
     chair = room.console(CHAIR)
     await chair.go_to("Winter beds")
-    await chair.put("That we open the ward.", "agreed", **{"class": "ordinary"})
+    await chair.put("That we open the ward.", "agreed")
     await closed(room)
 
     def list_messages():

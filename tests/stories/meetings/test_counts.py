@@ -66,3 +66,21 @@ async def test_counting_only_the_minority_is_caught_before_it_becomes_a_defeat(w
     await secretary.count(0, 1)
     assert not await secretary.count(11, 1)
     assert "Recorded: 11 for, 1 against" in secretary.text
+
+
+async def test_numbers_and_names_survive_closing_the_screen_and_are_not_recorded_by_that(workspace):
+    secretary = await start_late(workspace, timedelta(days=2))
+    await secretary.go_to("Winter pressures")
+    await secretary.put(MOTION, "hands")
+    await secretary.choose("count.for", "8")
+    await secretary.choose("count.against", "1")
+    await secretary.open()
+    assert [secretary.field(f"count.{side}")["element"]["initial_value"] for side in ("for", "against")] == ["8", "1"]
+
+    await secretary.choose("most", "For")
+    await secretary.choose("against", ["gp"])
+    await workspace.slack.dismiss(secretary.user)
+    assert "11 for, 1 against" in await secretary.open()
+    assert secretary.submit_label == "Record votes"
+    assert "Recorded: 11 for, 1 against" in await secretary.submit()
+    assert "11 for" not in await secretary.press("console.recount")

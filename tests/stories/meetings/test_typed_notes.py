@@ -213,3 +213,25 @@ async def test_twenty_thousand_characters_are_kept_and_more_are_refused_in_every
     await type_in(chair, ending, ending["element"]["initial_value"][:-1] + "?")
     await chair.submit()
     assert await read_notes(workspace) == f"Topic{text[5:-1]}?"
+
+
+async def test_closing_the_meeting_warns_of_a_motion_that_was_typed_and_not_put(chair):
+    warning = "A motion was typed but not put"
+    assert warning not in await chair.press("meeting.close")
+    await chair.open()
+    await chair.choose("text", MOTION)
+    assert warning in await chair.press("meeting.close")
+    await chair.open()
+    await chair.submit()
+    assert warning in await chair.press("meeting.close")
+    await chair.open()
+    await chair.submit(how="agreed")
+    assert warning not in await chair.press("meeting.close")
+
+
+async def test_agreeing_a_motion_that_names_an_amount_asks_about_its_cost_at_once(workspace, chair):
+    await chair.choose("next", "agreed")
+    assert "£900" in await chair.submit(text="That we note the grant of £900.")
+    assert chair.field("amount")
+    assert await list_motions(workspace) == []
+    assert "To be confirmed" in await chair.submit(money="none")
