@@ -35,25 +35,25 @@ async def test_an_absence_from_an_agreed_motion_is_posted_once_and_can_be_withdr
     await room.sends(COUNCIL, title="Winter beds")
     await room.leaves(COUNCIL)
     await begun(room, room.at(30, 10))
-    chair = room.console(CHAIR)
+    chair, user = room.console(CHAIR), f"U0{CCG}"
     await chair.go_to("Winter beds")
     await chair.put("That we open the ward.", "agreed")
     await closed(room)
 
     def list_messages():
-        return [demo.slack.messages(place, CCG) for place in ("C0PMG", demo.slack.dm_channel(CCG))]
+        return [demo.slack.messages(place, user) for place in ("C0PMG", demo.slack.dm_channel(user))]
 
     async def answer(label):
-        await demo.answer(CCG, "Check how", "vote.object")
+        await demo.answer(user, "Check how", "vote.object")
         await room.console(CCG).choose("claim", label)
-        assert (await demo.slack.submit(CCG, {})).errors == {}
+        assert (await demo.slack.submit(user, {})).errors == {}
 
-    await demo.told(CCG, "Check how")
+    await room.told(CCG, "Check how")
     await room.said("Winter beds")
     posts, messages = map(len, list_messages())
     await answer("I was absent")
-    await demo.told(CCG, "You said you were absent")
-    await demo.told(CCG, "Objection recorded")
+    await room.told(CCG, "You said you were absent")
+    await room.told(CCG, "Objection recorded")
     post = await room.said("they were absent")
     assert (post.count("absent"), post.count(" says ")) == (1, 1)
     assert [*map(len, list_messages())] == [posts + 1, messages + 1]
