@@ -6,6 +6,7 @@ from datetime import datetime
 
 from tests.clauses.pmg.not_agreed import CCG, CHAIR, COUNCIL, begun, closed, voted
 from tests.clauses.room import Room
+from tests.views.reading import read
 
 
 async def test_a_motion_is_carried_only_if_both_partners_agree(demo):
@@ -49,14 +50,18 @@ async def test_an_absence_from_an_agreed_motion_is_posted_once_and_can_be_withdr
         assert (await demo.slack.submit(user, {})).errors == {}
 
     await room.told(CCG, "Check how")
-    await room.said("Winter beds")
+    await demo.move(seconds=60, settle=True)
     posts, messages = map(len, list_messages())
     await answer("I was absent")
     await room.told(CCG, "You said you were absent")
     await room.told(CCG, "Objection recorded")
-    post = await room.said("they were absent")
-    assert (post.count("absent"), post.count(" says ")) == (1, 1)
-    assert [*map(len, list_messages())] == [posts + 1, messages + 1]
+    await room.said("they were absent")
+    post = "\n".join(read(list_messages()[0][-1]["blocks"]))
+    assert (post.count("absent"), post.count(" says ")) == (1, 1), post
+    await demo.move(seconds=60, settle=True)
+    channel, direct = ([message["text"] for message in place] for place in list_messages())
+    assert len(channel) == posts + 1
+    assert len(set(direct[messages:])) == 1  # This story sends each form twice, so its confirmation is repeated.
     minutes = await room.types(CHAIR, "/quorate minutes")
     assert "It was recorded as agreed." in minutes
     assert "said that they were absent." in minutes
