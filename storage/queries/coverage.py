@@ -34,7 +34,11 @@ WORKING_TABLES = frozenset(
     }
 )
 """Tables that keep the program running and are no part of a committee's record."""
-WORKING_COLUMNS = {"decisions": frozenset({"card_ts", "downtime_seconds", "reminded_at", "result_ts", "unsettled"})}
+WORKING_COLUMNS = {
+    "decisions": frozenset({"card_ts", "downtime_seconds", "reminded_at", "result_ts", "unsettled"}),
+    "people": frozenset({"has_chosen_notices"}),
+    "sittings": frozenset({"has_entries"}),
+}
 """Columns that are no part of a committee's record, in tables that are otherwise covered."""
 
 FINGERPRINTED: dict[str, Table] = {

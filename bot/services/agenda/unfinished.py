@@ -160,10 +160,13 @@ def _is_result_late(tx: Transaction, motion: Decision, item: AgendaItem) -> bool
     if motion.outcome is None or motion.outcome.waiting_for.isdisjoint(A_WORD):
         return False
     facts = load_facts(tx, motion)
+    # A casting vote that is declined or lapses settles nothing, so it does not undo a deferral, even once confirmed.
+    kinds = (
+        (StepKind.CASTING,) if motion.outcome.result is Result.TIED else (StepKind.CASTING, StepKind.ENTRY_CONFIRMED)
+    )
     answered_at = [
         *(answer.at for answers in (facts.sendings, facts.denials) for answer in answers),
-        # A casting vote that is declined or lapses settles nothing, so it does not undo a deferral.
-        *(step.at for step in facts.steps if step.kind in (StepKind.CASTING, StepKind.ENTRY_CONFIRMED)),
+        *(step.at for step in facts.steps if step.kind in kinds),
         *(conflict.ruled_at for conflict in facts.conflicts if conflict.ruled_at),
     ]
     return item.settled_at is None or any(at >= item.settled_at for at in answered_at)

@@ -14,7 +14,7 @@ from tests.services.cost_world import banded_terms, with_bands
 from tests.services.decisions.test_spending import signs
 from tests.services.meeting_world import gathered, put
 from tests.services.world import DEADLINE, PEOPLE, SEATS
-from tests.services.write_up_world import audit, enter_motion, get_result
+from tests.services.write_up_world import answer, audit, enter_motion, get_result
 
 SMALL = {"decision_class": "small"}
 LINES = [("4,999.99", 7), ("5,000", 7), ("5,000.01", 9), ("19,999.99", 9), ("20,000", 11), ("20,000.01", 11)]
@@ -58,6 +58,8 @@ async def test_a_show_of_hands(world, tmp_path, amount, result):
     await with_bands(world)
     meeting = await gathered(world, SEATS[1:])
     decision = await enter_motion(world, meeting, against=SEATS[8:], by=PEOPLE["lead"], amount=amount, **SMALL)
+    if result == ("carried",):  # No signatory sees small spending.
+        await answer(world, "gp", decision)
     assert await get_result(world, decision) == result
     assert await audit(world, tmp_path) == ""
 
