@@ -611,18 +611,22 @@ class Model:
         return bool(decision.entered_by) and self._get_counted(decision) not in ("undetermined", "tied")
 
     def list_confirmers(self, decision: Decision) -> set[str]:
-        """The person who chaired, or else the next officer, or else any member who was present (corrections.md)."""
+        """The person who chaired, or else the next officer, or else any member who was present (corrections.md).
+
+        A deputy with a vote acts for their member (partnership group 1.1), but does not hold the member's office.
+        """
         meeting, rulings = decision.meeting, self.get_rulings(decision.matter)
         objectors = {meeting.attendance.get(seat) for seat in decision.disputed_hands}
         partners = {PMG_PARTNERS.get(self.get_seat(person)) for person in decision.entered_by} - {None}
         able = {
             person
             for seat, person in meeting.attendance.items()
-            if person == self.get_holder(seat) and person not in {*decision.entered_by, *objectors, *rulings}
+            if person == self.get_holder(seat) or (seat in self.committee.voters and not self._lacks_authority(person))
+            if {person, self.get_holder(seat)}.isdisjoint({*decision.entered_by, *objectors, *rulings})
             if partners.isdisjoint(PMG_EMPLOYERS.get(seat, ()))
         }
         offices = (self.committee.chair, self.committee.vice_chair)
-        order = (meeting.item_chairs.get(decision.matter, meeting.presiding), *map(meeting.attendance.get, offices))
+        order = (meeting.item_chairs.get(decision.matter, meeting.presiding), *map(self.get_holder, offices))
         return next(({person} for person in order if person in able), able)
 
     def confirm(self, decision: Decision, person: str) -> bool:
