@@ -15,7 +15,7 @@ from bot.services.read_models.register import BriefQuery, brief
 from bot.services.record.matter_links import FIELD_PREFIX
 from bot.text import Words
 from bot.views.components import pages
-from bot.views.components.blocks import note
+from bot.views.components.blocks import Block, note
 from bot.views.decisions.money import MONEY, asking
 from bot.views.decisions.same_matter import add_questions
 from bot.views.decisions.translation import read_in
@@ -36,10 +36,14 @@ Draw = Callable[[DecisionBrief, Words], Mapping[str, Any]]
 
 async def open_decision_modal(desk: HandlerContext, tap: Interaction, draw: Draw) -> None:
     """Open the modal that `draw` renders for the decision, as this user may see it."""
-    query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person, names=True)
+    await desk.open_modal(tap, await render_decision_modal(desk, tap, tap.value, draw))
+
+
+async def render_decision_modal(desk: HandlerContext, tap: Interaction, ident: str, draw: Draw) -> Block:
+    query = BriefQuery(act=tap.act, decision=ident, channel=tap.channel, reader=tap.act.person, names=True)
     decision = await desk.read(brief, query)
     words = await desk.words(tap)
-    await desk.open_modal(tap, pages.not_found(words) if decision is None else draw(read_in(decision, words), words))
+    return pages.not_found(words) if decision is None else draw(read_in(decision, words), words)
 
 
 def make_modal_handler(draw: Draw) -> Handler:

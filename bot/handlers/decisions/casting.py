@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import make_modal_handler, read_refusal_context, respond_to_form
+from bot.handlers.core.answers import make_modal_handler, read_refusal_context, render_decision_modal, respond_to_form
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_decision_command, make_message_handler
@@ -21,6 +21,7 @@ from bot.services.decisions.casting_vote import (
 )
 from bot.services.decisions.entry_answers import AnswerEntries
 from bot.views.votes import statement_forms
+from bot.views.votes.explanation import explanation
 from bot.views.votes.refused import knowing
 from storage.facts import StepKind
 
@@ -49,6 +50,9 @@ async def answer_entry(desk: HandlerContext, tap: Interaction) -> Answer:
     """Confirm the results that a request showed, or refuse or withdraw one."""
     command = AnswerEntries(act=tap.act, decisions=tuple(tap.value.split()), is_correct=tap.name == "entry.confirm")
     await desk.run(confirm_and_store, command)
+    if tap.view and tap.view.get("callback_id") == "page.explanation":  # Only messages follow a decision by themselves.
+        shown = await render_decision_modal(desk, tap, str(tap.view["private_metadata"]), explanation)
+        await desk.update_modal(tap, shown)
     return None
 
 

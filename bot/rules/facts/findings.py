@@ -133,6 +133,11 @@ class Outcome:
         return self.is_refused_entry or self.lacks_notice or self.count_problem is not None
 
     @property
+    def has_failed(self) -> bool:
+        """Whether it is known not to have carried, as it stands."""
+        return self.is_void or self.result not in (Result.CARRIED, Result.UNDETERMINED)
+
+    @property
     def cites(self) -> tuple[str, ...]:
         """The distinct clauses that the findings cite, in the order in which they were applied."""
         return tuple(dict.fromkeys(f.clause for f in self.findings if f.clause))

@@ -24,7 +24,7 @@ from bot.services.agenda.reporting import (
     was_spendable,
 )
 from bot.services.agenda.schedule import Schedule
-from bot.services.agenda.unfinished import plan_matter, plan_referral
+from bot.services.agenda.unfinished import plan_matter, plan_referral, was_to_be_confirmed
 from bot.services.people.at_meeting import change, load_meeting, unsettled
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.seats import judged_as_of
@@ -130,12 +130,12 @@ def _list_unconfirmed(tx: Transaction, schedule: Schedule, items: Sequence[Agend
 
 
 def _list_referrals(tx: Transaction, schedule: Schedule) -> list[Decision]:
-    """Return the recent votes between meetings, oldest first, if the rules can send one to a meeting."""
+    """Return the recent votes between meetings, oldest first, that could go to a meeting."""
     terms = tx.terms(schedule.body.terms)
-    if not (terms.failure or terms.deferral or terms.tie.otherwise == "referred"):
-        return []
+    can_refer = terms.failure or terms.deferral or terms.tie.otherwise == "referred"
     closed = tx.decisions(body=schedule.body.id, state=DecisionState.CLOSED, limit=LOOKED_THROUGH)
-    return _merge_decisions(tx, (decision for decision in closed if decision.channel is Channel.REMOTE), ())
+    votes = (decision for decision in closed if decision.channel is Channel.REMOTE)
+    return _merge_decisions(tx, (vote for vote in votes if can_refer or was_to_be_confirmed(vote)), ())
 
 
 def _merge_decisions(tx: Transaction, decisions: Iterable[Decision], items: Iterable[AgendaItem]) -> list[Decision]:

@@ -81,22 +81,39 @@ def plan_matter(tx: Transaction, schedule: Schedule, matter: str) -> Move:
 
 
 def plan_referral(tx: Transaction, schedule: Schedule, decision: Decision) -> Move:
-    """Return the first item for a referred or deferred vote between meetings. `plan_matter` then follows it."""
-    items = (item for item in tx.matter_items(decision.matter) if item.kind is ItemKind.MATTER)
-    if not is_sent_to_meeting(tx, decision) or any(
-        item.decision == decision.id and not is_withdrawn(item) for item in items
-    ):
+    """Return the first item for a vote between meetings that goes to a meeting. `plan_matter` then follows it.
+
+    The item for a vote that was to be confirmed is taken off if the confirmation comes after all.
+    """
+    matters = (item for item in tx.matter_items(decision.matter) if item.kind is ItemKind.MATTER)
+    items = [item for item in matters if item.decision == decision.id and not is_withdrawn(item)]
+    if not is_sent_to_meeting(tx, decision):
+        own = (item for item in items if is_automatic(item) and was_to_be_confirmed(decision))
+        return Move(remove=tuple(item for item in own if _is_pending(tx, schedule, item)))
+    if items:
         return Move()
     closed_at = decision.closed_at or decision.opened_at
     target = next((entry for entry in schedule.list_receiving() if entry.meeting.held_at > closed_at), None)
-    return Move(to=target.meeting.id, about=decision) if target else Move()
+    if target is None or (has_time_to_confirm(tx, decision, target) and _has_confirmer(tx, decision)):
+        return Move()
+    return Move(to=target.meeting.id, about=decision)
+
+
+def was_to_be_confirmed(decision: Decision) -> bool:
+    """Return whether a decision waited for confirmation when it closed."""
+    return decision.outcome is not None and Waiting.CONFIRMATION in decision.outcome.waiting_for
+
+
+def _has_confirmer(tx: Transaction, decision: Decision) -> bool:
+    return _lacks_confirmation(tx, decision) and bool(list_confirmers(tx, load_facts(tx, decision)))
 
 
 def is_sent_to_meeting(tx: Transaction, decision: Decision | None) -> bool:
-    """Return whether a vote between meetings was referred or deferred, and nothing has been decided on it since."""
+    """Return whether a vote between meetings was referred, deferred or not confirmed, and nothing is decided since."""
     if decision is None or decision.channel is not Channel.REMOTE or (outcome := ended(tx, decision)) is None:
         return False
-    if outcome.result not in (Result.REFERRED, Result.DEFERRED) or is_referred_to_parent(outcome):
+    is_sent_on = outcome.result in (Result.REFERRED, Result.DEFERRED) and not is_referred_to_parent(outcome)
+    if not (is_sent_on or _lacks_confirmation(tx, decision)):
         return False
     later = _list_opened_since(tx.matter_decisions(decision.matter), decision.closed_at or decision.opened_at)
     return not (opened_again(tx, decision) or _has_settled(tx, later))
@@ -138,9 +155,7 @@ def _can_await_confirmer(tx: Transaction, item: AgendaItem, target: ScheduledMee
         return False
     if any(is_disputed(tx, motion) for motion in motions):
         return False
-    return all(
-        has_time_to_confirm(tx, motion, target) and list_confirmers(tx, load_facts(tx, motion)) for motion in waiting
-    )
+    return all(has_time_to_confirm(tx, motion, target) and _has_confirmer(tx, motion) for motion in waiting)
 
 
 def has_time_to_confirm(tx: Transaction, decision: Decision, target: ScheduledMeeting) -> bool:

@@ -172,6 +172,16 @@ def review_waiting(
     notices.ask(tx, meeting, waiting, preview, fingerprint(waiting, preview))
 
 
+def ask_again(tx: Transaction, meeting: MeetingFacts, store_copies: StoreCopies | None) -> None:
+    """Ask whoever can now confirm the waiting set. The others are asked again only if its effect has changed."""
+    waiting = list_waiting(tx, meeting.meeting.id)
+    stored, current = get_preview(waiting), preview_corrections(tx, meeting.meeting, waiting)
+    if fingerprint(waiting, current) != fingerprint(waiting, stored):
+        review_waiting(tx, meeting, store_copies, before=stored, preview=current)
+    elif waiting:
+        notices.ask(tx, meeting, waiting, stored, fingerprint(waiting, stored))
+
+
 def carry_out(
     tx: Transaction,
     meeting: MeetingFacts,

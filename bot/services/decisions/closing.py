@@ -251,12 +251,13 @@ def find_result_recipients(tx: Transaction, facts: DecisionFacts, outcome: Outco
     the result.
 
     For a motion in a batch, the summary and receipts tell the opener, the secretariat and alternates. The person
-    entering it only gets a result that is not yet decided, from which they can withdraw their entry.
+    entering it only gets a result that is not yet decided, unless it just waits for a second person.
     """
     uncounted = {ballot.cast_by for ballot in facts.ballots if ballot.seat in outcome.refused}
     uncounted |= {proxy.lodged_by for proxy in facts.proxies_in_force if proxy.grantor in outcome.refused}
     if find_held_batch(tx, facts.decision) is not None:
-        is_undecided = outcome.result is Result.UNDETERMINED or is_waiting_tie(outcome)
+        is_open = outcome.result is Result.UNDETERMINED and outcome.waiting_for != {Waiting.CONFIRMATION}
+        is_undecided = is_open or is_waiting_tie(outcome)
         return uncounted | ({facts.decision.opened_by, tx.act.person} if is_undecided else set())
     people = {facts.decision.opened_by, *tx.officers(facts.decision.body, SECRETARIAT)}
     if facts.decision.channel is Channel.REMOTE:

@@ -83,12 +83,21 @@ def redraw_earlier(tx: Transaction, decision: Decision) -> None:
     for version in others:
         if version.state is DecisionState.CLOSED:
             tx.unsettle(version.id)
-            refresh_result(tx, version)
+            _refresh_version(tx, version)
     if others or decision.correction or decision.hold:
         ask_committed(tx, decision)
     if others:
         report_lost_vote(tx, tx.decision(decision.id) or decision)
     tell_signatories(tx, decision)
+
+
+def _refresh_version(tx: Transaction, version: Decision) -> None:
+    """A motion that came to nothing is not news when it is put again, so it gets no result message of its own."""
+    outcome = ended(tx, version) if version.channel is Channel.MEETING else None
+    if outcome is not None and outcome.has_failed and not tx.has_message(f"result:{version.id}"):
+        tx.changed(decision=version.id)
+    else:
+        refresh_result(tx, version)
 
 
 def skip_consensus(tx: Transaction, decision: Decision, earlier: Decision) -> None:

@@ -29,6 +29,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.unconfirmed_alternates import latest, without_withdrawn
 from bot.services.record.awaited_rulings import ask_to_rule
+from bot.services.record.entries import request_confirmations
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState, PresenceState
@@ -92,6 +93,7 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
     update_agendas(tx, meeting.body.id)
     if answer.sent:
         _prompt_ratifications(tx, meeting)
+        request_confirmations(tx, meeting.meeting.id)  # The deputy may now be the second person.
 
     retell_at(tx, "alternate-noted", meeting, answer.member, sending.id, sending=sending.id, settled=settled)
     if settled or answer.attends or not answer.sent:

@@ -162,8 +162,10 @@ def _check_no_other_meeting(tx: Transaction, facts: MeetingFacts) -> Finding | N
 def _notify_chairs(tx: Transaction, meeting: MeetingFacts, before: str | None, *, for_item: bool) -> None:
     """Notify the new and the previous chair of a handover, except the person who recorded it.
 
-    The committee's own Chair is not told that they are in the chair.
+    The committee's own Chair is not told that they are in the chair, and no one is once the meeting must have ended.
     """
+    if dispersed(meeting.terms, meeting.meeting, tx.now()) is not None:
+        return
     presider, message_id = meeting.presider, tx.new_id()
     is_usual = presider == meeting.holders.get(meeting.terms.chair or "")
     for person in dict.fromkeys((presider, before)) if presider != before else ():

@@ -12,7 +12,7 @@ from bot.services.decisions.reopening import find_reopened
 from bot.services.decisions.replaced_spending import check_spending_kept
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import is_in_force
-from bot.services.record.entries import is_being_written_up, will_be_in_force
+from bot.services.record.entries import is_answerable, is_being_written_up, will_be_in_force
 from bot.services.record.lost_before import bare
 from bot.services.record.outcomes import put_before
 from storage.facts import DecisionState, ItemKind, ItemState
@@ -58,9 +58,15 @@ def check_motion_keeps_spending(
 
 
 def choose_replaced(tx: Transaction, item: AgendaItem, text: str, replaces: str) -> str:
-    """Return the ID of the decision that a motion puts again: the chosen one, a disputed one, or one in its words."""
+    """Return the ID of the decision that a motion puts again: the chosen one, an unsettled one, or one in its words."""
     before = put_before(tx, item)
-    return replaces or (before if led_to_dispute(tx, before) else "") or find_repeated(tx, item, text)
+    is_unsettled = led_to_dispute(tx, before) or _is_unconfirmed_vote(tx, before)
+    return replaces or (before if is_unsettled else "") or find_repeated(tx, item, text)
+
+
+def _is_unconfirmed_vote(tx: Transaction, ident: str) -> bool:
+    vote = tx.decision(ident) if ident else None
+    return vote is not None and vote.channel is Channel.REMOTE and is_answerable(tx, vote)
 
 
 def find_repeated(tx: Transaction, item: AgendaItem, text: str) -> str:

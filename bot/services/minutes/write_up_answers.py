@@ -9,6 +9,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.corrections.reopening import reopen_refused_items
+from bot.services.corrections.waiting import ask_again
 from bot.services.decisions.entry_answers import AnswerEntries, EntriesAnswered, answer_entries
 from bot.services.decisions.meeting_denials import confirm_proxy_vote
 from bot.services.decisions.ratification import release_answer
@@ -75,12 +76,17 @@ def answer_write_up(
 def answer_sending_and_release(
     tx: Transaction, command: AnswerSending, store_copies: StoreCopies | None = None
 ) -> SendingAnswered | Refusal:
-    """Like `answer_sending`, but the Chair's answer on a nomination also releases or voids what waited for it."""
+    """Like `answer_sending`, but the Chair's answer on a nomination also releases or voids what waited for it.
+
+    A deputy who is confirmed is asked about any corrections that wait for a second person.
+    """
     result, sending = answer_sending(tx, command), tx.sending(command.sending)
-    if isinstance(result, Refusal) or sending is None or not sending.stand_in:
+    if isinstance(result, Refusal) or sending is None:
         return result
     meeting = load_meeting(tx, sending.meeting)
-    entries = list_entries(tx, meeting.meeting) if meeting else ()
+    if meeting is not None and command.sent and not sending.stand_in:
+        ask_again(tx, meeting, store_copies)
+    entries = list_entries(tx, meeting.meeting) if meeting and sending.stand_in else ()
     waiting = [entry for entry in entries if entry.nominee == sending.stand_in and is_waiting(tx, entry)]
     if meeting is None or not waiting:
         return result

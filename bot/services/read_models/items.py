@@ -107,6 +107,8 @@ class PutBrief:
     took_part: frozenset[str] = frozenset()
     """The people who voted or, for a consensus, were present."""
     casting_declined_by: str = ""
+    casting_refused_by: str = ""
+    """Who did not confirm the casting vote that was recorded for them, if they have not given it since."""
     rule_answers: tuple[RuleAnswer, ...] = ()
     terms: Terms | None = None
     """Those under which it was put."""
@@ -309,6 +311,18 @@ def _find_decliner(tx: Transaction, decision: Decision, outcome: Outcome | None)
     return next((step.person for step in tx.steps(decision.id) if step.kind is StepKind.CASTING_DECLINED), "")
 
 
+def _find_casting_refuser(tx: Transaction, decision: Decision, tabled: Tabled, outcome: Outcome | None) -> str:
+    """Return who refused a casting vote that was recorded as theirs. Its author can also withdraw it."""
+    if outcome is None or not any(row.code in ("entry-refused", "casting-not-given") for row in outcome.findings):
+        return ""
+    steps = {step.kind: step for step in tx.steps(decision.id)}
+    recorded, refusal = steps.get(StepKind.CASTING_RECORDED), steps.get(StepKind.ENTRY_REFUSED)
+    if recorded is None or refusal is None:
+        return ""
+    chair = tx.present_seats(tabled.meeting, until=decision.closed_at).get(recorded.seat)
+    return refusal.person if refusal.person == chair else ""
+
+
 def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decision: Decision) -> PutBrief:
     running, outcome = decision.state is DecisionState.OPEN, ended(tx, decision)
     current = read_outcome(tx, decision)
@@ -334,6 +348,7 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         names_voters=tx.terms_on(decision).ballots.shown != "never",
         took_part=_list_participants(tx, decision, tabled),
         casting_declined_by=_find_decliner(tx, decision, outcome),
+        casting_refused_by=_find_casting_refuser(tx, decision, tabled, outcome),
         conflicts=tx.conflicts(decision.id),
         nominations=tx.nominations(decision=decision.id),
         rule_answers=load_facts(tx, decision).rule_answers if tx.terms_on(decision).unchecked else (),

@@ -34,6 +34,7 @@ from bot.services.read_models.stored_minutes import Reader, ReadersCopy, find_re
 from bot.services.read_models.withheld import actions_shown, items_shown, redact_around
 from bot.services.record.budgets import budgets_of, offer_motion_budgets
 from bot.services.record.meeting_entries import list_entries
+from bot.services.record.reopenings import find_first_reopening
 from bot.services.record.roll import take_roll
 from storage.facts import ItemKind, PresenceState, SittingState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
@@ -84,6 +85,8 @@ class OtherEntry:
     """The decision to ratify. It is redacted if it is confidential, because the request can be emailed."""
     minutes_of: Meeting | None = None
     own_proxy: OwnProxy | None = None
+    present: tuple[str, ...] = ()
+    """As in `WaitingEntry`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -137,6 +140,7 @@ class MeetingBrief:
     """How the reader was recorded by others. It is loaded only for their receipt."""
     appointments: tuple[MeetingEntry, ...] = ()
     """The members who were present under an appointment that was entered afterwards."""
+    first_reopened_at: datetime | None = None
     entries_to_confirm: tuple[OtherEntry, ...] = ()
     motions_to_confirm: tuple[WaitingEntry, ...] = ()
     """These two are what the reader is asked to confirm. They are loaded only for that request."""
@@ -312,6 +316,7 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
         minuted=account,
         named_until=house.named_until,
         short_notice=short_notice,
+        first_reopened_at=find_first_reopening(tx, house.sitting),
         appointments=tuple(entry for entry in list_entries(tx, house.meeting) if entry.kind is EntryKind.APPOINTMENT),
     )
 

@@ -11,6 +11,7 @@ from bot.services.record.entries import (
     OwnProxy,
     find_shared_motions,
     list_entry_givers,
+    list_partners_present,
     list_requests,
     map_other_entries,
 )
@@ -34,17 +35,23 @@ def read_write_up_request(tx: Transaction, query: MeetingQuery) -> MeetingBrief 
     motions = find_shared_motions(list_requests(tx, query.meeting).get(query.reader, ()))
     return replace(
         brief,
-        entries_to_confirm=tuple(_describe(tx, entry, query.reader) for entry in entries),
+        entries_to_confirm=tuple(_describe(tx, brief, entry, query.reader) for entry in entries),
         motions_to_confirm=tuple(motions),
     )
 
 
-def _describe(tx: Transaction, entry: MeetingEntry, reader: str) -> OtherEntry:
+def _describe(tx: Transaction, brief: MeetingBrief, entry: MeetingEntry, reader: str) -> OtherEntry:
     if entry.is_ratification and (decision := tx.decision(entry.about)) is not None:
         other = OtherEntry(entry=entry, decision=with_cost(tx, decision))
         if decision.confidential is not None:
             other = OtherEntry(entry=redact(entry), decision=redact(decision))
+        other = replace(other, present=list_partners_present(brief.terms, _map_present(tx, entry)))
         givers = list_entry_givers(tx, entry)
         own = (proxy for proxy in (entry.vote.proxies if entry.vote else ()) if givers.get(proxy.grantor) == reader)
         return replace(other, own_proxy=next((OwnProxy(choice=proxy.instruction) for proxy in own), None))
     return OtherEntry(entry=entry, minutes_of=tx.meeting(entry.about) if entry.is_approval else None)
+
+
+def _map_present(tx: Transaction, entry: MeetingEntry) -> dict[str, str]:
+    there = tx.present_seats(entry.meeting, until=entry.at)
+    return {seat: person for seat, person in there.items() if entry.vote and seat in entry.vote.present}

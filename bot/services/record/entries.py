@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.stages import needs_unanimity
@@ -11,16 +12,18 @@ from bot.rules.facts.record import Channel, Choice, Entry
 from bot.services.common.write_ups import add_to_batch, list_held_batches
 from bot.services.matters.interests import has_interest
 from bot.services.people.away import find_away
+from bot.services.people.confidence import decision_told
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presides_there
 from bot.services.people.seats import seated_under, terms_on
-from bot.services.record.disputes import is_disputed
+from bot.services.record.disputes import dispute_of, is_disputed
 from bot.services.record.facts import ENTRY_STEPS, get_entry
 from bot.services.record.first_asked import send_request
 from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
-from bot.services.record.outcomes import is_unconfirmed, opened_again, outcome_now
+from bot.services.record.outcomes import ended, is_unconfirmed, list_motions, opened_again, outcome_now
 from bot.services.record.proxy_doubts import list_awaited_on_answer, list_awaited_on_motion
 from bot.services.record.ratification_votes import on_record
+from bot.services.record.reopenings import find_first_reopening
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import (
     Doubt,
@@ -32,6 +35,7 @@ from bot.services.record.second_person import (
 )
 from bot.services.record.ties import find_casting_voter, is_awaiting_ruling, is_tie_in_doubt
 from bot.services.record.who_counts import map_newcomers
+from bot.services.record.witnesses import map_witnesses
 from storage.facts import SittingState, Step, StepKind
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
@@ -43,6 +47,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.record import MeetingVote
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.people.room import Room
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision, Meeting, Ratification, Sitting
     from storage.transaction import Transaction
@@ -82,6 +87,13 @@ class WaitingEntry:
     notice_at: datetime | None = None
     """When notice is said to have been given, if the meeting was not called in Quorate."""
     own_proxy: OwnProxy | None = None
+    is_after_reopening: bool = False
+    earlier: Outcome | None = None
+    """The last result under the same item before it that was not carried, or was refused."""
+    present: tuple[str, ...] = ()
+    """The voters who are recorded as present, if partners must be unanimous."""
+    objections: tuple[tuple[str, str], ...] = ()
+    """Who disputes it, each with a `Denial.kind`. That never says how they voted."""
 
 
 def add_entry_step(
@@ -229,7 +241,8 @@ def list_confirmers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
         return _list_casting_confirmer(tx, facts, facts.recorded_casting)
     terms, eligible = tx.terms_on(facts.decision), _map_eligible(tx, facts)
     chair = presides_there(tx, facts.decision)
-    return choose_confirmers(tx, facts.decision.body, (chair[0] if chair else "", *terms.may_preside), eligible)
+    offices = (seat for seat in terms.may_preside if facts.room is None or seat not in facts.room.sent)
+    return choose_confirmers(tx, facts.decision.body, (chair[0] if chair else "", *offices), eligible)
 
 
 def _list_action_confirmers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
@@ -305,20 +318,17 @@ def choose_meeting_confirmers(
     *,
     at: datetime | None = None,
 ) -> tuple[str, ...]:
-    """Choose among the members who were present `at` a moment, or at the close, and who have no stake in an entry."""
+    """Choose among the members and deputies present `at` a moment, or at the close, who have no stake in an entry."""
     terms = tx.terms(terms_on(tx, meeting.body, meeting.held_at))
     there, holders = tx.present_seats(meeting.id, until=at), seated_under(tx, meeting.body, terms)
     excluded = {*authors, *map_newcomers(tx, meeting, terms)}
     excluded |= {denial.person for denial in tx.denials_at(meeting.id)}
     own_seats = [seat for seat, person in (*holders.items(), *there.items()) if person in authors]
     own_partners = _find_partners(terms, own_seats) if are_partners_unanimous(terms) else set()
-    eligible = {
-        seat: person
-        for seat, person in there.items()
-        if holders.get(seat) == person and person not in excluded and is_free(person)
-        if own_partners.isdisjoint(terms.seat(seat).organisations)
-    }
-    return choose_confirmers(tx, meeting.body, (sitting.presiding, *terms.may_preside), eligible)
+    witnesses = map_witnesses(tx, meeting, there, holders, lambda person: person not in excluded and is_free(person))
+    offices = (seat for seat in terms.may_preside if there.get(seat) == holders.get(seat))
+    eligible = _without_partners(terms, witnesses, own_partners)
+    return choose_confirmers(tx, meeting.body, (sitting.presiding, *offices), eligible)
 
 
 def are_partners_unanimous(terms: Terms) -> bool:
@@ -344,24 +354,31 @@ def _list_casting_confirmer(tx: Transaction, facts: DecisionFacts, casting: Step
 
 
 def _map_eligible(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
-    """Return, by seat, the members in post who have no stake in the entry. For a motion, they were present."""
+    """Return, by seat, the members in post who have no stake in the entry. For a motion, they or a deputy sat."""
     decision, terms = facts.decision, tx.terms_on(facts.decision)
     holders, authors = seated_under(tx, decision.body, terms), (*list_authors(facts), *list_recorders(tx, facts))
-    members = facts.room.there if facts.room else {seat: person for seat, person in holders.items() if person}
+    meeting = tx.meeting(facts.room.meeting) if facts.room else None
     objectors = {vote.person for vote in tx.recorded_votes(decision.id) if vote.disowned}
     excluded = {*authors, *objectors, *(denial.person for denial in tx.denials(decision.id))}
     if decision.cost_confirmed_by and has_avoided_rule(tx, decision):
         excluded.add(decision.cost_confirmed_by)
-    if facts.room is not None and (meeting := tx.meeting(facts.room.meeting)) is not None:
+
+    def is_free(person: str) -> bool:
+        return person not in excluded and not has_interest(tx, decision.matter, person)
+
+    if facts.room is None or meeting is None:
+        people = {seat: person for seat, person in holders.items() if person and is_free(person)}
+    else:
         newcomers = map_newcomers(tx, meeting, terms)
         excluded |= {*newcomers, *(newcomers[who] for who in facts.room.there.values() if who in newcomers)}
-    own_partners = _find_own_partners(terms, facts, authors)
-    return {
-        seat: person
-        for seat, person in members.items()
-        if holders.get(seat) == person and person not in excluded and not has_interest(tx, decision.matter, person)
-        if own_partners.isdisjoint(terms.seat(seat).organisations)
-    }
+        deputies = {who for seat, who in facts.room.there.items() if seat in facts.room.sent}
+        excluded |= {who for who in deputies if decision_told(tx, decision, who) is not decision}
+        people = map_witnesses(tx, meeting, facts.room.there, holders, is_free)
+    return _without_partners(terms, people, _find_own_partners(terms, facts, authors))
+
+
+def _without_partners(terms: Terms, people: Mapping[str, str], partners: set[str]) -> dict[str, str]:
+    return {seat: person for seat, person in people.items() if partners.isdisjoint(terms.seat(seat).organisations)}
 
 
 def _find_own_partners(terms: Terms, facts: DecisionFacts, authors: tuple[str, ...]) -> set[str]:
@@ -390,18 +407,7 @@ def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingE
         outcome = None if facts is None else outcome_now(tx, facts.as_confirmed)
         if facts is None or facts.room is None or outcome is None:
             continue
-        held, sitting = tx.meeting(meeting), tx.sitting(meeting)
-        newcomers = map_newcomers(tx, held, tx.terms_on(motion)) if held else {}
-        casting = facts.recorded_casting.choice if facts.recorded_casting else None
-        entry = WaitingEntry(
-            decision=motion,
-            outcome=outcome,
-            agreed=facts.room.agreed,
-            casting=casting,
-            notice_at=sitting.called_at if sitting and sitting.outside_notice else None,
-            is_disputed=is_disputed(tx, motion),
-            newcomers=tuple(person for person in facts.room.there.values() if person in newcomers),
-        )
+        entry = _describe_motion(tx, facts, facts.room, outcome)
         for person in list_confirmers(tx, facts):
             entry = replace(entry, own_proxy=_find_own_proxy(facts, person))
             messages = requests.setdefault(person, [])
@@ -411,6 +417,49 @@ def list_requests(tx: Transaction, meeting: str) -> dict[str, list[list[WaitingE
             else:
                 messages.append([entry])
     return requests
+
+
+def _describe_motion(tx: Transaction, facts: DecisionFacts, room: Room, outcome: Outcome) -> WaitingEntry:
+    motion, terms = facts.decision, tx.terms_on(facts.decision)
+    held, sitting = tx.meeting(room.meeting), tx.sitting(room.meeting)
+    newcomers = map_newcomers(tx, held, terms) if held else {}
+    reopened_at, is_in_dispute = find_first_reopening(tx, sitting), is_disputed(tx, motion)
+    return WaitingEntry(
+        decision=motion,
+        outcome=outcome,
+        agreed=room.agreed,
+        casting=facts.recorded_casting.choice if facts.recorded_casting else None,
+        notice_at=sitting.called_at if sitting and sitting.outside_notice else None,
+        is_disputed=is_in_dispute,
+        newcomers=tuple(person for person in room.there.values() if person in newcomers),
+        is_after_reopening=reopened_at is not None and motion.opened_at >= reopened_at,
+        earlier=_find_earlier_result(tx, motion, room.item),
+        present=list_partners_present(terms, room.there),
+        objections=_list_objections(tx, facts) if is_in_dispute else (),
+    )
+
+
+def list_partners_present(terms: Terms, there: Mapping[str, str]) -> tuple[str, ...]:
+    """Return the voters who are present, if partners must be unanimous. Each of them is then said to have agreed."""
+    voters = tuple(there[seat.id] for seat in terms.seats if seat.id in terms.voters and seat.id in there)
+    return voters if are_partners_unanimous(terms) else ()
+
+
+def _find_earlier_result(tx: Transaction, motion: Decision, item_id: str) -> Outcome | None:
+    item = tx.item(item_id)
+    earlier = takewhile(lambda other: other.id != motion.id, list_motions(tx, item) if item else ())
+    shown = (other for other in earlier if other.confidential is None or motion.confidential is not None)
+    failed = [outcome for other in shown if (outcome := ended(tx, other)) is not None and outcome.has_failed]
+    return failed[-1] if failed else None
+
+
+def _list_objections(tx: Transaction, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
+    dispute = dispute_of(tx, facts)
+    if dispute is None:
+        return ()
+    disowned = (vote for vote in tx.recorded_votes(facts.decision.id) if vote.disowned and vote.seat in dispute.seats)
+    kinds = {vote.person: "vote" for vote in disowned} | {denial.person: denial.kind for denial in dispute.denials}
+    return tuple(kinds.items())
 
 
 def _find_own_proxy(facts: DecisionFacts, person: str) -> OwnProxy | None:

@@ -129,10 +129,15 @@ def list_recorders(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
 
 
 def has_avoided_rule(tx: Transaction, decision: Decision) -> bool:
-    """Return whether someone's answer about a decision's cost avoids a signature or a higher majority."""
-    return decision.cost_confirmed_by is not None and is_rule_avoided(
-        tx.terms_on(decision), decision.judged_as, decision.channel, decision.named_pence
-    )
+    """Return whether an answer about a decision's cost avoids a signature, a higher majority or a second person."""
+    if decision.cost_confirmed_by is None:
+        return False
+    terms, channel = tx.terms_on(decision), decision.channel
+    if is_rule_avoided(terms, decision.judged_as, channel, decision.named_pence):
+        return True
+    as_named = replace(decision, amount_pence=decision.named_pence or 1)  # Any sum will do if it can't be read.
+    stakes = [_find_stake(terms, version, channel) for version in (decision, as_named)]
+    return channel is Channel.MEETING and stakes[0] != stakes[1] == "spending"
 
 
 def has_personal_votes(tx: Transaction, motion: Decision) -> bool:

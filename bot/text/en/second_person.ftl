@@ -5,3 +5,25 @@ entry-refuse-vote-sure = The vote will have no effect, and you can’t undo this
 next-vote-not-confirmed = The recorded votes were not confirmed, so this has no effect. The proposal can be put again.
 step-confirm-votes = { $who } to confirm the votes that { $author } recorded
 step-confirm-votes-any = Another member to confirm the votes that { $author } recorded
+
+## What the second person is told beside a result
+
+entry-reopened = Added after the meeting was closed and reopened.
+entry-earlier = Earlier on this item: { $result }
+entry-earlier-refused = An earlier record on this item was marked as incorrect.
+entry-present = Recorded as present: { $who }
+entry-objection = { $kind ->
+    [absent] Disputed by { $who }: “I was absent.”
+    [corrected] Now recorded as absent: { $who }
+    [agreeing] Disputed by { $who }: “I did not agree.”
+    [count] Disputed by { $who }: “The count is wrong.”
+    [present] Disputed by { $who }: “I had not left.”
+    [proxy] Disputed by { $who }: “My proxy vote is recorded incorrectly.”
+   *[vote] Disputed by { $who }: “My vote is recorded incorrectly.”
+}
+
+## In the minutes
+
+minute-reopened = The record of this meeting was reopened on { $day }, after it had been closed, and business was added.
+minute-casting-refused = { CAP($who) } did not confirm the casting vote that was recorded.
+    .tie = The vote was recorded as tied ({ $figures }). { CAP($who) } did not confirm the casting vote, so nothing was decided.

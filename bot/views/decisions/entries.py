@@ -12,12 +12,14 @@ from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Part, Quote
 from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Sequence
     from datetime import datetime
 
+    from bot.rules.facts.findings import Outcome
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.record.entries import OwnProxy, WaitingEntry
     from bot.text import Words
+    from storage.facts import Decision
 
 MAX_TEXT = 1900
 
@@ -45,6 +47,7 @@ def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
             lead,
             _quote(entries[0], words),
             facts,
+            *_list_cautions(entries[0], words),
             *describe_own_proxy(entries[0].own_proxy, words),
             intro,
             notice,
@@ -73,16 +76,24 @@ def _render_action_request(brief: DecisionBrief, entry: WaitingEntry, words: Wor
     intro = words.say("cost-entry-intro", who=by_names(brief, brief.entered_by, words))
     lead, reason = Heading(words.say("cost-entry-asked")), own(brief.reason, MAX_TEXT)
     why = words.say("cost-entry-reason", reason=reason) if reason else ""
-    return compose_about(brief, words, lead, _quote(entry, words), why, _describe_cost(entry, words), intro, row)
+    cost = describe_cost(entry.decision, words)
+    return compose_about(brief, words, lead, _quote(entry, words), why, cost, intro, row)
 
 
-def _describe_cost(entry: WaitingEntry, words: Words) -> str:
+def describe_cost(decision: Decision, words: Words) -> str:
     """Give the cost and, if it was questioned, the amount that it was said not to be."""
-    decision = entry.decision
     cost = words.money(decision.amount_pence) if decision.amount_pence else ""
     if decision.cost_confirmed_by is None:
         return cost
     stated = words.say("cost-entry", cost=cost) if cost else words.say("cost-entry.none")
+    if decision.named_pence is None:
+        return stated
+    return words.say("cost-entry.named", stated=stated, named=words.money(decision.named_pence))
+
+
+def describe_cost_answer(decision: Decision, who: str, words: Words) -> str:
+    """Say who answered the question about a decision's cost, and what amount prompted it."""
+    stated = words.say("cost-confirmed" if decision.amount_pence else "cost-confirmed.none", who=who)
     if decision.named_pence is None:
         return stated
     return words.say("cost-entry.named", stated=stated, named=words.money(decision.named_pence))
@@ -97,7 +108,8 @@ def list_motion_parts(entries: Iterable[WaitingEntry], words: Words) -> list[Par
     parts: list[Part] = []
     for entry in entries:
         title, refuse = words.called(own(entry.decision.title, MAX_TITLE)), entry.decision.id
-        parts += [section(strong(title), _describe(entry, words), accessory=render_refusal(refuse, "refuse", words))]
+        lines = [strong(title), _describe(entry, words), *_list_cautions(entry, words)]
+        parts += [section(*lines, accessory=render_refusal(refuse, "refuse", words))]
         parts += [_quote(entry, words), *describe_own_proxy(entry.own_proxy, words)]
     return parts
 
@@ -121,12 +133,36 @@ def _describe(entry: WaitingEntry, words: Words) -> str:
     figures = words.say("figures-consensus", count=outcome.present) if entry.agreed else ""
     result = words.say("outcome-is-disputed" if entry.is_disputed else f"ended-{outcome.result}")
     return join_facts(
-        _describe_cost(entry, words),
+        describe_cost(entry.decision, words),
         figures or words.say("figures-votes", **counts),
         words.say("entry-casting", choice=words.say(f"choice-{entry.casting}")) if entry.casting else "",
         words.say("entry-newcomers", who=words.listing(map(person, entry.newcomers))) if entry.newcomers else "",
         words.say("entry-result", result=result),
     )
+
+
+def _list_cautions(entry: WaitingEntry, words: Words) -> list[str]:
+    """Say what the confirmer can't tell from the result: what came before it, who it binds, and who disputes it."""
+    lines = [words.say("entry-reopened") if entry.is_after_reopening else "", _describe_earlier(entry.earlier, words)]
+    lines.append(describe_present(entry.present, words))
+    for kind in dict.fromkeys(kind for _, kind in entry.objections):
+        who = words.listing(person(objector) for objector, said in entry.objections if said == kind)
+        lines.append(words.say("entry-objection", who=who, kind=kind))
+    return [line for line in lines if line]
+
+
+def _describe_earlier(outcome: Outcome | None, words: Words) -> str:
+    if outcome is None:
+        return ""
+    if outcome.is_refused_entry:
+        return words.say("entry-earlier-refused")
+    counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
+    figures = words.say("figures-votes", **counts) if any(counts.values()) else ""
+    return join_facts(words.say("entry-earlier", result=words.say(f"ended-{outcome.result}")), figures)
+
+
+def describe_present(people: Sequence[str], words: Words) -> str:
+    return words.say("entry-present", who=words.listing(map(person, people))) if people else ""
 
 
 def render_refusal(entry: str, verb: str, words: Words, warning: str = "entry-refuse-sure") -> Block:

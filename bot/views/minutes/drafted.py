@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.services.common.visibility import Shown
-from bot.text import Words, linked, own
+from bot.text import Words, linked, own, person
 from bot.views.components.blocks import (
     BLOCKS_IN_MODAL,
     Block,
@@ -17,6 +17,7 @@ from bot.views.components.blocks import (
     paragraph,
     primary,
     rich,
+    section,
     top_text,
 )
 from bot.views.components.files import file_button
@@ -24,6 +25,7 @@ from bot.views.components.form import modal
 from bot.views.components.from_paper import block_of, blocks_of, lines_of
 from bot.views.components.pages import page
 from bot.views.components.shortened import fit_in_modal
+from bot.views.decisions.entries import describe_cost_answer
 from bot.views.meetings.buttons import minutes_button
 from bot.views.meetings.meeting import heading, render_message
 from bot.views.minutes.copies import copy_button, copying_blocks, copying_lines
@@ -36,6 +38,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
 
 WHERE = 1_000
+MAX_COST_ANSWERS = 20
 MAX_NAMED = 60
 """The most motions whose titles fit in a summary."""
 Data = Mapping[str, object]
@@ -152,6 +155,16 @@ def render_summary(brief: MeetingBrief, words: Words, headline: str, *rows: Bloc
     approved = (item.minutes_of for item in brief.items if item.minutes_approved and item.minutes_of)
     approvals = [words.say("summary-approved", date=words.past(held.held_at, held.zone)) for held in approved]
     text = [words.say("colon", label=headline, said=heading(brief, words)), *lines_of(summary), *approvals]
-    return Message(
-        top_text(text), [*render_message(brief, words, headline, approvals).blocks, block_of(summary), *rows]
-    )
+    blocks = [*render_message(brief, words, headline, approvals).blocks, block_of(summary)]
+    return Message(top_text(text), [*blocks, *_render_cost_answers(brief, words), *rows])
+
+
+def _render_cost_answers(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Show who said that a motion which names an amount involves no spending, as the form promises."""
+    motions = (put.decision for item in brief.items for put in item.put if put.outcome is not None)
+    lines = [
+        words.say("colon", label=motion.ref, said=describe_cost_answer(motion, person(motion.cost_confirmed_by), words))
+        for motion in motions
+        if motion.cost_confirmed_by and not motion.amount_pence
+    ]
+    return [section(*lines[:MAX_COST_ANSWERS])] if lines else []

@@ -9,7 +9,13 @@ from bot.rules.forecast.ratified import count_present, count_votes
 from bot.text import own, person, strong
 from bot.views.components.blocks import Message, actions, button, primary, section
 from bot.views.components.message_data import text_of
-from bot.views.decisions.entries import describe_outside_notice, describe_own_proxy, list_motion_parts, render_refusal
+from bot.views.decisions.entries import (
+    describe_outside_notice,
+    describe_own_proxy,
+    describe_present,
+    list_motion_parts,
+    render_refusal,
+)
 from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, compose, join_facts
 from bot.views.meetings.meeting import render_message
 
@@ -34,7 +40,9 @@ def render_request(brief: MeetingBrief, _data: Data, words: Words) -> Message | 
     for other in others:
         warning = "write-up-refuse-appointment" if other.entry.kind == "appointment" else "write-up-refuse-sure"
         title, facts = _describe(other, brief, words)
-        parts.append(section(strong(title), facts, accessory=render_refusal(other.entry.id, "refuse", words, warning)))
+        is_added = brief.first_reopened_at is not None and other.entry.at >= brief.first_reopened_at
+        lines = [facts, words.say("entry-reopened") if is_added else "", describe_present(other.present, words)]
+        parts.append(section(strong(title), *lines, accessory=render_refusal(other.entry.id, "refuse", words, warning)))
         parts += describe_own_proxy(other.own_proxy, words)
     confirm = primary(button("entry.confirm", words.say("button-entry-confirm", count=len(shown)), " ".join(shown)))
     full = compose(lead, body, *parts, *list_motion_parts(motions, words), actions("entry", confirm))

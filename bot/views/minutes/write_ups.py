@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.services.common.visibility import WITHHELD
 from bot.text import holder_of, own, person, strong
 from bot.views.components.blocks import TEXT_IN_MESSAGE, Block, Message, button, section, weight
+from bot.views.decisions.entries import describe_cost_answer
 from bot.views.decisions.layout import MAX_NAME, compose, join_facts
 from bot.views.decisions.status import name_status
 from bot.views.meetings.meeting import render_message
@@ -49,8 +50,13 @@ class _Row:
 
     @property
     def has_wording(self) -> bool:
-        """Whether the reader was absent, and so never heard it."""
-        return self.decision.title != WITHHELD and any(entry.how in (*OF_PROXY, "gone") for entry in self.entries)
+        """Whether the reader was absent and so never heard it, or needs it to judge an answer about its cost."""
+        is_unheard = any(entry.how in (*OF_PROXY, "gone") for entry in self.entries)
+        return self.decision.title != WITHHELD and (is_unheard or self.has_cost_answer)
+
+    @property
+    def has_cost_answer(self) -> bool:
+        return self.status is not None and bool(self.decision.cost_confirmed_by)
 
 
 def render_summary_so_far(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
@@ -107,13 +113,15 @@ def _render_approvals(brief: MeetingBrief, words: Words) -> list[Block]:
 
 
 def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, is_short: bool = False) -> Block:
-    """`wording` is the room for the text of a decision that the reader never heard."""
+    """`wording` is the room for the decision's text, if the row has it."""
     decision, entries, label = row.decision, row.entries, words.say("title-object")
     title = words.called(own(decision.title, SHORT_TITLE if is_short else MAX_TITLE))
     cost = words.money(decision.amount_pence) if decision.amount_pence else ""
     result = name_status(row.status, words) if row.status else ""
     facts = cost if is_short else join_facts(cost, result, decision.ref)
     lines = [_describe(brief, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
+    if row.has_cost_answer:
+        lines.insert(0, describe_cost_answer(decision, _name(brief, decision.cost_confirmed_by or ""), words))
     if row.has_wording and wording >= SHORT_TITLE:
         lines.insert(0, own(decision.text, wording - 2))
     lines += [words.say(OBJECTIONS[entry.objection]) for entry in entries if entry.objection]

@@ -182,6 +182,8 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
     if minuted.status.awaits_nomination:
         needed = (finding for finding in outcome.findings if finding.code == "stand-in-needed")
         details += [words.finding(finding, brief.terms) for finding in needed]
+    elif put.casting_refused_by and outcome.is_refused_entry:
+        details.append(_describe_refused_tie(put, brief, words))
     elif minuted.status.state not in _SAID_BY_LABEL:
         details.append(describe_standing(minuted, words))
     if put.agreed and dispute is not None and dispute.denials:
@@ -202,6 +204,13 @@ def _describe_method(put: PutBrief, outcome: Outcome, terms: Terms, words: Words
     has_consensus = as_for(terms, put.decision.decision_class).consensus is not None
     is_counted = is_divided or has_consensus or outcome.result is Result.LOST
     return words.say("minute-show-of-hands" if is_counted else "minute-recorded-agreed")
+
+
+def _describe_refused_tie(put: PutBrief, brief: MeetingBrief, words: Words) -> str:
+    """The tie was itself to be confirmed, so the refusal leaves no result. Its figures are those at the close."""
+    tie, who = put.decision.outcome, name_person(put.casting_refused_by, brief, words)
+    figures = _format_votes(tie.votes_for, tie.votes_against, tie.abstentions, words) if tie else ""
+    return words.say("minute-casting-refused.tie", figures=figures, who=who)
 
 
 def _describe_how_reached(reached: HowReached, decision: Decision, brief: MeetingBrief, words: Words) -> list[str]:
@@ -300,6 +309,8 @@ def _explain_outcome(put: PutBrief, outcome: Outcome, brief: MeetingBrief, words
 def _describe_reason(finding: Finding, put: PutBrief, brief: MeetingBrief, words: Words) -> str:
     if finding.code == "casting-not-given" and put.casting_declined_by:
         return describe_declined_casting(finding, name_person(put.casting_declined_by, brief, words), words)
+    if finding.code == "casting-not-given" and put.casting_refused_by:
+        return words.say("minute-casting-refused", who=name_person(put.casting_refused_by, brief, words))
     if finding.code == "lacks-authority":
         words = _name_deputies(put, brief, words)
     return words.finding(finding, brief.terms)

@@ -1,4 +1,4 @@
-"""What minutes say about notice or minutes from outside Quorate, and about appointments that were entered later."""
+"""What minutes say about notice or minutes from outside Quorate, and about what was entered later."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 
 
 def describe_write_up(brief: MeetingBrief, words: Words) -> list[str]:
-    """Say when notice was given if that was outside Quorate, and which members' appointments are not confirmed."""
+    """Say when notice was given if that was outside Quorate, what was added later, and who is not confirmed."""
     sitting, sentences = brief.sitting, []
     if sitting.outside_notice is not None:
         day, cited = (
@@ -23,11 +23,21 @@ def describe_write_up(brief: MeetingBrief, words: Words) -> list[str]:
         sentences.append(
             f"{given} {words.say('minute-without-notice', cited=cited)}" if sitting.lacks_notice else given
         )
+    sentences += _describe_reopening(brief, words)
     for entry in brief.appointments:
         if not entry.is_correct:
             key = "minute-appointment-unconfirmed" if entry.is_correct is None else "minute-appointment-refused"
             sentences.append(words.say(key, who=name_person(entry.about, brief, words)))
     return sentences
+
+
+def _describe_reopening(brief: MeetingBrief, words: Words) -> list[str]:
+    if (since := brief.first_reopened_at) is None:
+        return []
+    added = [put.decision.opened_at for item in brief.items for put in item.put if put.outcome is not None]
+    added += [item.item.settled_at for item in brief.items if item.item.settled_at and item.item.state == "done"]
+    day = words.date(since, brief.meeting.zone)
+    return [words.say("minute-reopened", day=day)] if any(at >= since for at in added) else []
 
 
 def describe_outside_approval(brief: MeetingBrief, words: Words) -> str:

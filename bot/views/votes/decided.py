@@ -30,6 +30,7 @@ from bot.views.decisions.comments import render_comments
 from bot.views.decisions.conflicts import after_close
 from bot.views.decisions.consensus import all_said
 from bot.views.decisions.details import list_background, render_withheld
+from bot.views.decisions.entries import list_entry_buttons
 from bot.views.decisions.funding import left_after, list_answers
 from bot.views.decisions.how_reached import describe_lodgers, describe_recorders
 from bot.views.decisions.layout import MAX_NAME, get_cost, get_first_name, get_title, join_facts
@@ -77,6 +78,7 @@ def render_modal(brief: DecisionBrief, words: Words) -> Block:
     blocks = [
         header(get_title(brief, words)),
         *sections,
+        *(actions("entry", withdraw) for withdraw in list_entry_buttons(brief, words)),
         *_offer_readings(brief, words),
         *render_proposal(brief, words),
         *offer_papers(brief, words),

@@ -157,7 +157,7 @@ async def test_a_confirmation_is_posted_if_the_summary_has_gone(world, is_closed
     meeting = await start_write_up(world)
     decision = await enter_motion(world, meeting, **SPENDING)
     assert [message["to"] for message in await world.parcels("confirmation-request")] == [LEAD]
-    assert [message["to"] for message in await world.parcels("result-notice")] == [SECRETARY]
+    assert [message["to"] for message in await world.parcels("result-notice")] == []
     if is_closed:
         await finish_meeting(world, meeting)
     accepted(await answer(world, "lead", decision))

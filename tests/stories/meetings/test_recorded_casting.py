@@ -5,6 +5,7 @@ from __future__ import annotations
 from tests.stories.meetings.recorded_tie import CHAIR, PCPG, record_casting_vote, start_meeting
 from tests.stories.meetings.running import workspace
 from tests.stories.workspace import shown
+from tests.stories.years import YEAR
 
 __all__ = ["workspace"]
 
@@ -20,3 +21,18 @@ async def test_the_secretary_finishes_the_meeting_alone_and_the_chair_confirms_w
     await workspace.until(
         lambda: any("Carried" in shown(message) for message in workspace.slack.messages(PCPG, CHAIR)), "the result"
     )
+
+
+async def test_the_secretary_withdraws_an_entry_from_the_page_about_it(workspace):
+    secretary = await start_meeting(workspace, "Falls service")
+    await record_casting_vote(secretary, "Falls service")
+    await secretary.close_meeting()
+    slack, person = workspace.slack, secretary.user
+    while slack.view(person):
+        await slack.close(person)
+    await slack.command(person, PCPG, f"/quorate status pcpg-{YEAR}-1")
+    await workspace.until(lambda: "Withdraw entry" in str(slack.view(person)), "the page")
+    row = next(block for block in slack.view(person)["blocks"] if "Withdraw entry" in str(block))
+    await slack.press_view(person, "entry.refuse", row["elements"][0]["value"], block_id=row["block_id"])
+    await workspace.until(lambda: "Withdraw entry" not in str(slack.view(person)), "the page to change")
+    assert "Not carried" in str(slack.view(person))
