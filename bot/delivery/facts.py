@@ -17,7 +17,7 @@ from bot.services.read_models.register import BriefQuery, brief
 from bot.services.read_models.ruling_request import REQUEST_KINDS, ItemRequest, RequestQuery, read_ruling_request
 from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
 from bot.services.read_models.write_up_request import read_write_up_request
-from bot.services.record.entries import WRITE_UP_REQUEST
+from bot.services.record.confirmation_requests import WRITE_UP_REQUEST
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
 from bot.views.messages import AT_MEETINGS, KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
 from storage.facts import Act

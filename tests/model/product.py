@@ -14,7 +14,7 @@ from bot.services.people.addresses import give_address
 from bot.services.people.at_meeting import load_meeting
 from bot.services.read_models.items import items_of
 from bot.services.record.budgets import budgets_of
-from bot.services.record.entries import list_confirmers
+from bot.services.record.confirmers import list_confirmers
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.registers.asked import Asked

@@ -45,7 +45,7 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_mi
 from bot.services.petitions.joining import Join, join
 from bot.services.read_models.asking import owed_file
 from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.record.entries import is_answerable
+from bot.services.record.confirmers import is_answerable
 from bot.services.record.meeting_entries import list_entries
 from bot.services.setup.activation import AnswerDraft, answer_draft
 from bot.services.votes.ballots import CastBallot, cast_ballot

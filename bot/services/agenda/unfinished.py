@@ -13,9 +13,9 @@ from bot.rules.facts.record import Channel
 from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
 from bot.services.agenda.leftovers import CARRIED, last_tried
 from bot.services.agenda.paper_dates import date_links
+from bot.services.record.confirmers import list_confirmers
 from bot.services.record.dispute_stage import ended_dispute, goes_to_dispute
 from bot.services.record.disputes import is_disputed
-from bot.services.record.entries import list_confirmers
 from bot.services.record.outcomes import A_WORD, SETTLED, UNDECIDED, ended, list_later_votes, list_motions, opened_again
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ItemState, SittingState, StepKind

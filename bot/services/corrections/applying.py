@@ -20,8 +20,8 @@ from bot.services.corrections.timeline import correct_attendance, correct_chair,
 from bot.services.decisions.amounts import money_named
 from bot.services.matters.interests import has_interest
 from bot.services.people.confidence import decision_told
+from bot.services.record.confirmers import choose_meeting_confirmers
 from bot.services.record.disputes import changes_result
-from bot.services.record.entries import choose_meeting_confirmers
 from bot.services.record.outcomes import list_motions
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.rules_input import load_facts

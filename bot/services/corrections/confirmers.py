@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.matters.interests import has_interest
 from bot.services.people.confidence import decision_told
-from bot.services.record.entries import choose_meeting_confirmers
+from bot.services.record.confirmers import choose_meeting_confirmers
 from storage.facts.record_corrections import CorrectionState, InterestChange
 
 if TYPE_CHECKING:

@@ -9,7 +9,7 @@ from bot.rules.facts.record import Choice
 from bot.services.corrections.business import Recount
 from bot.services.decisions.ratification import hold_answer, release_answer
 from bot.services.meetings.ratification_hands import list_hands
-from bot.services.record.entries import request_confirmations
+from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
 from bot.services.record.proxy_doubts import list_awaited_on_answer
 from bot.services.record.ratification_roll import asked_at, cast_free_proxies, load_as_held

@@ -33,8 +33,8 @@ from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.stays import ARRIVED
+from bot.services.record.confirmers import are_partners_unanimous, is_answerable, list_authors
 from bot.services.record.disputes import is_disputed
-from bot.services.record.entries import are_partners_unanimous, is_answerable, list_authors
 from bot.services.record.outcomes import list_stopped_by_corrections
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.rules_input import load_facts

@@ -18,7 +18,7 @@ from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.presiding import Presider, presider
 from bot.services.record.awaited_rulings import ask_to_rule
-from bot.services.record.entries import request_action_confirmation, request_confirmations
+from bot.services.record.confirmation_requests import request_action_confirmation, request_confirmations
 from bot.services.record.facts import CASTING_ENDS, DecisionFacts
 from bot.services.record.first_asked import send_request
 from bot.services.record.outcomes import A_WORD, opened_again, outcome_now, overtaken

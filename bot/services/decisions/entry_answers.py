@@ -22,18 +22,16 @@ from bot.services.decisions.meeting_denials import confirm_proxy_vote
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.people.at_meeting import load_meeting, roles_at
 from bot.services.people.presiding import presider
-from bot.services.record.entries import (
-    ENTRY_EVENTS,
-    add_entry_step,
+from bot.services.record.confirmation_requests import request_action_confirmation, request_confirmations
+from bot.services.record.confirmers import (
     is_answerable,
     list_authors,
     list_awaited_givers,
     list_confirmers,
     list_withdrawers,
     needs_witness,
-    request_action_confirmation,
-    request_confirmations,
 )
+from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
 from bot.services.record.outcomes import outcome_now, overtaken
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, StepKind

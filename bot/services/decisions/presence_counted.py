@@ -15,8 +15,8 @@ from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.common.messages import notify, refresh_notification
 from bot.services.common.write_ups import add_to_batch, find_held_batch, queue_receipts
 from bot.services.people.unconfirmed_alternates import unsent
+from bot.services.record.confirmers import list_awaited_givers
 from bot.services.record.disputes import matters
-from bot.services.record.entries import list_awaited_givers
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import asked_at
 from bot.services.record.rules_input import load_facts

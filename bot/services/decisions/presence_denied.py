@@ -26,8 +26,8 @@ from bot.services.decisions.signatory_notices import update_signatories
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
+from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.disputes import check_withdrawable, dispute_of, is_stopped
-from bot.services.record.entries import request_confirmations
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials
 from bot.services.record.rules_input import apply_denials, load_facts

@@ -21,7 +21,7 @@ from bot.services.minutes.copies import copying_of
 from bot.services.people.at_meeting import days_off
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.held_meetings import is_held
-from bot.services.record.entries import map_other_entries
+from bot.services.record.confirmation_requests import map_other_entries
 from storage.facts import MinutesState, SittingState
 
 if TYPE_CHECKING:

@@ -18,9 +18,9 @@ from bot.services.people.presiding import list_vote_rulers, presider
 from bot.services.people.seats import seated_under
 from bot.services.record.approvals import APPROVAL, approvals_missing
 from bot.services.record.awaited_rulings import answered, awaited, to_rule, unanswered
+from bot.services.record.confirmers import list_confirmers
 from bot.services.record.dispute_stage import END, NOTICE, goes_to_dispute
 from bot.services.record.disputes import waits_for
-from bot.services.record.entries import list_confirmers
 from bot.services.record.first_asked import find_first_asked
 from bot.services.record.outcomes import list_later_votes, list_versions
 from bot.services.record.ratification_meetings import list_free_recorders, passed_over, recorders

@@ -16,7 +16,7 @@ from bot.services.duties.lists import build_lines
 from bot.services.duties.task_cache import load_tasks
 from bot.services.people.in_body import bodies_of
 from bot.services.record.budgets import budgets_now
-from bot.services.record.entries import map_other_entries
+from bot.services.record.confirmation_requests import map_other_entries
 from storage.facts import Act, DecisionState
 
 if TYPE_CHECKING:

@@ -29,7 +29,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.unconfirmed_alternates import latest, without_withdrawn
 from bot.services.record.awaited_rulings import ask_to_rule
-from bot.services.record.entries import request_confirmations
+from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState, PresenceState

@@ -23,8 +23,8 @@ from bot.services.meetings.seat_returns import return_seats
 from bot.services.people.at_meeting import has_changed_hands, load_meeting
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, actors, offices
 from bot.services.people.presiding import in_the_chair
+from bot.services.record.confirmers import list_answer_givers
 from bot.services.record.disputes import disputed, list_successors
-from bot.services.record.entries import list_answer_givers
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials, is_undermined, ratified_since
 from bot.services.record.ratification_meetings import days, find_acting_chair, may_be_asked, meeting_since, no_meeting

@@ -12,7 +12,8 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.casting_vote import end_tie, follow_step
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
-from bot.services.record.entries import ENTRY_EVENTS, add_entry_step, list_authors
+from bot.services.record.confirmers import list_authors
+from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.ties import (

@@ -10,9 +10,10 @@ from bot.rules.facts.record import Channel
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.reopening import find_reopened
 from bot.services.decisions.replaced_spending import check_spending_kept
+from bot.services.record.confirmers import is_answerable
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import is_in_force
-from bot.services.record.entries import is_answerable, is_being_written_up, will_be_in_force
+from bot.services.record.entries import is_being_written_up, will_be_in_force
 from bot.services.record.lost_before import bare
 from bot.services.record.outcomes import put_before
 from storage.facts import DecisionState, ItemKind, ItemState

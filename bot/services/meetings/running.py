@@ -47,7 +47,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, check_times, record_times
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.record.entries import request_confirmations
+from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import A_WORD, decided_under, ended, led_to, list_motions
 from bot.services.record.ratification_meetings import name_next_meeting

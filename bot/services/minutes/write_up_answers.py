@@ -16,14 +16,8 @@ from bot.services.decisions.ratification import release_answer
 from bot.services.meetings.alternate_confirmations import AnswerSending, SendingAnswered, answer_sending
 from bot.services.minutes.minutes import is_approval_unchecked, record_approval, update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, roles_at, tell_at
-from bot.services.record.entries import (
-    can_take_effect,
-    list_entry_confirmers,
-    list_entry_givers,
-    list_requests,
-    map_other_entries,
-    request_confirmations,
-)
+from bot.services.record.confirmation_requests import list_requests, map_other_entries, request_confirmations
+from bot.services.record.confirmers import can_take_effect, list_entry_confirmers, list_entry_givers
 from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
 from bot.services.record.second_person import is_answer_unchecked
 from storage.facts import SittingState
@@ -33,7 +27,7 @@ from storage.facts.record_corrections import CorrectionState
 if TYPE_CHECKING:
     from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
-    from bot.services.record.entries import WaitingEntry
+    from bot.services.record.confirmation_requests import WaitingEntry
     from storage.transaction import Transaction
 
 

@@ -41,8 +41,8 @@ if TYPE_CHECKING:
     from bot.services.read_models.readers import ReaderBrief
     from bot.services.record.awaited_rulings import Answered
     from bot.services.record.budgets import FundingBrief
+    from bot.services.record.confirmation_requests import WaitingEntry
     from bot.services.record.disputes import Dispute
-    from bot.services.record.entries import WaitingEntry
     from bot.services.record.signatories import Naming
     from bot.services.record.spending import SpendingStatus
     from bot.services.record.unchecked_rules import HeldResult

@@ -28,19 +28,12 @@ from bot.services.record.awaited_rulings import answered, awaited
 from bot.services.record.budgets import funding_of
 from bot.services.record.checkpoints import words_at_close
 from bot.services.record.chosen_budget import find_report_options
+from bot.services.record.confirmation_requests import WaitingEntry, list_action_request, list_requests
+from bot.services.record.confirmers import is_answerable, list_authors, list_confirmers, list_withdrawers
 from bot.services.record.displaced_votes import find_displaced_seats
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import dispute_of, is_in_force, list_successors
 from bot.services.record.early_close import closes_when_all_vote, is_in_last_wait
-from bot.services.record.entries import (
-    WaitingEntry,
-    is_answerable,
-    list_action_request,
-    list_authors,
-    list_confirmers,
-    list_requests,
-    list_withdrawers,
-)
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.first_asked import find_first_asked
 from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached, read_how_reached

@@ -50,7 +50,7 @@ if TYPE_CHECKING:
     from bot.services.corrections.shown import Correcting
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.budgets import BudgetBrief
-    from bot.services.record.entries import OwnProxy, WaitingEntry
+    from bot.services.record.confirmation_requests import OwnProxy, WaitingEntry
     from storage.facts import ActionPoint, Body, Correction, Decision, Meeting, Presence, Sitting
     from storage.transaction import Transaction
 

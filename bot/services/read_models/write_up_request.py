@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.redaction import redact
 from bot.services.read_models.meeting import MeetingBrief, OtherEntry, meeting_brief
-from bot.services.record.entries import (
+from bot.services.record.confirmation_requests import (
     OwnProxy,
     find_shared_motions,
-    list_entry_givers,
     list_partners_present,
     list_requests,
     map_other_entries,
 )
+from bot.services.record.confirmers import list_entry_givers
 from bot.services.record.spending_reports import with_cost
 
 if TYPE_CHECKING:

@@ -9,8 +9,9 @@ from bot.rules.editing.between_meetings import is_agreement_rule
 from bot.services.matters.interests import has_interest
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under
+from bot.services.record.confirmation_requests import MAX_IN_REQUEST, REQUEST
+from bot.services.record.confirmers import choose_confirmers
 from bot.services.record.disputes import is_disputed
-from bot.services.record.entries import MAX_IN_REQUEST, REQUEST, choose_confirmers
 from bot.services.record.first_asked import send_request
 from bot.services.record.outcomes import ended, list_motions, opened_again
 

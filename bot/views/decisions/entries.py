@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from bot.rules.facts.findings import Outcome
     from bot.services.read_models.decision import DecisionBrief
-    from bot.services.record.entries import OwnProxy, WaitingEntry
+    from bot.services.record.confirmation_requests import OwnProxy, WaitingEntry
     from bot.text import Words
     from storage.facts import Decision
 

@@ -9,7 +9,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.decisions.budgets import BudgetsQuery, EnterBudget, budgets_shown, enter_budget
 from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
 from bot.services.decisions.signature import Sign, sign
-from bot.services.record.entries import list_confirmers
+from bot.services.record.confirmers import list_confirmers
 from bot.services.record.rules_input import load_facts
 from bot.text import words
 from bot.views.decisions.card import card

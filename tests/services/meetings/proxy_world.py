@@ -13,7 +13,7 @@ from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.recorded_proxy_votes import (
     RecordProxyVotes,
 )
-from bot.services.record.entries import list_confirmers
+from bot.services.record.confirmers import list_confirmers
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ReceivedBy
 from tests.services.meeting_world import HELD, called, look, matters, put

@@ -19,7 +19,7 @@ from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.write_up_answers import answer_sending_and_release
-from bot.services.record.entries import choose_meeting_confirmers
+from bot.services.record.confirmers import choose_meeting_confirmers
 from storage.facts import Step, StepKind
 from storage.facts.around_meetings import Denies
 from tests.model.counting import PMG_VOTERS

@@ -18,7 +18,7 @@ from bot.services.meetings.recorded_nominations import RecordNomination, record_
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.minutes.write_up_answers import answer_sending_and_release, answer_write_up
-from bot.services.record.entries import map_other_entries
+from bot.services.record.confirmation_requests import map_other_entries
 from bot.services.record.ratification_meetings import passed_over
 from bot.text import words
 from bot.views.decisions.result import result as result_card

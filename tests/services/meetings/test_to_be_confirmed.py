@@ -17,7 +17,7 @@ from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting,
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.record.entries import list_confirmers
+from bot.services.record.confirmers import list_confirmers
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import list_commitments
 from bot.services.votes.show_of_hands import RecordHands

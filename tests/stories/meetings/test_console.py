@@ -8,7 +8,7 @@ import pytest
 
 from bot.cli import adopt
 from bot.services.agenda.notes import merge_notes
-from bot.services.record import entries
+from bot.services.record import confirmers
 from bot.terms.reading import read_terms_data
 from bot.views.components.blocks import button
 from tests.databases import sqlite_url
@@ -167,7 +167,7 @@ async def test_the_secretarys_record_closes_the_vote(workspace, secretary):
 async def test_two_people_see_the_same_step_and_the_chair_closes_what_the_secretary_may_not(
     workspace, chair, secretary, monkeypatch
 ):
-    monkeypatch.setattr(entries, "has_interest", lambda _tx, _matter, person: person == SECRETARY)
+    monkeypatch.setattr(confirmers, "has_interest", lambda _tx, _matter, person: person == SECRETARY)
     await secretary.submit(text=MOTION)
     assert MOTION in await chair.open()
     await chair.submit(how="hands")

@@ -28,7 +28,7 @@ from bot.services.meetings.agenda_editing import EditItem, edit_item
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.record.entries import find_shared_motions, list_requests, map_other_entries
+from bot.services.record.confirmation_requests import find_shared_motions, list_requests, map_other_entries
 from bot.services.record.signatories import to_be_signed
 from bot.slack_simulator.workspace.state import Channel, Person
 from bot.text import words
