@@ -35,4 +35,4 @@ async def test_the_secretary_withdraws_an_entry_from_the_page_about_it(workspace
     row = next(block for block in slack.view(person)["blocks"] if "Withdraw entry" in str(block))
     await slack.press_view(person, "entry.refuse", row["elements"][0]["value"], block_id=row["block_id"])
     await workspace.until(lambda: "Withdraw entry" not in str(slack.view(person)), "the page to change")
-    assert "Not carried" in str(slack.view(person))
+    assert "Tied, so not carried" in secretary.text
