@@ -99,6 +99,11 @@ class MeetingDetailQueries(MeetingQueries):
         rows = _drop_settled(self._all(DENIALS, _SELECT_DENIALS, decision=decision))
         return tuple({(row.meeting, row.seat): row for row in rows}.values())
 
+    def ended_denials(self, decision: str) -> tuple[Denial, ...]:
+        """Return the rows that ended objections to a decision, unless the seat has objected again since."""
+        latest = {(row.meeting, row.seat): row for row in self._all(DENIALS, _SELECT_DENIALS, decision=decision)}
+        return tuple(row for row in latest.values() if row.settled_by)
+
     def denials_at(self, meeting: str) -> tuple[Denial, ...]:
         """Return every objection to how someone was counted at a meeting, oldest first, until it is settled."""
         return _drop_settled(self._all(DENIALS, _SELECT_MEETING_DENIALS, meeting=meeting))

@@ -410,7 +410,7 @@ CODES: Mapping[str, str] = {
     "objection-stale": "A correction changed how the member is recorded while their form was open.",
     "already-objected": "The member has already objected to the recorded vote. Facts: ballot.",
     "no-objection": "The member has no objection to withdraw.",
-    "counted-in-minutes": "The attendance is final, because the minutes have been approved. Facts: ref.",
+    "counted-in-minutes": "The record is final, because the minutes have been approved. Facts: ref.",
     "still-in-dispute": "The matter cannot be put again until its dispute procedure has ended. Facts: ref.",
     "rescinded": "The decision has been rescinded, so nothing more follows from it. Facts: ref.",
     "nothing-to-rescind": "The decision to be rescinded is not in force, or is itself a rescission.",

@@ -65,7 +65,7 @@ _PUBLIC_FIELDS = {
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
         withdrawal corrects is_casting_on_hold casting_held_by has_casting_passed
         referred_to proposed_by waiting_answer rescinds rule_answers rule_confirmers refusal_count
-        comment_count is_unannounced
+        comment_count is_unannounced endings
     """,
     "DecisionLine": """
         decision terms outcome dispute withheld meeting agreed again signature ratification dated_at ratified_at
@@ -89,9 +89,10 @@ _PUBLIC_FIELDS = {
     "ConflictBrief": """
         id seat declared_by kind declared_at ruling ruled_by ruled_at asked asked_as of_member raised_by in_error rulers
     """,
-    "Counted": "meeting seat person by how held_at answer about other_answers",
+    "Counted": "meeting seat person by how held_at answer about other_answers is_final",
     "DeputyVote": "id person",
-    "Dispute": "seats stands refused ratifiable again overtaken rescinded denials fallen is_left_to_new_vote",
+    "Dispute": "seats stands refused ratifiable again overtaken rescinded denials fallen is_left_to_new_vote meeting",
+    "Endings": "upheld overruled corrected_votes is_corrected are_hands_final",
     "HowReached": "is_planned",
     "InDispute": "decision noticed ended",
     "Naming": "body people",
@@ -101,7 +102,7 @@ _PUBLIC_FIELDS = {
     "ReaderBrief": """
         person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee
         counted reminds corrects voted_at voted_for not_yet is_former_opener has_cover_ended has_left_seat deputy_vote
-        extends
+        extends corrects_minutes
     """,
     "Replaced": "ref halted disputed in_force",
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed lacks_notice",

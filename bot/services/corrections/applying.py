@@ -21,7 +21,7 @@ from bot.services.decisions.amounts import money_named
 from bot.services.matters.interests import has_interest
 from bot.services.people.confidence import decision_told
 from bot.services.record.confirmers import choose_meeting_confirmers
-from bot.services.record.disputes import changes_result
+from bot.services.record.disputes import changes_result, matters
 from bot.services.record.outcomes import list_motions
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.rules_input import load_facts
@@ -182,13 +182,15 @@ def _is_claim_met(tx: Transaction, decision: Decision, denial: Denial, earlier: 
     if decision.state is DecisionState.WITHDRAWN:
         return True
     if isinstance(earlier, Poll):
+        before, after = (row.unnamed and row.unnamed.figures for row in (earlier.facts, facts))
         if denial.claim == Claim.COUNT:
-            before, after = (row.unnamed and row.unnamed.figures for row in (earlier.facts, facts))
             return after != before
         if facts.room is None or facts.room.there.get(denial.seat) != denial.person:
             return False
-        if facts.unnamed is not None or denial.claim == Claim.PRESENT:
+        if denial.claim == Claim.PRESENT:
             return True
+        if facts.unnamed is not None:  # Ticking someone does not put their hand in the numbers.
+            return after != before or denial.claim == Claim.NONE or not matters(tx, facts, [denial])
         ballot = facts.answered.get(denial.seat)
         return denial.claim in (
             (Claim.FOR, Claim.NONE) if facts.room.agreed else (ballot.choice if ballot else Claim.NONE,)

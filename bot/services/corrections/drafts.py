@@ -195,9 +195,16 @@ def accept_objection(tx: Transaction, command: AcceptObjection) -> Drafted | Ref
     meeting = load_for_correction(tx, command.meeting)
     if isinstance(meeting, Refusal):
         return meeting
-    listed = (row.change for row in list_objections(tx, meeting, tx.act.person) if row.key == command.key)
-    change = next(listed, None)
-    return refuse_unknown("no-such-offer") if change is None else store_draft(tx, meeting, change, {})
+    objection = next((row for row in list_objections(tx, meeting, tx.act.person) if row.key == command.key), None)
+    if objection is None or objection.change is None:
+        return refuse_unknown("no-such-offer")
+    result = store_draft(tx, meeting, objection.change, {})
+    if not (objection.votes and isinstance(result, Drafted) and result.needs_votes):
+        return result
+    drafted = draft_votes(tx, DraftVotes(act=command.act, meeting=command.meeting, votes=objection.votes))
+    return (
+        _report(tx, command.meeting, refresh_drafts(tx, meeting.meeting)) if isinstance(drafted, Drafted) else drafted
+    )
 
 
 def list_missing(tx: Transaction, preview: Preview, reader: str) -> list[MissingVote]:

@@ -17,6 +17,7 @@ from bot.services.people.recusals import recusals_on
 from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
 from bot.services.record.facts import is_casting_vote_disowned
 from bot.services.record.frozen import describe_cost, text_digest
+from bot.services.record.objection_endings import CORRECTED
 from bot.services.record.proxy_doubts import list_awaited_on_motion
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from bot.services.record.unnamed_counts import store_count
@@ -33,8 +34,6 @@ if TYPE_CHECKING:
     from storage.facts import CastBallotFact, Decision
     from storage.transaction import Transaction
 
-CORRECTED = "corrected"
-"""The reason that is stored with a vote that a correction ended."""
 _Voter = tuple[str, str]
 """A seat, and the person who votes in it."""
 

@@ -27,6 +27,7 @@ from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending_reports import is_spending
 from storage.facts import DecisionState
+from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
@@ -193,13 +194,16 @@ def _stop_later(tx: Transaction, ident: str) -> None:
 def _tell_named(
     tx: Transaction, meeting: MeetingFacts, corrections: Sequence[RecordCorrection], preview: Preview
 ) -> None:
-    """Tell each person whose attendance, interest, vote or place in the chair was corrected."""
+    """Tell each person whose attendance, interest, vote or chairing was corrected, or whose objection was met."""
     named: dict[str, list[str]] = {}
+    ended = [row for row in tx.settled_denials(meeting.meeting.id) if row.settled_by == corrections[-1].id]
     for correction in corrections:
         change = correction.change
         if isinstance(change, InterestChange) and (item := tx.item(change.item)) is not None:
             apply_interests(tx, item.matter)
-        for person in _list_named(tx, meeting, change, preview) - {correction.author, tx.act.person}:
+        about = change.decision if isinstance(change, ResultChange) else ""
+        objectors = {row.person for row in ended if row.decision == about and row.said is not Denies.NOTHING}
+        for person in (_list_named(tx, meeting, change, preview) | objectors) - {correction.author, tx.act.person}:
             if tx.person(person) is not None:
                 named.setdefault(person, []).append(correction.id)
     for person, names in sorted(named.items()):

@@ -5,14 +5,16 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
 from bot.services.corrections.business import map_choices
 from bot.services.corrections.options import list_attendance
 from bot.services.corrections.timeline import list_history
-from bot.services.decisions.meeting_denials import list_business
+from bot.services.decisions.meeting_denials import find_departure, list_business
 from bot.services.people.confidence import decision_told
 from bot.services.people.stays import NOT_THERE
 from bot.services.record.disputes import dispute_of
+from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, PresenceState
@@ -22,7 +24,7 @@ from storage.facts.record_corrections import AttendanceChange, SeatVote, VotesCh
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-    from bot.rules.facts.findings import Result
+    from bot.rules.facts.record import UnnamedCount
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
     from storage.facts.around_meetings import Denial
@@ -45,6 +47,8 @@ class Objection:
     claim: str
     change: Change | None = None
     """The correction that it asks for, if the objection alone says what that is."""
+    votes: tuple[SeatVote, ...] = ()
+    """How someone who was left out says that they voted, which follows the change to their attendance."""
     is_decisive: bool = False
     """A result is disputed because of it."""
     words: str = ""
@@ -70,31 +74,64 @@ def list_objections(tx: Transaction, meeting: MeetingFacts, reader: str | None) 
             if is_readable or not objection.decision:
                 earlier = objections.get(objection.key, objection)
                 words = earlier.words or (_find_words(tx, decision.id, objection.person) if is_readable else "")
+                votes = (*(() if earlier is objection else earlier.votes), *(objection.votes if is_readable else ()))
                 objections[objection.key] = replace(
-                    earlier, is_decisive=earlier.is_decisive or is_decisive, words=words
+                    min(earlier, objection, key=_count_missed),
+                    is_decisive=earlier.is_decisive or is_decisive,
+                    words=words,
+                    votes=votes,
                 )
     return list(objections.values())
+
+
+def _count_missed(objection: Objection) -> int:
+    return len(objection.change.missed) if isinstance(objection.change, AttendanceChange) else 0
 
 
 def list_overridden(tx: Transaction, meeting: MeetingFacts, earlier: Sequence[Objection]) -> list[Objection]:
     """Return the `earlier` objections to votes that have gone, although the record does not say what they claimed."""
     left = {objection.key for objection in list_objections(tx, meeting, None)} if earlier else set()
-    return [row for row in earlier if row.decision and row.key not in left and not _is_upheld(tx, row)]
+    return [row for row in earlier if row.decision and row.key not in left and not _is_upheld(tx, row, earlier)]
 
 
-def _is_upheld(tx: Transaction, objection: Objection) -> bool:
+def _is_upheld(tx: Transaction, objection: Objection, everyone: Sequence[Objection]) -> bool:
     decision = tx.decision(objection.decision)
     facts = load_facts(tx, decision) if decision and decision.state is DecisionState.CLOSED else None
     if facts is None or facts.room is None or objection.person not in facts.room.there.values():
         return True
     if objection.claim == Claim.COUNT:  # Other numbers with the same result may not be what they saw.
         return facts.decision.outcome is not None and facts.decision.outcome.result is not objection.result
-    if objection.seat in facts.recused or facts.unnamed is not None:
-        return objection.seat in facts.recused
+    if objection.seat in facts.recused:
+        return True
+    if facts.unnamed is not None:
+        claims = [row.claim for row in everyone if row.decision == objection.decision]
+        return _has_room(facts.unnamed, len(facts.count_voters), claims) and _is_their_way(tx, facts, objection.claim)
     choice = Choice.FOR if facts.room.agreed else map_choices(facts).get((objection.seat, objection.person))
     if objection.claim in ("", DISAGREED):
         return choice is not Choice.FOR if objection.claim else not facts.room.agreed
     return (choice or "none") == objection.claim
+
+
+def _has_room(count: UnnamedCount, voters: int, claims: Sequence[str]) -> bool:
+    """Return whether all these claims could be true of a count without names."""
+    against, abstained = claims.count(Claim.AGAINST), claims.count(Claim.ABSTAIN)
+    return (
+        claims.count(Claim.FOR) <= count.votes_for
+        and against <= count.votes_against
+        and abstained <= count.abstentions
+        and claims.count(Claim.NONE) <= max(0, voters - count.total)
+        and against + abstained + claims.count(DISAGREED) <= count.votes_against + count.abstentions
+    )
+
+
+def _is_their_way(tx: Transaction, facts: DecisionFacts, claim: str) -> bool:
+    """Return whether a motion now passes for someone who was for it, or fails for someone who was not."""
+    outcome = outcome_now(tx, facts.as_confirmed)
+    if outcome is None or claim in ("", PROXY):
+        return False
+    if claim == Claim.FOR:
+        return outcome.result is Result.CARRIED or Waiting.SIGNATURE in outcome.waiting_for
+    return outcome.result is not Result.CARRIED and not outcome.waiting_for
 
 
 def _find_words(tx: Transaction, decision: str, person: str) -> str:
@@ -133,9 +170,19 @@ def _describe_denial(tx: Transaction, meeting: MeetingFacts, facts: DecisionFact
         return replace(objection, change=replace(attendance, state=last))
     vote = facts.ratification.vote if facts.ratification else None
     counted = facts.room.there.keys() if facts.room is not None else vote.present if vote else ()
-    if listed is not None and denial.seat not in counted:
-        return replace(objection, claim=PRESENT, change=replace(attendance, state=listed.arrives_as))
-    return _describe_vote(facts, denial, replace(objection, decision=denial.decision))
+    on_vote = _describe_vote(facts, denial, replace(objection, decision=denial.decision))
+    if listed is None or denial.seat in counted:
+        return on_vote
+    votes = on_vote.change.votes if denial.claim and isinstance(on_vote.change, VotesChange) else ()
+    change = replace(attendance, state=listed.arrives_as, missed=_list_still_missed(tx, facts, denial, listed.missed))
+    return replace(objection, claim=PRESENT, change=change, votes=votes)
+
+
+def _list_still_missed(tx: Transaction, facts: DecisionFacts, denial: Denial, missed: Sequence[str]) -> tuple[str, ...]:
+    """Someone who is recorded as arriving after a motion says nothing about the items before it."""
+    item = facts.room.item if facts.room is not None else ""
+    is_late = item in missed and not find_departure(tx, denial)
+    return tuple(missed[: missed.index(item)]) if is_late else ()
 
 
 def _describe_vote(facts: DecisionFacts, denial: Denial, objection: Objection) -> Objection:

@@ -40,7 +40,7 @@ from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.rules_input import load_facts
 from bot.services.record.settlements import CORRECTIONS, SETTLED
 from storage.facts import ItemKind
-from storage.facts.record_corrections import CorrectionState, Hold, RecordCorrection
+from storage.facts.record_corrections import CorrectionState, Hold, RecordCorrection, VotesChange
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -223,11 +223,20 @@ def _carry_out_answer(  # noqa: PLR0917 - the parts of one command
             at=tx.now(),
             reason=command.note,
         )
-        tx.add_record_correction(correction)
-        log_entered(tx, correction)
-        carry_out(tx, earlier, [correction], store_copies, by_meeting=by_meeting)
+        carry_out(tx, earlier, _enter_upheld(tx, correction, objection), store_copies, by_meeting=by_meeting)
     else:
         _overrule(tx, earlier, objection, by_meeting)
+
+
+def _enter_upheld(tx: Transaction, correction: RecordCorrection, objection: Objection) -> list[RecordCorrection]:
+    """Store the correction that an objection asks for, and then the votes of a member whom it makes present."""
+    corrections = [correction]
+    if objection.votes:
+        corrections.append(replace(correction, id=tx.new_id(), change=VotesChange(votes=objection.votes)))
+    for row in corrections:
+        tx.add_record_correction(row)
+        log_entered(tx, row)
+    return corrections
 
 
 def _overrule(tx: Transaction, earlier: MeetingFacts, objection: Objection, by_meeting: str) -> None:

@@ -14,13 +14,15 @@ from bot.rules.facts.record import MeetingVote
 from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.common.messages import notify, refresh_notification
 from bot.services.common.write_ups import add_to_batch, find_held_batch, queue_receipts
+from bot.services.people.attendance import load_attendance_list
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.confirmers import list_awaited_givers
 from bot.services.record.disputes import matters
+from bot.services.record.objection_endings import is_minuted
 from bot.services.record.owing_votes import list_outstanding_votes
-from bot.services.record.ratification_roll import asked_at
-from bot.services.record.rules_input import load_facts
-from storage.facts import DecisionState, OfferState, StepKind
+from bot.services.record.ratification_roll import asked_at, load_as_held
+from bot.services.record.rules_input import apply_denials, load_facts
+from storage.facts import DecisionState, OfferState, PresenceState, StepKind
 from storage.facts.around_meetings import VOTE_CLAIMS, Claim, Denial, Denies
 
 if TYPE_CHECKING:
@@ -42,6 +44,7 @@ class Counts(StrEnum):
     voting. `proxied` is like `silent` for a member whose proxy counts only if they were absent. `gone` is not counted,
     because someone else recorded that they had left. `unnamed` is among those whose hands were counted without names.
     `by-proxy` and `set-aside` were absent, and their proxy vote was counted, or was not cast on a different question.
+    `unlisted` is a voting member whom no one recorded as present. They get no notice, but can object.
     """
 
     AGREED = "agreed"
@@ -49,6 +52,7 @@ class Counts(StrEnum):
     SILENT = "silent"
     PROXIED = "proxied"
     GONE = "gone"
+    UNLISTED = "unlisted"
     UNNAMED = "unnamed"
     BY_PROXY = "by-proxy"
     SET_ASIDE = "set-aside"
@@ -56,6 +60,10 @@ class Counts(StrEnum):
     @property
     def is_of_proxy(self) -> bool:
         return self in (Counts.BY_PROXY, Counts.SET_ASIDE)
+
+    @property
+    def is_left_out(self) -> bool:
+        return self in (Counts.GONE, Counts.UNLISTED)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -75,6 +83,8 @@ class Counted:
     """The deduplication key for a notice that covers several decisions. If empty, it covers only this one."""
     other_answers: tuple[str, ...] = ()
     """What the member can say was true instead: each is a `Denies` or a `Claim`. Only `counted_as` sets it."""
+    is_final: bool = False
+    """The minutes have been approved, so the member can no longer object. Only `counted_as` sets it."""
 
     @property
     def choice(self) -> str:
@@ -90,10 +100,39 @@ def counted_as(tx: Transaction, facts: DecisionFacts, person: str) -> Counted | 
     The meeting that ratified the decision takes precedence over the one that took it.
     """
     counted = next((counted for counted in _list_all(tx, facts) if counted.person == person), None)
-    if counted is None or counted.how.is_of_proxy:
+    if (counted := counted or _find_unlisted(tx, facts, person)) is None:
+        return None
+    if is_minuted(tx, counted.meeting) and counted.seat not in apply_denials(facts).presence_unsure:
+        return replace(counted, is_final=True)
+    if counted.how.is_of_proxy:
         return counted
     votes = [answer for answer in _list_possible_votes(tx, facts, counted) if answer != counted.choice]
-    return replace(counted, other_answers=tuple(votes if counted.how is Counts.GONE else [*votes, Denies.ABSENT]))
+    return replace(counted, other_answers=tuple(votes if counted.how.is_left_out else [*votes, Denies.ABSENT]))
+
+
+def _find_unlisted(tx: Transaction, facts: DecisionFacts, person: str) -> Counted | None:
+    """Find a voting member whose seat the record has as empty, unless they said themselves that they had left."""
+    answer, room = facts.ratification, facts.room
+    vote = answer.vote if answer is not None else None
+    meeting = tx.meeting(answer.meeting) if answer and vote else tx.meeting(room.meeting) if room else None
+    if meeting is None or facts.decision.state is not DecisionState.CLOSED:
+        return None
+    if vote is not None:
+        held, until = load_as_held(tx, meeting), answer and answer.at
+        holders, voters = held.holders, held.terms.voters
+        taken = {*vote.present, *vote.acting, *vote.vacant, *vote.barred, *vote.doubled}
+    else:
+        holders, voters, until = facts.holders, tx.terms_on(facts.decision).voters, facts.decision.closed_at
+        taken = {*(room.there if room else ()), *facts.answered, *facts.doubled}
+    own = [seat for seat, holder in holders.items() if holder == person and seat in voters]
+    if not (empty := [seat for seat in own if seat not in taken]):
+        return None
+    left = (row for row in load_attendance_list(tx, meeting.id).entries if row.state is PresenceState.LEFT)
+    has_left = any(row.person == person and row.at <= (until or row.at) for row in left)
+    if has_left or person in tx.present_seats(meeting.id, until=until).values():
+        return None
+    held_at = meeting.held_at.isoformat()
+    return Counted(meeting=meeting.id, seat=empty[0], person=person, by="", how=Counts.UNLISTED, held_at=held_at)
 
 
 def _list_possible_votes(tx: Transaction, facts: DecisionFacts, counted: Counted) -> tuple[str, ...]:
@@ -102,14 +141,14 @@ def _list_possible_votes(tx: Transaction, facts: DecisionFacts, counted: Counted
     vote = answer.vote if answer is not None and answer.meeting == counted.meeting else None
     if counted.how is Counts.UNNAMED:
         return (Claim.COUNT,)
-    if answer is not None and vote is not None and counted.how in (Counts.RATIFIED, Counts.GONE):
+    if answer is not None and vote is not None and (counted.how is Counts.RATIFIED or counted.how.is_left_out):
         if _has_no_vote(tx, facts.decision, vote, counted.seat):
-            return (Claim.NONE,) if counted.how is Counts.GONE else ()
+            return (Claim.NONE,) if counted.how.is_left_out else ()
         if not (vote.is_counted or answer.ratified):  # A refusal without a count records no one as for or against.
-            return (Claim.FOR, Claim.NONE) if counted.how is Counts.GONE else (Claim.FOR,)
+            return (Claim.FOR, Claim.NONE) if counted.how.is_left_out else (Claim.FOR,)
         is_counted = vote.is_counted
     elif counted.seat in facts.recused:
-        return (Claim.NONE,) if counted.how is Counts.GONE else ()
+        return (Claim.NONE,) if counted.how.is_left_out else ()
     else:
         is_counted = facts.room is not None and not facts.room.agreed
     if not is_counted:

@@ -28,10 +28,11 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.disputes import check_withdrawable, dispute_of, is_stopped
+from bot.services.record.objection_endings import is_minuted, is_overruled
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials
 from bot.services.record.rules_input import apply_denials, load_facts
-from storage.facts import Act, MinutesState
+from storage.facts import Act
 from storage.facts.around_meetings import Denial, Denies
 from storage.queries.inbox import service_result
 
@@ -84,9 +85,7 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
     awaited = counted.seat in apply_denials(facts).presence_unsure
     if not awaited and (finding := _check_in_time(tx, decision, counted, command.said)) is not None:
         return refuse(tx, "objection", finding, decision)
-    if command.claim and (command.said is not Denies.AGREEING or command.claim not in counted.other_answers):
-        is_same = command.claim == counted.choice
-        error = Finding(code="objection-same" if is_same else "objection-stale", met=False, reading="entry")
+    if (error := _check_answer(command, counted)) is not None:
         return FieldErrors(errors={"said": error})
     words = clean_text(command.words, lines=True)
     if (problem := check_words(words, name="words", limit=REASON_LIMIT, required=False)) is not None:
@@ -108,6 +107,16 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
     if denial.of_proxy:
         request_confirmations(tx, denial.meeting)
     return Denied(decision=decision.id, ref=decision.ref, seat=counted.seat, disputed=_is_disputed(tx, facts))
+
+
+def _check_answer(command: Deny, counted: Counted) -> Finding | None:
+    """Return a finding if the answer repeats the record, or is not one that the form now offers."""
+    is_absent_already = command.said is Denies.ABSENT and counted.how is Counts.UNLISTED
+    is_offered = command.said is Denies.AGREEING and command.claim in counted.other_answers
+    if not is_absent_already and (is_offered or not command.claim):
+        return None
+    is_same = bool(command.claim) and command.claim == counted.choice
+    return Finding(code="objection-same" if is_same else "objection-stale", met=False, reading="entry")
 
 
 def _refresh_notice(tx: Transaction, decision: Decision, counted: Counted) -> None:
@@ -147,7 +156,7 @@ def apply_to_meeting(tx: Transaction, denial: Denial, *, is_announced: bool = Fa
 
     Each changed result is announced. With `is_announced`, its reference is returned for the caller's message instead.
     """
-    is_late, affected = _are_minutes_approved(tx, denial.meeting), []
+    is_late, affected = is_minuted(tx, denial.meeting), []
     for ident in list_business(tx, denial.meeting):
         decision = tx.lock_decision(ident, exclusive=True) if ident != denial.decision else None
         if decision is None:
@@ -205,7 +214,7 @@ def record_absence(
     result are as in `apply_to_meeting`.
     """
     tabled, person = tx.tabled(decision.id), tx.act.person
-    if tabled is None or (is_absent and _are_minutes_approved(tx, tabled.meeting)):
+    if tabled is None or (is_absent and is_minuted(tx, tabled.meeting)):
         return []
     claims = [row for row in tx.denials(decision.id) if (row.meeting, row.person) == (tabled.meeting, person)]
     if not is_absent and all(row.said is not Denies.ABSENT for row in claims):
@@ -247,21 +256,16 @@ def dispute_attendance(tx: Transaction, meeting: str, seat: str, person: str) ->
     apply_to_meeting(tx, denial)
 
 
-def _are_minutes_approved(tx: Transaction, meeting: str) -> bool:
-    sitting = tx.sitting(meeting)
-    return sitting is not None and sitting.minutes is MinutesState.APPROVED
-
-
 def _check_in_time(tx: Transaction, decision: Decision, counted: Counted, kind: Denies) -> Finding | None:
     """Return a finding if it is too late to deny (minutes approved) or to retract a denial (matter reopened)."""
     terms = tx.terms_on(decision)
     if kind is Denies.NOTHING:
         return check_withdrawable(tx, decision)
     settled = (row for row in tx.settled_denials(counted.meeting) if (row.person, row.said) == (counted.person, kind))
-    overruled = [row for row in settled if tx.meeting(row.settled_by or "") is not None]
+    overruled = [row for row in settled if is_overruled(tx, row)]
     if any(kind is Denies.ABSENT or row.decision == decision.id for row in overruled):
         return not_met(terms, "objection-overruled", "minutes")
-    approved = _are_minutes_approved(tx, counted.meeting)
+    approved = is_minuted(tx, counted.meeting)
     return not_met(terms, "counted-in-minutes", "minutes", ref=decision.ref) if approved else None
 
 

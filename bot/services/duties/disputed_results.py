@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.services.agenda.items import lies_ahead
 from bot.services.duties.body_that_day import at_meeting, on_decision
-from bot.services.record.disputes import is_disputed
+from bot.services.record.disputes import dispute_on, is_disputed
 from bot.services.record.spending_reports import with_cost
 from storage.facts import ItemKind, ItemState, SittingState
 
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from bot.services.duties.duty import Duty, DutyFields
     from storage.facts import Decision, Meeting
 
-VOTE_AGAIN, ADD_TO_AGENDA = "vote-again", "agenda-bring"
+VOTE_AGAIN, ADD_TO_AGENDA, CORRECT_MINUTES = "vote-again", "agenda-bring", "correct-minutes"
 
 
 def list_dispute_tasks(here: BodyThatDay, decision: Decision) -> Iterator[Duty]:
@@ -30,19 +30,29 @@ def list_dispute_tasks(here: BodyThatDay, decision: Decision) -> Iterator[Duty]:
     owners = tuple(dict.fromkeys((*here.presiding, *here.secretariat)))
     since, open_meeting = _find_last_objection(here, decision), tx.sitting_now(decision.body)
     fields: DutyFields = {**on_decision(with_cost(tx, decision)), "subject": decision.id, "since": since}
-    tabled = tx.tabled(decision.id)
+    tabled, correctable = tx.tabled(decision.id), _find_correctable(here, decision)
     if tabled is not None and tabled.meeting == open_meeting:
         fields["subject"], act = tabled.meeting, "meeting-run"
     elif (meeting := _find_meeting(here, decision)) is not None:
         fields.update(at_meeting(meeting))
-        fields["subject"], act = (meeting.id, "meeting-run") if meeting.id == open_meeting else (decision.id, "explain")
+        meanwhile = (correctable, CORRECT_MINUTES) if correctable else (decision.id, "explain")
+        fields["subject"], act = (meeting.id, "meeting-run") if meeting.id == open_meeting else meanwhile
         yield here.owed(
             "disputed-motion", f"{decision.id}:{meeting.id}", here.day(meeting.held_at), owners, act, **fields
         )
         return
+    elif correctable:
+        fields["subject"], act = correctable, CORRECT_MINUTES
     else:
         act = VOTE_AGAIN if here.terms.channels[Channel.REMOTE].allowed else ADD_TO_AGENDA
     yield here.owed("disputed-result", decision.id, here.within(since), owners, act, **fields)
+
+
+def _find_correctable(here: BodyThatDay, decision: Decision) -> str:
+    """Return the closed meeting whose minutes could be corrected to settle the dispute, or ""."""
+    dispute = dispute_on(here.tx, decision)
+    sitting = here.tx.sitting(dispute.meeting) if dispute is not None and dispute.meeting else None
+    return sitting.meeting if sitting is not None and sitting.closed_at is not None else ""
 
 
 def _find_last_objection(here: BodyThatDay, decision: Decision) -> datetime:

@@ -13,6 +13,7 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.common.write_ups import add_to_batch, queue_receipts
+from bot.services.decisions.meeting_denials import list_business
 from bot.services.meetings.quorum import inquorate_there, without_unsent, without_unsent_deputies
 from bot.services.minutes.stored import find_stored
 from bot.services.people.at_meeting import (
@@ -232,6 +233,8 @@ def record_approval(
             store_copies(tx, meeting.meeting.id)
         for person in _list_recipients(tx, meeting):
             retell_at(tx, "minutes-draft", meeting, person, name_draft(meeting))
+    for decision in list_business(tx, meeting.meeting.id):  # Their messages can no longer offer to object.
+        tx.changed(decision=decision)
     drop_minutes_items(tx, meeting.body, meeting.meeting.id)
 
 

@@ -10,6 +10,7 @@ from bot.rules.facts.findings import Waiting
 from bot.services.read_models.comments import CommentBrief
 from bot.services.record.decision_status import NO_CONDITIONS, Conditions, DecisionStatus, derive_status
 from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached
+from bot.services.record.objection_endings import NO_ENDINGS, Endings
 from bot.services.record.periods import NO_PERIODS, Periods
 from bot.services.record.status_facts import is_awaiting_chair, loses_ties
 from storage.facts import (
@@ -226,6 +227,7 @@ class DecisionBrief:
     """The class that it was opened under. `decision_class` differs if it was later found to involve spending."""
     dispute: Dispute | None = None
     """Objections to recorded votes that were made after the close."""
+    endings: Endings = NO_ENDINGS
     unsigned: Naming | None = None
     """Who can name a signatory, if a signature is needed and no one in post may sign."""
     signatories: tuple[str, ...] = ()

@@ -20,7 +20,7 @@ from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import Presider, presider, presiding_over
 from bot.services.read_models.comments import describe_comments
 from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced
-from bot.services.read_models.readers import ReaderBrief, add_extending, reader_on
+from bot.services.read_models.readers import ReaderBrief, add_correcting, add_extending, reader_on
 from bot.services.read_models.seats import seat_briefs
 from bot.services.read_models.withheld import decision_shown
 from bot.services.record.approvals import approvals_missing
@@ -38,6 +38,7 @@ from bot.services.record.facts import DecisionFacts
 from bot.services.record.first_asked import find_first_asked
 from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached, read_how_reached
 from bot.services.record.meeting_entries import find_waiting_answer
+from bot.services.record.objection_endings import read_endings
 from bot.services.record.outcomes import find_rescinded, outcome_now
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.periods import Periods, periods_of
@@ -122,7 +123,13 @@ def brief_of(
         reached=reached,
         periods=_describe_periods(tx, facts, outcome, now, in_full=reckon),
     )
-    return decision_shown(tx, brief, decision, reader or tx.act.person)
+    return decision_shown(tx, _add_correcting(tx, brief), decision, reader or tx.act.person)
+
+
+def _add_correcting(tx: Transaction, brief: DecisionBrief) -> DecisionBrief:
+    if brief.reader is None or brief.dispute is None:
+        return brief
+    return replace(brief, reader=add_correcting(tx, brief.dispute, brief.reader))
 
 
 def _read_reached(tx: Transaction, decision: Decision, outcome: Outcome | None) -> HowReached:
@@ -172,6 +179,7 @@ def _describe_recorded(tx: Transaction, facts: DecisionFacts, recorded: tuple[Re
     meeting = tx.meeting(facts.room.meeting) if recorded and facts.room else None
     return {
         "recorded": recorded,
+        "endings": read_endings(tx, facts),
         "counted_by": _find_counter(tx, facts),
         "meeting_at": meeting.held_at if meeting else None,
         "taken_down": frozenset(vote.ballot for vote in recorded).intersection(facts.live_votes if recorded else ()),

@@ -19,7 +19,7 @@ from bot.services.decisions.presence_counted import counted_as
 from bot.services.decisions.reminding import may_remind
 from bot.services.decisions.titles import check_title_editable
 from bot.services.meetings.standing_down import can_record_not_held
-from bot.services.people.at_meeting import roles_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, roles_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import (
     check_cover_started,
@@ -41,6 +41,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.record import Choice
     from bot.rules.terms.parts import Terms
     from bot.services.decisions.presence_counted import Counted
+    from bot.services.record.disputes import Dispute
     from bot.services.record.facts import DecisionFacts
     from storage.transaction import Transaction
 
@@ -82,6 +83,8 @@ class ReaderBrief:
     """The reader may send a reminder now to those who have not voted."""
     corrects: bool = False
     """The reader may correct a mistake in the proposal, because no one else has responded yet."""
+    corrects_minutes: bool = False
+    """Someone objects to a meeting's record of the decision, and the reader may correct those minutes now."""
     edits_title: bool = False
     adds_papers: bool = False
     extends: bool = False
@@ -139,6 +142,13 @@ def add_extending(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: R
     is_officer = reader.is_secretariat or any(seat in terms.may_preside for seat in (*reader.seats, *reader.acting_for))
     can_extend = (reader.is_chair or is_officer) and check_may_extend(tx, facts, terms, reader.person.id) is None
     return replace(reader, extends=True) if can_extend else reader
+
+
+def add_correcting(tx: Transaction, dispute: Dispute | None, reader: ReaderBrief) -> ReaderBrief:
+    """Add whether the reader may correct the minutes that a member objects to."""
+    meeting = load_meeting(tx, dispute.meeting, lock=False) if dispute is not None and dispute.meeting else None
+    can_correct = meeting is not None and unfit_at(tx, "minutes-noting", meeting, reader.person.id) is None
+    return replace(reader, corrects_minutes=True) if can_correct else reader
 
 
 def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, presiding: str | None) -> ReaderBrief:

@@ -12,6 +12,7 @@ from bot.services.decisions.presence_counted import list_counted_at
 from bot.services.people.confidence import decision_told
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import OwnEntry, meeting_brief
+from bot.services.record.objection_endings import read_endings
 from bot.services.record.rules_input import load_facts
 
 if TYPE_CHECKING:
@@ -60,6 +61,15 @@ def _list_approval(tx: Transaction, brief: MeetingBrief, minutes: str, person: s
 
 
 def _list_entries(tx: Transaction, facts: DecisionFacts, meeting: str, person: str) -> Iterator[OwnEntry]:
+    """Add to the first entry what became of an objection that was settled."""
+    entries, endings = list(_list_recorded(tx, facts, meeting, person)), read_endings(tx, facts)
+    ending = "upheld" if person in endings.upheld else "overruled" if person in endings.overruled else ""
+    if entries and not any(entry.objection for entry in entries):
+        entries[0] = replace(entries[0], objection=ending)
+    yield from entries
+
+
+def _list_recorded(tx: Transaction, facts: DecisionFacts, meeting: str, person: str) -> Iterator[OwnEntry]:
     decision = facts.decision
     is_motion = facts.room is not None and facts.room.meeting == meeting
     if is_motion:

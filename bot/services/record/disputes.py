@@ -50,6 +50,8 @@ class Dispute:
     """The meeting whose answer on ratification fails without those members, so that the next one is asked."""
     is_left_to_new_vote: bool = False
     """A new vote began during the dispute, and ends it. Withdrawing an objection would revive this result."""
+    meeting: str = ""
+    """The meeting whose record is objected to, while its minutes can still be corrected."""
 
     @property
     def stops_action(self) -> bool:
@@ -129,7 +131,17 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
         denials=denied,
         fallen=facts.ratification.meeting if facts.ratification and facts.fallen else "",
         is_left_to_new_vote=is_left_to_new_vote,
+        meeting=_find_correctable(tx, facts, denied),
     )
+
+
+def _find_correctable(tx: Transaction, facts: DecisionFacts, denied: Iterable[Denial]) -> str:
+    meetings = [denial.meeting for denial in denied]
+    hands = (vote for vote in tx.recorded_votes(facts.decision.id) if vote.by_show_of_hands and vote.disowned)
+    if facts.room is not None and any(vote.ballot in facts.live_votes for vote in hands):
+        meetings.append(facts.room.meeting)
+    sittings = filter(None, map(tx.sitting, dict.fromkeys(meetings)))
+    return next((row.meeting for row in sittings if row.began_at and not row.has_approved_minutes), "")
 
 
 def _could_change(

@@ -163,7 +163,7 @@ correct-needs-member = Mae hyn yn diystyru pleidlais neu wrthwynebiad gan { $who
 ## Objections
 
 correct-objects-absent = Dywedir bod { $who } yn absennol.
-correct-objects-present = Dywed { $who } nad oedd wedi gadael.
+correct-objects-present = Dywed { $who } ei fod yn bresennol.
 correct-objects-disagreed = Dywed { $who } nad oedd yn cytuno.
 correct-objects-for = Dywed { $who } iddo bleidleisio o blaid.
 correct-objects-against = Dywed { $who } iddo bleidleisio yn erbyn.

@@ -266,7 +266,7 @@ finding-already-objected = Rydych eisoes wedi gwrthwynebu’r bleidlais hon
     .next = I dynnu’r gwrthwynebiad yn ôl, agorwch y ffurflen hon eto.
 finding-no-objection = Nid oes gennych wrthwynebiad i’w dynnu’n ôl
 finding-opened-again = Ni allwch dynnu eich gwrthwynebiad yn ôl, am fod y cynnig eisoes gerbron eto fel { $ref }
-finding-counted-in-minutes = Mae’r presenoldeb yn derfynol, am fod y cofnodion wedi’u cymeradwyo
+finding-counted-in-minutes = Mae’r cofnod yn derfynol, am fod cofnodion y cyfarfod wedi’u cymeradwyo
     .next = Gall y cynnig fynd i bleidlais newydd.
 
 ## Deputies and proxies

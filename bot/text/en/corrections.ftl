@@ -172,7 +172,7 @@ correct-needs-member = This sets aside a vote or an objection by { $who }, who m
 ## Objections
 
 correct-objects-absent = { $who } is said to have been absent.
-correct-objects-present = { $who } says that they had not left.
+correct-objects-present = { $who } says that they were present.
 correct-objects-disagreed = { $who } says that they did not agree.
 correct-objects-for = { $who } says that they voted for.
 correct-objects-against = { $who } says that they voted against.

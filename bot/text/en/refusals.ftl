@@ -258,7 +258,7 @@ finding-already-objected = You’ve already objected to this vote
     .next = To withdraw your objection, open this form again.
 finding-no-objection = You have no objection to withdraw
 finding-opened-again = Your objection can’t be withdrawn, because the proposal has already been put again as { $ref }
-finding-counted-in-minutes = The attendance is final, because the minutes have been approved
+finding-counted-in-minutes = The record is final, because the meeting’s minutes have been approved
     .next = The proposal can go to a new vote.
 
 ## Deputies and proxies

@@ -231,4 +231,7 @@ def describe_objection(brief: MeetingBrief, objection: Objection, words: Words) 
     said = words.say(f"correct-objects-{objection.claim or 'unsaid'}", who=name_person(brief, objection.person))
     title = [strong(name_decision(brief, objection.decision, words))] if objection.decision else []
     quoted = [words.say("correct-objects-words", words=own(objection.words, MAX_WORDS))] if objection.words else []
+    for vote in objection.votes:
+        claimed = words.say(f"object-claim-{vote.choice or 'none'}")
+        quoted.append(words.say("correct-objects-on", title=name_decision(brief, vote.decision, words), said=claimed))
     return [*title, said, *quoted]

@@ -44,6 +44,8 @@ def way_out(dispute: Dispute | None, words: Words) -> str:
         return ""
     if dispute.again:
         return describe_successor(dispute, words)
+    if dispute.meeting:
+        return words.say("dispute-ends-correction")
     return words.say(
         "dispute-ends-meeting" if dispute.ratifiable else "dispute-ends",
         count=len({*dispute.seats, *(denial.seat for denial in dispute.denials)}),

@@ -43,6 +43,7 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "explain": (("decision.explain", "button-how-decided"),),
     "vote-again": (("decision.again", "button-again"), ("agenda.bring", "button-next-agenda")),
     "agenda-bring": (("agenda.bring", "button-next-agenda"),),
+    "correct-minutes": (("correct.open", "button-correct-minutes"), ("decision.explain", "button-how-decided")),
     "record-committed": (("money.committed", "submit-committed"),),
     "declare-first": (
         ("interest.declare", "button-declare-interest"),
@@ -185,6 +186,7 @@ def _make_button(duty: Duty, action: str, key: str, words: Words) -> Block:
     is_question = (duty.name, action) == ("held", "duty.done")  # There is no work to mark as done.
     label = words.say("button-task-respond" if is_question else key, **own_words(duty.words))
     value = f"{duty.body}:{duty.key}" if action in {"duty.done", "report.up"} else duty.subject or duty.body
+    value = duty.decision if (duty.act, action) == ("correct-minutes", "decision.explain") else value
     value = f"meeting:{value}" if action == "away.open" else value
     spoken = words.say("button-about", label=label, ref=duty.ref or duty_name(duty, words))
     return button(action, label, value, spoken)

@@ -31,6 +31,7 @@ OBJECTIONS = {
     "vote": "recorded-objected",
     "withdrawn": "recorded-stands-again",
     "overruled": "recorded-overruled",
+    "upheld": "objection-upheld-own",
     "absent": "counted-said-absent",
     "corrected": "counted-said-corrected",
     "agreeing": "counted-said-agreeing",
@@ -127,11 +128,16 @@ def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, i
     lines += [words.say(OBJECTIONS[entry.objection]) for entry in entries if entry.objection]
     own_entries = (entry for entry in entries if entry.how != "deputy")
     is_withdrawn = row.status is not None and row.status.state == "withdrawn"
-    can_object = not is_withdrawn and any(
-        entry.how != "voted" or entry.objection != "overruled" for entry in own_entries
-    )
+    can_object = not is_withdrawn and any(_can_answer(brief, entry) for entry in own_entries)
     incorrect = button("vote.object", label, decision.id, words.say("colon", label=label, said=decision.ref))
     return section(strong(title), facts, *lines, accessory=incorrect if can_object else None)
+
+
+def _can_answer(brief: MeetingBrief, entry: OwnEntry) -> bool:
+    """Once the minutes are approved, a member can only withdraw an objection, or say whether their proxy counts."""
+    if brief.sitting.has_approved_minutes:
+        return entry.how == "proxied" or entry.objection not in ("", "withdrawn", "overruled", "upheld")
+    return entry.how != "voted" or entry.objection != "overruled"
 
 
 def _describe(brief: MeetingBrief, entry: OwnEntry, words: Words) -> str:

@@ -5,6 +5,7 @@ Screens and new papers use `bot.views.decisions.status`.
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
@@ -50,7 +51,7 @@ def _name_announced(outcome: Outcome, words: Words) -> str:
 def describe_way_out(dispute: Dispute | None, words: Words) -> str:
     if dispute is not None and dispute.again and not (dispute.stands or dispute.rescinded):
         return words.say("dispute-again", ref=dispute.again)
-    return way_out(dispute, words)
+    return way_out(dispute and replace(dispute, meeting=""), words)
 
 
 def choose_motion_label(outcome: Outcome, dispute: Dispute | None) -> str:

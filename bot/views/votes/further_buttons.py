@@ -80,7 +80,7 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
         controls += [_make_button(brief, action, key, words) for action, key in may_need_approval(brief, seats)]
     if any(vote.person == reader.person.id and withdrawable(brief, vote) for vote in brief.recorded):
         controls.append(stand_by(brief, words))
-    elif words.is_away and (reader.counted or _list_disputable(brief, reader)):
+    elif words.is_away and (_can_answer_on_count(brief, reader) or _list_disputable(brief, reader)):
         controls.append(_make_button(brief, "vote.object", "title-object", words))  # Slack has a command for it.
     controls += [element for row in to_next_agenda(brief, words) for element in row["elements"]]
     if can_start_again(brief) and ended_in_vain(brief):
@@ -197,6 +197,11 @@ def _render_choice(why: Finding, verb: str, decision: Decision, words: Words) ->
 
 def _name_decision(decision: Decision, words: Words) -> str:
     return words.say("colon", label=decision.ref, said=own(decision.title, TITLE))
+
+
+def _can_answer_on_count(brief: DecisionBrief, reader: ReaderBrief) -> bool:
+    has_objected = brief.dispute is not None and any(row.person == reader.person.id for row in brief.dispute.denials)
+    return reader.counted is not None and (has_objected or not reader.counted.is_final)
 
 
 def _list_disputable(brief: DecisionBrief, reader: ReaderBrief) -> list[RecordedVote]:

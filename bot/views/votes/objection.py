@@ -69,7 +69,11 @@ def render_objection(brief: DecisionBrief, words: Words) -> Block:
 
 
 def _render_refusal(brief: DecisionBrief, words: Words) -> Block:
-    return pages.refusal(Finding(code="no-recorded-vote", met=False, reading="register"), brief.terms, words)
+    reader = brief.reader
+    has_hand = reader is not None and brief.endings.are_hands_final and _list_votes(brief, reader)
+    is_final = has_hand or (reader is not None and reader.counted is not None and reader.counted.is_final)
+    code = "counted-in-minutes" if is_final else "no-recorded-vote"
+    return pages.refusal(Finding(code=code, met=False, reading="register"), brief.terms, words)
 
 
 def _list_votes(brief: DecisionBrief, reader: ReaderBrief) -> list[RecordedVote]:
@@ -111,7 +115,7 @@ def _ask(brief: DecisionBrief, reader: ReaderBrief, options: list[Option], words
 
 
 def _offer_on_count(counted: Counted, denial: Denial | None, words: Words) -> list[Option]:
-    if counted.how.is_of_proxy:
+    if counted.how.is_of_proxy and not counted.is_final:
         key = "proxy-objection-set-aside" if counted.how == "set-aside" else "proxy-objection-counted"
         return [(Denies.AGREEING, words.say(key), "")]
     note = _warn_of_presence(denial, words)

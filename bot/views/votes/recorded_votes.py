@@ -18,6 +18,7 @@ from bot.views.decisions.status import describe_status
 from bot.views.decisions.vote_blocks import render_notice
 from bot.views.decisions.wording import running
 from bot.views.votes.naming import by_name, member
+from bot.views.votes.settling_objections import add_correcting
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -53,7 +54,8 @@ def recorded_receipt(brief: DecisionBrief, data: Data, words: Words, *, changing
     if vote.ballot not in brief.taken_down:
         ended = words.say("receipt-ended") if vote.proxy else since_cast(brief, vote.ballot, words)
     can_change = running(brief) and not ended and not vote.proxy and not brief.is_being_recorded
-    incorrect = None if is_own else buttons.about(brief, "vote.object", words.say("title-object"), words)
+    is_open = not is_own and can_object(brief, vote)
+    incorrect = buttons.about(brief, "vote.object", words.say("title-object"), words) if is_open else None
     blocks = [rich(quote(own(vote.evidence, MAX_EVIDENCE_LENGTH)))] if vote.evidence else []
     if can_change and changing:
         blocks.append(buttons.voting(brief, words))
@@ -96,6 +98,8 @@ def _describe_recorded(brief: DecisionBrief, vote: RecordedVote, choice: str, wo
 
 def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> Message:
     objected = describe_objection(brief, vote, words)
+    if vote.ballot in brief.endings.corrected_votes:
+        return render_notice(brief, words, [objected], buttons.explain(brief, words))
     if vote.disowned and (running(brief) or vote.ballot not in brief.taken_down):
         request = _ask_again(brief, vote, words)
         lines = [objected, words.say("recorded-objected-void"), request]
@@ -113,6 +117,8 @@ def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> 
 
 def describe_objection(brief: DecisionBrief, vote: RecordedVote, words: Words) -> str:
     """Tell a member what became of their objection to a vote. Return "" if they have made none."""
+    if vote.ballot in brief.endings.corrected_votes:
+        return words.say("objection-upheld-own")
     if vote.disowned:
         return words.say("counted-said-absent" if _says_absent(brief, vote) else "recorded-objected")
     return words.say("recorded-overruled" if vote.overruled_by else "recorded-stands-again") if vote.objected_at else ""
@@ -125,6 +131,8 @@ def _says_absent(brief: DecisionBrief, vote: RecordedVote) -> bool:
 
 def can_object(brief: DecisionBrief, vote: RecordedVote) -> bool:
     """Return whether the member can make an objection to a vote, change it, or make it again."""
+    if vote.by_show_of_hands and brief.endings.are_hands_final:
+        return False
     return vote.objected_at is None or (vote.ballot in brief.taken_down and not vote.overruled_by)
 
 
@@ -156,13 +164,22 @@ def vote_objected(brief: DecisionBrief, data: Data, words: Words) -> Message | N
         return render_notice(
             brief, words, [words.say("count-denied-nothing", who=who), objections(brief, words), others]
         )
+    if vote.overruled_by or vote.ballot in brief.endings.corrected_votes:
+        ending = words.say("objection-overruled" if vote.overruled_by else "objection-upheld", who=who)
+        return render_notice(brief, words, [ending, objections(brief, words)])
     is_void = data.get("voided") is True
     effect = words.say("recorded-objected-void") if is_void else objections(brief, words, but=vote.seat)
     is_absent = data.get("absent") is True if is_void else _says_absent(brief, vote)
     objected = words.say("count-denied-absent" if is_absent else "vote-objected", who=who)
     reason = [rich(quote(own(vote.objection, MAX_EVIDENCE_LENGTH)))] if vote.objection else []
     lines = [objected, effect or _describe_too_late(brief, words), others]
-    return render_notice(brief, words, lines, *reason, *_offer_new_vote(brief, text_of(data, "prompt"), words))
+    offer = _offer_new_vote(brief, text_of(data, "prompt"), words)
+
+    def render(*more: Block) -> Message:
+        return render_notice(brief, words, lines, *reason, *more, *offer)
+
+    is_standing = vote.by_show_of_hands and vote.ballot in brief.taken_down
+    return add_correcting(render, brief, vote.person, vote.claim, words) if is_standing else render()
 
 
 def _offer_new_vote(brief: DecisionBrief, prompt: str, words: Words) -> list[Block]:

@@ -26,7 +26,7 @@ async def test_those_whom_one_person_lists_as_having_ratified_hear_of_it_and_can
     world.now = MEETING
     assert (await ratifies(world, decision, present=SEATS[:7])).ratified
     assert await list_receipted(world, decision) == sorted(PEOPLE[seat] for seat in SEATS[1:7])
-    refused(await says(world, decision, SEATS[8]), "no-recorded-vote")
+    refused(await says(world, decision, SECRETARY), "no-recorded-vote")
     assert not (await says(world, decision, SEATS[1], Denies.ABSENT)).disputed
     assert (await world.brief(decision)).outcome.waiting_for == frozenset()
     await says(world, decision, SEATS[2], Denies.ABSENT)

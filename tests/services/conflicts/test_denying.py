@@ -68,10 +68,10 @@ async def test_a_member_who_checked_in_also_gets_a_receipt_for_what_was_agreed(w
     assert await list_receipted(world, decision) == sorted(PEOPLE[seat] for seat in SEVEN)
 
 
-async def test_only_those_who_are_counted_say_so(world):
+async def test_only_members_can_object_and_only_to_a_closed_decision(world):
     meeting = await gathered(world)
     decision = (await put(world, meeting, consensus="agreed")).decision
-    refused(await says(world, decision, "medicines"), "no-recorded-vote")
+    refused(await says(world, decision, SECRETARY), "no-recorded-vote")
     voted = (await put(world, meeting)).decision
     refused(await says(world, voted, LEAD), "no-recorded-vote")
 

@@ -26,11 +26,11 @@ THREE = ("gp", *[seat for seat in SEATS if seat not in ("lead", "gp", "dental")]
 """With these against, 9 of 12 are in favour, which is just the 75% that spending needs."""
 
 
-async def hold_ratification(world, **answer):
+async def hold_ratification(world, present=12, **answer):
     decision, meeting = await carry(world)
     for seat in ("lead", "development-manager"):
         accepted(await world.do(agree_agenda, AgreeAgenda, PEOPLE[seat], meeting=meeting))
-    await convene(world, meeting, 12)
+    await convene(world, meeting, present)
     accepted(await records(world, decision, **answer))
     accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
     return meeting, decision

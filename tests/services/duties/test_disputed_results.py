@@ -59,7 +59,7 @@ def test_the_task_lasts_from_the_objection_until_it_is_withdrawn():
     assert list_buttons(motion, "lead") == list_buttons(motion, SECRETARY) == [("meeting.run", meeting)]
     assert list_tasks(motion, "gp") == []
     motion.life.run(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)
-    on_the_agenda = [("decision.explain", motion.id)]
+    on_the_agenda = [("correct.open", meeting), ("decision.explain", motion.id)]
     assert list_buttons(motion, "lead") == list_buttons(motion, SECRETARY) == on_the_agenda
     motion.life.run(withdraw_objection, WithdrawObjection, "dental", decision=motion.id, ballot=objected.ballot)
     assert list_tasks(motion) == []
@@ -86,7 +86,8 @@ def test_a_committee_that_only_decides_at_meetings_settles_it_at_the_next_one(is
         life.run(deny, Deny, OTHER_LEADS[3], decision=motion.id, said=Denies.AGREEING)
     else:
         motion.dispute(OTHER_LEADS[2])
-    assert list_buttons(motion, motion.chair) == [("decision.explain", motion.id)]
+    correct, explain = list_buttons(motion, motion.chair)
+    assert (correct[0], explain) == ("correct.open", ("decision.explain", motion.id))
     tx = motion.database.read()
     tasks = owed_by(tx, tx.body(life.body), tx.now(), tx.now() + timedelta(days=365))
     assert [(task.name, task.meeting) for task in tasks if task.name.startswith("disputed")] == [
