@@ -256,3 +256,16 @@ def test_what_was_spent_under_a_chairs_action_moves_after_the_vote_that_replaced
         ["move", "d2", "2027/28"],
     ]
     assert replay("cluster", steps).model.books.sum_budget("2027/28") == 4000
+
+
+def test_confirming_a_tie_whose_casting_vote_lapsed_leaves_its_item_deferred():
+    hands = {"director-of-social-services": "against", "director-of-public-health": "none"}
+    steps = [
+        ["add_item", VAN],
+        ["open_meeting", ["director-of-primary-care", "team-leader"], ["director-of-planning"], []],
+        ["put_motion", "d1", VAN, 2500, False],
+        *(["vote", "against", ["chc-representative"]], ["vote", "against", ["county-director"]]),
+        ["show_hands", "director-of-public-health", "for", hands],
+        *(["finish_item", VAN, "deferred"], ["close_meeting"]),
+    ]
+    assert replay("pcpg", steps).model.list_next_agenda() == {("item", VAN)}

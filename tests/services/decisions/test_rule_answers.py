@@ -8,10 +8,13 @@ from bot.rules.editing.edit import Written
 from bot.rules.facts.record import Channel
 from bot.services.agenda.coming import CheckAgendas, check_agendas
 from bot.services.bodies.appointments import EndAppointment, end_appointment
+from bot.services.decisions.entry_answers import AnswerEntries
 from bot.services.decisions.rule_answers import AnswerRules, answer_rules
 from bot.services.duties.owed import to_do
 from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome
+from bot.services.minutes.write_up_answers import answer_write_up
+from bot.services.record.entries import list_entry_confirmers
 from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
 from storage.facts import ItemState
 from storage.facts.stating import Verdict
@@ -21,6 +24,7 @@ from tests.services.cost_world import banded_terms, with_bands
 from tests.services.meeting_world import called, gathered, put
 from tests.services.meetings.test_record_outcome import AFTER, record
 from tests.services.world import FILL, PEOPLE, SEATS, SECRETARY, refused
+from tests.services.write_up_world import answer as confirm_record
 from tests.services.write_up_world import audit, enter_motion, get_result
 
 HELD = ("undetermined", "confirmation")
@@ -114,8 +118,9 @@ async def test_one_answer_covers_a_show_of_hands_and_a_consensus(world, tmp_path
     meeting = await gathered(world, SEATS[1:])
     counted = await enter_motion(world, meeting, against=SEATS[8:], by=LEAD, **SMALL)
     agreed = (await put(world, meeting, consensus="agreed", title="Paint", text="Paint the hall.", **SMALL)).decision
+    await confirm_record(world, "gp", counted, agreed)  # No signatory sees small spending.
     assert [await get_result(world, motion) for motion in (counted, agreed)] == [HELD, HELD]
-    assert len(await world.parcels("confirmation-request")) == 1
+    assert [row["to"] for row in await world.parcels("confirmation-request")].count(LEAD) == 1
     held = await world.look(lambda tx: list_held_results(tx, tx.decision(counted), LEAD))
     await answer(world, LEAD, *(row.decision.id for row in held))
     assert [await get_result(world, motion) for motion in (counted, agreed)] == [("carried",), ("carried",)]
@@ -138,6 +143,11 @@ async def test_a_confirmed_decision_can_be_ratified(world, tmp_path):
     await answer(world, LEAD, decision)
     world.now = AFTER
     await record(world, ItemOutcome(decision=decision, answer=Answer.CONSENSUS))
+    (entry,) = await world.look(
+        lambda tx: [row for held in tx.meetings_ever(world.body) for row in tx.meeting_entries(held.id)]
+    )
+    confirmers = await world.look(lambda tx: list_entry_confirmers(tx, entry))
+    await world.do(answer_write_up, AnswerEntries, confirmers[0], decisions=(entry.id,), is_correct=True)
     assert await get_result(world, decision) == ("carried",)
     assert await audit(world, tmp_path) == ""
 
