@@ -54,7 +54,6 @@ async def write_up(story: Story, against: list[str], amount: str = "") -> Consol
     await secretary.go_to("Flu clinics")
     await story.do(secretary.put("That we hold flu clinics.", "hands", amount=amount))
     await story.do(secretary.submit(most="For", against=against))
-    await story.do(secretary.submit())
     await secretary.press("meeting.close")
     await story.do(secretary.submit(confirmed="yes"))
     return secretary

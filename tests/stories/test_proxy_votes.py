@@ -85,7 +85,6 @@ async def test_the_secretary_lodges_an_emailed_vote_in_her_write_up_and_the_memb
     await story.do(screen.open())
     await story.do(screen.put("That we fund a physiotherapist.", "hands", amount="6000"))
     await story.do(screen.submit(most="For"))
-    await story.do(screen.submit())
     await story.do(screen.close_meeting(confirmed="yes"))
     assert "depends on the proxy vote that was lodged for you: For" in shown(
         read_last(story, PHARMACIST, "Confirm this")

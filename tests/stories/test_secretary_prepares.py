@@ -142,7 +142,6 @@ async def write_up_without_the_lead(story: Story) -> None:
     await story.do(form.press("meeting.nomination"))
     await story.do(form.put("That we hold flu clinics.", "hands", amount="6000"))
     await story.do(form.submit(most="For"))
-    await story.do(form.submit())
     assert all(part in form.text for part in ("9 for", "The Lead to confirm nominating")), form.text
     await form.press("meeting.close")
     await story.do(form.submit(confirmed="yes"))

@@ -427,15 +427,13 @@ def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:
     entered = read_entered(tap).hands
     if entered.most and not entered.names_shown:
         return None  # It was submitted before the names on each side could be rendered.
-    reply = read_reply(tap.entered(CONSENSUS_FIELD))
-    # Hands copied from notes afterwards are easy to get wrong, so the secretary sees the count before she closes it.
-    closes, decision = not console.has_dispersed, console.step.decision
+    reply, decision = read_reply(tap.entered(CONSENSUS_FIELD)), console.step.decision
     if has_count_fields(values := tap.all_entered):
         count = RecordCount(
-            act=tap.act, decision=decision, entered=values, consensus=reply, closes_for_chair=closes, can_ask=True
+            act=tap.act, decision=decision, entered=values, consensus=reply, closes_for_chair=True, can_ask=True
         )
         return Call(commands.record_hands, count)
-    command = RecordHands(act=tap.act, decision=decision, entered=entered, consensus=reply, closes_for_chair=closes)
+    command = RecordHands(act=tap.act, decision=decision, entered=entered, consensus=reply, closes_for_chair=True)
     return Call(commands.record_hands, command)
 
 

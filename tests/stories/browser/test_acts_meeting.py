@@ -8,7 +8,7 @@ import pytest
 
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.stories.console import Console
-from tests.stories.meetings.test_late_show_of_hands import called, day, start_late
+from tests.stories.meetings.test_late_show_of_hands import called, day, record_without_closing, start_late
 from tests.stories.workspace import CHANNEL
 
 pytestmark = pytest.mark.browser
@@ -317,7 +317,7 @@ async def test_the_secretary_enters_a_late_count_again(demo, visit):
     await screen.go_to("Winter pressures")
     await screen.put("That we hold flu clinics.", "hands")
     await screen.choose("most", "Against")
-    await screen.submit()
+    await record_without_closing(screen)
     await demo.slack.close("U0SECRETARY")
     steps = (
         Step(who="Mair Hopkin", types="/quorate run", shows=("Recorded: 0 for, 12 against",), keeps=True),

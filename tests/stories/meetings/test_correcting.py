@@ -20,7 +20,6 @@ async def write_up(workspace):
     await secretary.go_to("Winter pressures")
     await secretary.put("That we spend £6,000 on flu clinics.", "hands", amount="6000")
     await secretary.submit(most="For", against=["gp", "dental", "pharmacy"])
-    await secretary.submit()
     await secretary.press("meeting.close")
     await secretary.submit(confirmed="yes")
     await secretary.press("correct.open")

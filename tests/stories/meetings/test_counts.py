@@ -5,23 +5,19 @@ from __future__ import annotations
 from datetime import timedelta
 
 from tests.stories.meetings.running import GP, workspace
-from tests.stories.meetings.test_late_show_of_hands import MOTION, start_late
+from tests.stories.meetings.test_late_show_of_hands import MOTION, record_without_closing, start_late
 from tests.stories.workspace import shown
 
 __all__ = ["workspace"]
 
 
-async def test_a_late_count_is_corrected_closed_and_objected_to(workspace):
+async def test_a_late_count_gives_its_result_and_is_objected_to(workspace):
     secretary = await start_late(workspace, timedelta(days=2))
     await secretary.go_to("Winter pressures")
     assert "12 present can vote." in await secretary.put(MOTION, "hands")
     assert await secretary.count(11, 2) == "Check the numbers. They add up to 13, but only 12 can vote."
-    assert not await secretary.count(2, 9)
-    assert "11 of 12 have voted\nRecorded: 2 for, 9 against" in secretary.text
-    await secretary.press("console.recount")
     assert not await secretary.count(9, 2, 1)
-    assert secretary.submit_label == "Close vote"
-    assert "Carried and final\n9 for, 2 against, 1 abstention" in await secretary.submit()
+    assert "Carried and final\n9 for, 2 against, 1 abstention" in secretary.text
 
     await workspace.move(seconds=2 * 3600)  # An unfinished write-up's receipts come after two hours.
     receipt = shown(await workspace.told(GP, "Check how"))
@@ -61,11 +57,9 @@ async def test_counting_only_the_minority_is_caught_before_it_becomes_a_defeat(w
     await secretary.choose("missing.0-1-0", ["They did not vote"])
     assert not await secretary.count(5, 1)
     assert ("6 people are not" in secretary.text, "11 people" in secretary.text) == (True, False)
-    assert "Recorded: 5 for, 1 against" in await secretary.submit(**{"missing.5-1-0": ["They did not vote"]})
-    await secretary.press("console.recount")
-    await secretary.count(0, 1)
-    assert not await secretary.count(11, 1)
-    assert "Recorded: 11 for, 1 against" in secretary.text
+    assert "Not carried\n5 for, 1 against (7 needed)" in await secretary.submit(
+        **{"missing.5-1-0": ["They did not vote"]}
+    )
 
 
 async def test_numbers_and_names_survive_closing_the_screen_and_are_not_recorded_by_that(workspace):
@@ -82,5 +76,5 @@ async def test_numbers_and_names_survive_closing_the_screen_and_are_not_recorded
     await workspace.slack.dismiss(secretary.user)
     assert "11 for, 1 against" in await secretary.open()
     assert secretary.submit_label == "Record votes"
-    assert "Recorded: 11 for, 1 against" in await secretary.submit()
+    assert "Recorded: 11 for, 1 against" in await record_without_closing(secretary)
     assert "11 for" not in await secretary.press("console.recount")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from unittest.mock import patch
 
 import pytest
 
@@ -32,6 +33,23 @@ async def start_late(workspace, delay):
     return screen
 
 
+async def record_without_closing(screen):
+    """Record the hands and leave the vote open, as a write-up in 0.3.0 did."""
+    with patch("bot.services.meetings.show_of_hands._can_close", return_value=False):
+        return await screen.submit()
+
+
+@pytest.mark.parametrize("hours", [1, 19, 72])
+async def test_recording_the_votes_gives_the_result_whenever_it_is_done(workspace, hours):
+    secretary = await start_late(workspace, timedelta(hours=hours))
+    await secretary.go_to("Winter pressures")
+    await secretary.put(MOTION, "hands")
+    assert "Carried and final\n10 for, 2 against" in await secretary.submit(most="For", against=["gp", "dental"])
+    await workspace.advance(timedelta(hours=2))  # She walks away.
+    assert "Carried: " in shown(await workspace.said("Results recorded so far"))
+    assert "Carried and final" in shown(await workspace.told(GP, "Your vote: Against"))
+
+
 @pytest.mark.parametrize("delay", [timedelta(hours=19), timedelta(days=13, hours=23)], ids=["next-day", "two-weeks"])
 async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_minutes(workspace, delay):
     for user in ("U0PHARMACY", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MENTALHEALTH", "U0MEDICINES", "U0THIRDSECTOR"):
@@ -53,10 +71,8 @@ async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_
     assert "vote.for" not in str(panel)
     await secretary.choose("most", "For")
     await secretary.choose("against", ["gp", "dental"])
-    await secretary.submit()
+    assert "Carried" in await secretary.submit()
     chair = await open_from_notice(workspace, LEAD)
-    assert chair.submit_label == "Close vote"
-    assert "Carried" in await chair.submit()
     await chair.press("meeting.close")
     minutes = await chair.submit(confirmed="yes")
     assert "Meeting closed." in minutes
@@ -73,7 +89,7 @@ async def test_no_one_is_awaited_who_cannot_vote(workspace):
     await secretary.put(MOTION, "hands")
     await secretary.choose("most", "For")
     await secretary.choose("none", ["pharmacy"])
-    for text in (await secretary.submit(), await chair.open()):
+    for text in (await record_without_closing(secretary), await chair.open()):
         assert "No vote recorded: Anita Desai" in text
         assert "Waiting for" not in text
     assert chair.submit_label == "Close vote"
@@ -98,7 +114,7 @@ async def test_a_member_whose_hand_was_recorded_wrongly_does_not_lose_their_vote
     await secretary.go_to("Winter pressures")
     await secretary.put(MOTION, "hands")
     await secretary.choose("most", "For")
-    await secretary.submit()
+    await record_without_closing(secretary)
     await workspace.advance(timedelta(hours=2))  # The write-up is left unfinished, so its receipts are sent.
     for user in (GP, "U0PHARMACY"):
         await workspace.answer(user, f"recorded you {meeting}", "vote.object")
@@ -125,16 +141,15 @@ async def test_a_show_of_hands_that_is_never_entered_can_still_be_closed(workspa
     assert "Not carried" in await chair.submit()
 
 
-async def test_the_secretary_sees_the_figures_and_can_enter_them_again(workspace):
+async def test_the_figures_of_a_vote_that_is_still_open_can_be_entered_again(workspace):
     secretary = await start_late(workspace, timedelta(days=2))
     await secretary.go_to("Winter pressures")
     await secretary.put(MOTION, "hands")
     await secretary.choose("most", "Against")
-    assert "Recorded: 0 for, 12 against" in await secretary.submit()
+    assert "Recorded: 0 for, 12 against" in await record_without_closing(secretary)
     await secretary.press("console.recount")
     await secretary.choose("most", "For")
-    assert "Recorded: 12 for, 0 against" in await secretary.submit()
-    assert "Carried" in await secretary.submit()
+    assert "Carried and final\n12 for, 0 against" in await secretary.submit()
 
 
 async def test_a_write_up_asks_how_a_motion_was_decided_and_opens_no_online_vote(workspace):

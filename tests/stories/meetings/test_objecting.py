@@ -16,10 +16,9 @@ async def test_a_member_whose_hand_was_recorded_says_that_they_were_absent(works
     await secretary.go_to("Winter pressures")
     await secretary.put(MOTION, "hands")
     await secretary.choose("most", "For")
-    await secretary.submit()
+    assert "Carried" in await secretary.submit()
     chair = console(workspace, LEAD)
     await chair.open()
-    assert "Carried" in await chair.submit()
     await workspace.move(seconds=2 * 3600)  # An unfinished write-up's receipts come after two hours.
     await workspace.answer(GP, "Check how", "vote.object")
     assert (await workspace.fill_in(GP, claim="absent")).errors == {}

@@ -83,12 +83,10 @@ class Secretary(Console):
         await self.submit(**{f"count.{choice}": str(figure) for choice, figure in figures.items()})
         if boxes := [block["block_id"] for block in self.view["blocks"] if block["block_id"].startswith("missing.")]:
             await self.submit(**{boxes[0]: ["yes"]})
-        await self.close_count()
 
     async def name_voters(self, most: str) -> None:
         await self.press("console.names")
         await self.submit(most=most)
-        await self.close_count()
 
     async def mark_left(self, name: str) -> None:
         """Remove one name from the list of those present, which is one tap."""
@@ -98,11 +96,6 @@ class Secretary(Console):
         await self.choose("present", [option["value"] for option in listed if name not in option["text"]["text"]])
         self.taps = before + 1
         await self.submit()
-
-    async def close_count(self) -> None:
-        """In a write-up, the secretary sees the figures before she closes the vote."""
-        if self.submit_label == "Close vote":
-            await self.submit()
 
     async def defer(self, title: str, **until: str) -> None:
         self.expect(title)
