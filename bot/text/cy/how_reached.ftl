@@ -12,6 +12,7 @@ reached-count = { $for } o blaid, allan o { $base } { $of ->
     [0] { "" }
    *[other] , { $abstain } yn ymatal
  }.
+reached-agreed = Ni chynhaliwyd pleidlais. Cytunwyd drwy gonsensws. Aelodau â phleidlais a oedd yn bresennol: { $present } o { $members }.
 reached-consensus = Drwy gonsensws, heb bleidlais: { $figures }.
 reached-casting-vote = { $figures }. Penderfynwyd drwy bleidlais fwrw.
 reached-planned = Ni chynhaliwyd pleidlais, am y nodwyd bod hyn wedi’i gytuno eisoes yn y cynllun.

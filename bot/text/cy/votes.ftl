@@ -557,16 +557,15 @@ dispute-ends-meeting = { $count ->
 dispute-again = Wedi’i ailagor fel { $ref }.
 overtaken-by = Mae { $ref } wedi disodli’r penderfyniad hwn.
 result-replaced-by = Disodlwyd gan { $ref }
-there-on-word = Yn bresennol yn ôl y cofnod: { $there }. Heb bleidleisio, a rhywun arall wedi nodi eu bod yno: { $count }. Os yw hyn yn anghywir, teipiwch /quorate object { $ref }
-    .away = Yn bresennol yn ôl y cofnod: { $there }. Heb bleidleisio, a rhywun arall wedi nodi eu bod yno: { $count }. Os yw hyn yn anghywir, dywedwch wrth yr ysgrifennydd. Cyfeirnod: { $ref }.
+there-on-word = Yn bresennol yn ôl y cofnod: { $there }. Heb bleidleisio, a rhywun arall wedi nodi eu bod yno: { $count }.
+there-how-to-object = Os yw hyn yn anghywir, teipiwch /quorate object { $ref }
+    .away = Os yw hyn yn anghywir, dywedwch wrth yr ysgrifennydd. Cyfeirnod: { $ref }.
 agreed-on-word = Mae { $who } wedi cofnodi bod pawb yn cytuno. { $noted ->
     [0] Roedd pob un o’r { $there } aelod a gafodd eu cyfrif wedi dweud eu hunain eu bod yno.
    *[other] Aelodau a gafodd eu cyfrif: { $there }. Rhywun arall wedi nodi eu bod yno: { $noted }.
- } Os nad oeddech yn cytuno, dywedwch hynny: /quorate object { $ref }
-    .away = Mae { $who } wedi cofnodi bod pawb yn cytuno. { $noted ->
-        [0] Roedd pob un o’r { $there } aelod a gafodd eu cyfrif wedi dweud eu hunain eu bod yno.
-       *[other] Aelodau a gafodd eu cyfrif: { $there }. Rhywun arall wedi nodi eu bod yno: { $noted }.
-     } Os nad oeddech yn cytuno, dywedwch wrth yr ysgrifennydd. Cyfeirnod: { $ref }.
+ }
+agreed-how-to-object = Os nad oeddech yn cytuno, dywedwch hynny: /quorate object { $ref }
+    .away = Os nad oeddech yn cytuno, dywedwch wrth yr ysgrifennydd. Cyfeirnod: { $ref }.
 
 ## Your votes
 

@@ -13,6 +13,7 @@ reached-count = { $for } of { $base } { $of ->
     [one] , 1 abstention
    *[other] , { $abstain } abstentions
  }.
+reached-agreed = No vote was taken. It was agreed by consensus, with { $present } of { $members } voting members present.
 reached-consensus = By consensus, without a vote: { $figures }.
 reached-casting-vote = { $figures }. The casting vote decided it.
 reached-planned = No vote was taken, because this was entered as already agreed in the plan.

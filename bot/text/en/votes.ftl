@@ -594,21 +594,16 @@ result-replaced-by = Replaced by { $ref }
 there-on-word = { $there } recorded as present. { $count } of them did not vote and { $count ->
     [one] was
    *[other] were
- } marked present by someone else. If this is incorrect, type /quorate object { $ref }
-    .away = { $there } recorded as present. { $count } of them did not vote and { $count ->
-        [one] was
-       *[other] were
-     } marked present by someone else. If this is incorrect, tell the secretary, quoting { $ref }.
+ } marked present by someone else.
+there-how-to-object = If this is incorrect, type /quorate object { $ref }
+    .away = If this is incorrect, tell the secretary, quoting { $ref }.
 agreed-on-word = { $who } recorded that everyone agreed. { $noted ->
     [0] All { $there } members counted had confirmed their own attendance.
     [one] 1 of the { $there } members counted was marked present by someone else.
    *[other] { $noted } of the { $there } members counted were marked present by someone else.
- } If you did not agree, type /quorate object { $ref }
-    .away = { $who } recorded that everyone agreed. { $noted ->
-        [0] All { $there } members counted had confirmed their own attendance.
-        [one] 1 of the { $there } members counted was marked present by someone else.
-       *[other] { $noted } of the { $there } members counted were marked present by someone else.
-     } If you did not agree, tell the secretary, quoting { $ref }.
+ }
+agreed-how-to-object = If you did not agree, type /quorate object { $ref }
+    .away = If you did not agree, tell the secretary, quoting { $ref }.
 
 ## Your votes
 

@@ -46,7 +46,11 @@ def _describe_count(brief: DecisionBrief, outcome: Outcome, words: Words) -> str
     if not figures:
         return ""
     if brief.room is not None and brief.room.agreed:
-        return words.say("full-stop", sentence=figures)
+        voters = (seat for seat in brief.seats if seat.seat in brief.terms.voters)
+        seats = [seat for seat in voters if not (seat.recused or seat.voteless)]
+        present = sum(seat.seat in brief.room.there for seat in seats)
+        absent = sum(seat.person is not None and seat.seat not in brief.room.there for seat in seats)
+        return words.say("reached-agreed", present=present, members=present + absent)
     if brief.consenting or any(finding.code == "consensus" for finding in outcome.findings):
         return words.say("reached-consensus", figures=figures)
     if has_casting_vote(outcome):

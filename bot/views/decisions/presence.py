@@ -111,21 +111,24 @@ def not_there(brief: DecisionBrief, words: Words) -> list[str]:
     return [words.called(holder_of(brief.terms, seat.seat, words)) for seat in away if seat.seat not in there]
 
 
-def on_word(brief: DecisionBrief, words: Words) -> str:
+def on_word(brief: DecisionBrief, words: Words, *, can_object: bool = True) -> str:
     """Say how many members count as present only because someone else recorded their attendance.
 
     If the motion was agreed without a vote, also say who recorded that. After a vote, count only the members who did
-    not vote.
+    not vote. With `can_object`, tell a member how to object.
     """
     room = brief.room
     if room is None or brief.state != "closed":
         return ""
     seats = [seat.seat for seat in brief.seats if seat.seat in room.there]
     noted = sum(seat in room.vouched for seat in seats)
-    if not room.agreed:
+    if room.agreed:
+        said = words.say("agreed-on-word", who=by_names(brief, [brief.opened_by], words), noted=noted, there=len(seats))
+    else:
         voting = (seat for seat in brief.seats if seat.seat in brief.terms.voters)
         count = sum(seat.seat in room.vouched and not seat.has_voted for seat in voting)
-        return words.say("there-on-word", count=count, there=len(seats), ref=brief.ref) if count else ""
-    return words.say(
-        "agreed-on-word", who=by_names(brief, [brief.opened_by], words), noted=noted, there=len(seats), ref=brief.ref
-    )
+        said = words.say("there-on-word", count=count, there=len(seats)) if count else ""
+    if not (said and can_object):
+        return said
+    how = words.say("agreed-how-to-object" if room.agreed else "there-how-to-object", ref=brief.ref)
+    return words.say("pair", first=said, second=how)

@@ -89,7 +89,7 @@ def _describe_origin(brief: DecisionBrief, words: Words) -> str:
 
 def _list_warnings(brief: DecisionBrief, words: Words) -> list[str]:
     """List anything unusual that a signatory should know before signing."""
-    warnings = [objections(brief, words), on_word(brief, words), *describe_denied_links(brief, words)]
+    warnings = [objections(brief, words), on_word(brief, words, can_object=False), *describe_denied_links(brief, words)]
     if brief.terms.channels[brief.channel].alone and brief.reason:
         warnings.insert(0, words.say("signature-urgent-why", reason=own(brief.reason, MAX_REASON)))
     warnings += _list_replaced(brief, words)

@@ -138,6 +138,17 @@ async def test_the_signatory_is_told_who_lodged_a_proxy_vote(world):
     assert sentence in await read_details(world, decision)
 
 
+@pytest.mark.parametrize("present", [10, 12])
+async def test_a_consensus_says_that_no_one_voted_and_how_many_were_present(world, present):
+    meeting = await gathered(world, SEATS[1:present])
+    decision = (await put(world, meeting, decision_class="financial", amount="5000", consensus="agreed")).decision
+    request = await read_request(world, decision)
+    assert f"No vote was taken. It was agreed by consensus, with {present} of 12 voting members present." in request
+    assert "recorded that everyone agreed" in request
+    assert "If you" not in request
+    assert "If you did not agree, type /quorate object" in await read_details(world, decision)
+
+
 async def confirm_if_asked(world, decision):
     """A second person may have to confirm a result that rests on the Chair's change to who counts."""
     for request in (await world.parcels("confirmation-request"))[:1]:
