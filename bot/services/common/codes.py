@@ -307,6 +307,7 @@ MEETING_TIMES: Mapping[str, str] = {
     "minutes-date-late": "Minutes to approve must be of a past meeting on an earlier day.",
     "minutes-not-here": "The meeting cannot approve minutes, because of its notice.",
     "minutes-known": "Quorate already has the meeting whose minutes are being added.",
+    "minutes-amended": "The minutes were amended after the request to confirm their approval was shown.",
     "approval-unconfirmed": "The approval of the minutes is recorded, and is to be confirmed.",
     "another-meeting": "Another meeting of the committee is in progress. Facts: held_at.",
     "matter-too-long": "An item in the notice is too long. Facts: length, limit, over, title (how the matter begins).",

@@ -19,6 +19,7 @@ from bot.services.meetings.quorum import count_uncounted_proxies
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
+from bot.services.minutes.minutes import will_approval_wait
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.people.meeting_hours import before_its_time
@@ -105,6 +106,8 @@ class Console:
     """The votes that were being entered on the open motion."""
     unput_motions: frozenset[str] = frozenset()
     """The items under which a motion was typed and has not been put."""
+    approval_waits: bool = False
+    """If the reader records that the minutes were approved, they can be amended until that is confirmed."""
 
     @property
     def is_waiting(self) -> bool:
@@ -156,7 +159,8 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
         draft = find_draft(tx, reader, meeting.meeting.id, "")
         return replace(console, expected=list_expected(tx, meeting, reader), welcome_draft=draft.typed if draft else "")
     if entry is not None and (entry.item.kind == "minutes" or entry.item.standing == StandingItem.MATTERS_ARISING):
-        return _add_matters_arising(tx, console, entry.item)
+        waits = step.stage is Stage.MINUTES and will_approval_wait(tx, meeting, reader)
+        return _add_matters_arising(tx, replace(console, approval_waits=waits), entry.item)
     if step.stage is Stage.RATIFICATION:
         asked = find_ratifying_meeting(tx, AskedToRatify(act=query.act, decision=step.decision))
         return replace(console, ratification=asked, is_out_of_reach=_is_out_of_reach(tx, step.decision, asked))

@@ -19,6 +19,7 @@ from bot.services.people.at_meeting import load_meeting, members, refuse_at, ret
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, amend_times, check_times
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.record.approved_drafts import refresh_approval_requests
 from storage.facts import Act, Correction, MinutesState
 from storage.facts.record_corrections import CorrectionState
 from storage.queries.inbox import service_result
@@ -279,6 +280,8 @@ def _record_answer(tx: Transaction, meeting: MeetingFacts, request: str, words: 
     answer = _keep(tx, meeting, words, answers=request, taken=taken)
     data = {"meeting": meeting.meeting.id, "correction": request, "taken": taken}
     tx.log(meeting.body.id, "slack:minutes:correction-answered", {**data, "words": tx.text(words) if words else None})
+    if taken:
+        refresh_approval_requests(tx, meeting.meeting)
     return answer
 
 

@@ -33,6 +33,7 @@ from bot.services.people.items_done import tick
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.meeting_notices import list_members_and_deputies
+from bot.services.record.approved_drafts import refresh_approval_requests
 from bot.services.record.entries import hold_entry
 from bot.services.record.meeting_entries import find_entry
 from bot.services.record.second_person import find_meeting_doubt, list_newcomer_seats
@@ -97,6 +98,8 @@ def send_minutes(
     tx.log(meeting.body.id, "slack:minutes:sent", {"meeting": meeting.meeting.id})
     if store_copies is not None:
         store_copies(tx, meeting.meeting.id)
+    if meeting.sitting.reopened_at is not None:
+        refresh_approval_requests(tx, meeting.meeting)
     people = members(meeting)
 
     for person in _list_recipients(tx, meeting):
@@ -153,7 +156,7 @@ def approve_minutes(
     if count_doubts is not None and count_doubts(tx, command.meeting, tx.act.person):
         return refuse_at(tx, "minutes-approval", not_met(meeting.terms, "record-unsettled", "minutes"), meeting)
     nominee = _find_awaited_nominee(tx, approving)
-    is_unconfirmed = nominee is not None or is_approval_unchecked(tx, approving, tx.act.person)
+    is_unconfirmed = will_approval_wait(tx, approving, tx.act.person)
     save_meeting_drafts(tx, meeting)  # Minutes that were read outside Quorate have never been sent.
     tick(tx, approving.meeting.id, ItemKind.MINUTES, meeting.meeting.id, tx.now())
     _tell_approvers(tx, approving, meeting)
@@ -172,6 +175,11 @@ def _check_approver(tx: Transaction, meeting: MeetingFacts) -> Finding | None:
     if approving is not None and approving.presider == tx.act.person:
         return out_of_phase(meeting, Phase.AFTER)
     return unfit_at(tx, "minutes-approval", meeting, tx.act.person)
+
+
+def will_approval_wait(tx: Transaction, meeting: MeetingFacts, author: str) -> bool:
+    """Return whether minutes would stay a draft for now, if this person recorded that the meeting approved them."""
+    return is_approval_unchecked(tx, meeting, author) or _find_awaited_nominee(tx, meeting) is not None
 
 
 def _find_awaited_nominee(tx: Transaction, meeting: MeetingFacts) -> str | None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Refusal
+from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.corrections.reopening import reopen_refused_items
@@ -16,6 +16,7 @@ from bot.services.decisions.ratification import release_answer
 from bot.services.meetings.alternate_confirmations import AnswerSending, SendingAnswered, answer_sending
 from bot.services.minutes.minutes import is_approval_unchecked, record_approval, update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, roles_at, tell_at
+from bot.services.record.approved_drafts import find_draft_to_approve
 from bot.services.record.confirmation_requests import list_requests, map_other_entries, request_confirmations
 from bot.services.record.confirmers import can_take_effect, list_entry_confirmers, list_entry_givers
 from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
@@ -34,7 +35,10 @@ if TYPE_CHECKING:
 def answer_write_up(
     tx: Transaction, command: AnswerEntries, store_copies: StoreCopies | None = None
 ) -> EntriesAnswered | Refusal:
-    """Like `answer_entries`, but the command can also list ratifications, approvals of minutes and appointments."""
+    """Like `answer_entries`, but the command can also list ratifications, approvals of minutes and appointments.
+
+    Minutes that were amended after their approval was recorded are confirmed only if it lists that amendment too.
+    """
     first = next(filter(None, map(tx.meeting_entry, command.decisions)), None)
     meeting = load_meeting(tx, first.meeting) if first else None
     if meeting is None:
@@ -48,10 +52,12 @@ def answer_write_up(
     if not entries and not motions:
         code = "not-asked-to-confirm" if any(is_waiting(tx, entry) for entry in listed) else "nothing-to-confirm"
         return refuse_at(tx, "confirmation", not_met(meeting.terms, code, "meeting"), meeting)
-    if command.is_correct and (early := [entry for entry in entries if _awaits_corrections(tx, entry)]):
-        entries = [entry for entry in entries if entry not in early]
+    checks = {entry.id: _check_approval(tx, meeting, entry, command.decisions) for entry in entries}
+    if command.is_correct and (finding := next((why for why in checks.values() if why is not None), None)) is not None:
+        entries = [entry for entry in entries if checks[entry.id] is None]
+        tx.changed(meeting=meeting.meeting.id)
         if not entries and not motions:
-            return refuse_at(tx, "confirmation", not_met(meeting.terms, "corrections-waiting", "minutes"), meeting)
+            return refuse_at(tx, "confirmation", finding, meeting)
     if refused := {entry.about for entry in entries if entry.kind is EntryKind.APPOINTMENT and not command.is_correct}:
         entries += [entry for entry in _list_relying(tx, meeting, refused) if entry not in entries]
         motions += [motion for motion in _list_own_motions(tx, meeting) if refused.intersection(motion.newcomers)]
@@ -100,7 +106,8 @@ def _release(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, store_
     tx.clear_entry_nominee(entry.id)
     decision = tx.decision(entry.about) if entry.is_ratification else None
     if decision is None:
-        needs_more = is_approval_unchecked(tx, meeting, entry.recorded_by) or _awaits_corrections(tx, entry)
+        is_barred = _check_approval(tx, meeting, entry, ()) is not None
+        needs_more = is_barred or is_approval_unchecked(tx, meeting, entry.recorded_by)
     else:
         needs_more = is_answer_unchecked(tx, meeting, read_held_answer(entry)) or bool(list_entry_givers(tx, entry))
     if not needs_more and can_take_effect(tx, entry):
@@ -112,9 +119,16 @@ def _release(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, store_
         refresh_result(tx, decision)
 
 
-def _awaits_corrections(tx: Transaction, entry: MeetingEntry) -> bool:
-    """Approved minutes never change, so corrections to them are answered before their approval is confirmed."""
-    return entry.is_approval and bool(tx.record_corrections(entry.about, CorrectionState.WAITING))
+def _check_approval(
+    tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, shown: tuple[str, ...]
+) -> Finding | None:
+    """Approved minutes never change, so corrections to them are answered, and any amendment is shown, first."""
+    if entry.is_approval and tx.record_corrections(entry.about, CorrectionState.WAITING):
+        return not_met(meeting.terms, "corrections-waiting", "minutes")
+    draft = find_draft_to_approve(tx, entry)
+    if draft is not None and draft.amendment and draft.amendment not in shown:
+        return Finding(code="minutes-amended", met=False, reading="state")
+    return None
 
 
 def _confirm_in_part(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) -> bool:

@@ -49,6 +49,7 @@ if TYPE_CHECKING:
     from bot.services.common.roles import Role
     from bot.services.corrections.shown import Correcting
     from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.approved_drafts import DraftToApprove
     from bot.services.record.budgets import BudgetBrief
     from bot.services.record.confirmation_requests import OwnProxy, WaitingEntry
     from storage.facts import ActionPoint, Body, Correction, Decision, Meeting, Presence, Sitting
@@ -87,6 +88,7 @@ class OtherEntry:
     own_proxy: OwnProxy | None = None
     present: tuple[str, ...] = ()
     """As in `WaitingEntry`."""
+    draft: DraftToApprove | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.redaction import redact
 from bot.services.read_models.meeting import MeetingBrief, OtherEntry, meeting_brief
+from bot.services.record.approved_drafts import find_draft_to_approve
 from bot.services.record.confirmation_requests import (
     OwnProxy,
     find_shared_motions,
@@ -49,7 +50,8 @@ def _describe(tx: Transaction, brief: MeetingBrief, entry: MeetingEntry, reader:
         givers = list_entry_givers(tx, entry)
         own = (proxy for proxy in (entry.vote.proxies if entry.vote else ()) if givers.get(proxy.grantor) == reader)
         return replace(other, own_proxy=next((OwnProxy(choice=proxy.instruction) for proxy in own), None))
-    return OtherEntry(entry=entry, minutes_of=tx.meeting(entry.about) if entry.is_approval else None)
+    minutes_of = tx.meeting(entry.about) if entry.is_approval else None
+    return OtherEntry(entry=entry, minutes_of=minutes_of, draft=find_draft_to_approve(tx, entry))
 
 
 def _map_present(tx: Transaction, entry: MeetingEntry) -> dict[str, str]:

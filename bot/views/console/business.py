@@ -272,6 +272,8 @@ def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
     is_own = item.minutes_of is not None and not item.minutes_of.earlier
     answers = ("approved" if item.minutes_sent else "send", *(["outside"] if is_own else []), "deferred")
     choices = list_choices("console-minutes", answers, words)
+    if item.minutes_sent and console.approval_waits:
+        choices[0] = ("approved", words.say("console-minutes-approved"), words.say("minutes-approval-waits"))
     outcome = form.picked(Field(name="minutes", label=words.say("settle-outcome")), choices)
     blocks = [section(*lines), outcome, *_render_open_actions(console, words)]
     read = button("minutes.show", words.say("console-read-minutes"), item.item.decision)

@@ -43,10 +43,20 @@ def render_request(brief: MeetingBrief, _data: Data, words: Words) -> Message | 
         is_added = brief.first_reopened_at is not None and other.entry.at >= brief.first_reopened_at
         lines = [facts, words.say("entry-reopened") if is_added else "", describe_present(other.present, words)]
         parts.append(section(strong(title), *lines, accessory=render_refusal(other.entry.id, "refuse", words, warning)))
-        parts += describe_own_proxy(other.own_proxy, words)
-    confirm = primary(button("entry.confirm", words.say("button-entry-confirm", count=len(shown)), " ".join(shown)))
+        parts += [*describe_own_proxy(other.own_proxy, words), *_offer_draft(other, words)]
+    value = " ".join([*shown, *(other.draft.amendment for other in others if other.draft and other.draft.amendment)])
+    confirm = primary(button("entry.confirm", words.say("button-entry-confirm", count=len(shown)), value))
     full = compose(lead, body, *parts, *list_motion_parts(motions, words), actions("entry", confirm))
     return Message(compose(lead, body, intro).text, full.blocks)
+
+
+def _offer_draft(other: OtherEntry, words: Words) -> list[Part]:
+    """Say which draft a confirmation makes final, and whether it is the one that the meeting approved."""
+    if other.draft is None:
+        return []
+    amended = strong(words.say("minutes-amended-since")) if other.draft.amendment else ""
+    read = button("minutes.show", words.say("console-read-minutes"), other.entry.about)
+    return [section(amended, words.say("minutes-confirming-draft", number=other.draft.number), accessory=read)]
 
 
 def _describe(other: OtherEntry, brief: MeetingBrief, words: Words) -> tuple[str, str]:

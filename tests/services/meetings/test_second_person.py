@@ -9,14 +9,20 @@ import pytest
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.conflicts.recording import RecordInterest, record_interest
+from bot.services.console.reading import read_console
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.minutes.corrections import AmendNotes, amend_notes
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.write_up_request import read_write_up_request
 from bot.services.setup.offers import list_unadopted_changes
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.services.votes.show_of_hands import RecordHands
+from bot.text import words
+from bot.views.console.screen import render_console
+from bot.views.messages import render
 from bot.views.votes.steps import confirmation_request
 from storage.facts import ReceivedBy
 from tests.model.counting import PMG_OFFICERS, PMG_VOTERS
@@ -217,13 +223,60 @@ async def record_approval_live(world):
     return earlier, meeting, await past.list_entry_ids(world, meeting)
 
 
+async def read_approval_request(world, meeting):
+    """Return the text of the Lead's request, and its buttons by action."""
+    brief = await world.ask(read_write_up_request, MeetingQuery, LEAD, meeting=meeting, reader=LEAD)
+    blocks = render("write-up-request", brief, {}, (words(),)).blocks
+    controls = (control for block in blocks for control in (block.get("accessory", {}), *block.get("elements", ())))
+    return "\n".join(read(blocks)), {control["action_id"]: control for control in controls if "action_id" in control}
+
+
+async def test_the_chair_approves_only_the_draft_that_the_request_shows(world):
+    earlier, meeting, _ = await record_approval_live(world)
+    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
+    item = (await look(world, earlier)).items[0].item.id
+    (key,) = (row["key"] for row in await world.parcels("write-up-request"))
+    for number in (1, 2, 3):
+        text, buttons = await read_approval_request(world, meeting)
+        assert f"Confirming makes draft {number} the approved minutes." in text
+        assert ("amended after the approval was recorded" in text) is (number > 1)
+        assert buttons["minutes.show"]["value"] == earlier
+        assert "It will not count" in buttons["entry.refuse"]["confirm"]["text"]["text"]
+        shown = buttons["entry.confirm"]["value"].split()
+        if number < 3:
+            version = await world.look(lambda tx: tx.parcel(key).version)
+            amendment = {"meeting": earlier, "notes": {item: f"Version {number}."}, "summary": "The ramp"}
+            accepted(await world.do(amend_notes, AmendNotes, SECRETARY, **amendment))
+            assert await world.look(lambda tx: tx.parcel(key).version) > version
+            refused(await past.answer(world, "lead", *shown), "minutes-amended")
+            assert await get_minutes_state(world, earlier) == "draft"
+    accepted(await past.answer(world, "lead", *shown))
+    assert await get_minutes_state(world, earlier) == "approved"
+
+
+async def test_only_the_chair_is_warned_that_recording_an_approval_is_final(world):
+    await past.set_up(world)
+    meeting = await called(world, kind="ordinary", date="2026-12-07")
+    await hold_earlier_meeting(world)
+    world.now = HELD + timedelta(days=4)
+    await past.start(world, meeting)
+    (item,) = await past.list_agenda(world, meeting, "minutes")
+    accepted(await world.do(take_item, TakeItem, LEAD, item=item.id))
+    for reader in (SECRETARY, LEAD):
+        console = await world.ask(read_console, MeetingQuery, reader, meeting=meeting)
+        screen = str(render_console(console, words()))
+        assert ("can’t undo" in screen, "can be amended until" in screen) == (reader == LEAD, reader != LEAD)
+
+
 async def test_minutes_can_be_amended_until_the_chair_confirms_and_the_approval_covers_that(world, tmp_path):
-    earlier, _, entries = await record_approval_live(world)
+    earlier, meeting, entries = await record_approval_live(world)
     accepted(await draft(world, earlier, never_there("gp")))
     notes = {(await look(world, earlier)).items[0].item.id: "The ramp was discussed."}
     accepted(await world.do(amend_notes, AmendNotes, SECRETARY, meeting=earlier, notes=notes, summary="The ramp"))
     assert (await approve(world, earlier)).finding.clause == ""
-    accepted(await past.answer(world, "lead", *entries))
+    refused(await past.answer(world, "lead", *entries), "minutes-amended")
+    _, buttons = await read_approval_request(world, meeting)
+    accepted(await past.answer(world, "lead", *buttons["entry.confirm"]["value"].split()))
     assert await get_minutes_state(world, earlier) == "approved"
     assert "The ramp was discussed." in await past.read_minutes(world, earlier)
     assert await audit(world, tmp_path) == ""
