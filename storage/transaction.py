@@ -205,6 +205,10 @@ class Transaction(
             if message.to == to:
                 outbox.replace_data(self._link, self.team, message.key, {**message.data, **data})
 
+    def meeting_messages(self, meeting: str) -> list[outbox.StatusMessage]:
+        """Return the queued and sent messages about a meeting."""
+        return outbox.list_meeting_messages(self._link, self.team, meeting)
+
     def redate_messages(self, meeting: str, held_at: datetime) -> None:
         """Correct the copy of a meeting's date in each message that is rendered from its own data."""
         for message in outbox.list_meeting_messages(self._link, self.team, meeting):

@@ -331,7 +331,7 @@ RENDER_EXPIRED = dict.fromkeys(
 ) | {
     "comment": _require_decision(comments.render_hidden),
     "meeting-tomorrow": _require_meeting(tomorrow.render_expired),
-    "write-up-summary": _require_meeting(drafted.over),
+    "write-up-summary": _require_meeting(write_ups.render_summary_replaced),
     "write-up-request": _require_meeting(write_up_requests.render_answered),
     "ratification-notice": _require_decision(ratification.render_expired_notice),
     "quorum-warning": _require_decision(quorum_warnings.render_expired),

@@ -169,6 +169,18 @@ def _queue(tx: Transaction, kind: str, batch: Batch, to: str, key: str) -> None:
     tx.post(kind, body=batch.body, to=to, key=key, data=data, not_before=batch.due_at, share=True)
 
 
+def reuse_summary(tx: Transaction, meeting: str, channel: str, key: str) -> None:
+    """Let the closing summary, under `key`, take the place of the last one if nothing has been entered since.
+
+    Call this before `release_batches`.
+    """
+    if tx.held_messages(meeting, SUMMARY) or tx.has_message(key):
+        return
+    sent = (row.key for row in tx.meeting_messages(meeting) if row.to == channel and row.key.startswith(f"{SUMMARY}:"))
+    if last := max(sent, key=lambda name: tx.posted_at(name) or tx.now(), default=""):
+        tx.put_in_place(key, last)
+
+
 def release_batches(tx: Transaction, meeting: str) -> None:
     """Send what a closed meeting has held. A summary that is still held is dropped, as the closing one replaces it."""
     keys = [message.key for kind in (SUMMARY, RECEIPT) for message in tx.held_messages(meeting, kind)]

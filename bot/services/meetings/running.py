@@ -21,7 +21,7 @@ from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
-from bot.services.common.write_ups import release_batches
+from bot.services.common.write_ups import release_batches, reuse_summary
 from bot.services.decisions.casting_vote import review_ties
 from bot.services.decisions.signature import bring_vetoes_forward
 from bot.services.meetings.attendance import note
@@ -284,6 +284,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     data = {"meeting": meeting.meeting.id, "log": tx.text(log) if log else None}
     tx.log(meeting.body.id, "slack:meeting:closed", data)
     bring_vetoes_forward(tx, meeting.body.id, meeting.meeting.id)
+    reuse_summary(tx, meeting.meeting.id, meeting.body.channel, f"meeting-over:{meeting.meeting.id}")
     release_batches(tx, meeting.meeting.id)
     review_ties(tx, meeting.meeting.id)
     tx.checkpoint(meeting.body.id)

@@ -445,6 +445,7 @@ closing-more = Ychwanegiadau at y cofnod ariannol
 meeting-closed-done = Mae’r cyfarfod wedi cau. Gwiriwch y cofnodion drafft, yna anfonwch nhw at yr aelodau.
 headline-summary = Crynodeb o’r cyfarfod
 write-up-so-far = Canlyniadau a gofnodwyd hyd yma
+write-up-so-far-replaced = Mae’r canlyniadau hyn bellach yng nghrynodeb y cyfarfod
 write-up-vote = Eich pleidlais: { $choice }
 write-up-vote-for = Eich pleidlais ar ran { $member }: { $choice }
 

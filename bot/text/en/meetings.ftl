@@ -446,6 +446,7 @@ closing-more = Additions to the log
 meeting-closed-done = Meeting closed. Check the draft minutes, then send them to the members.
 headline-summary = Meeting summary
 write-up-so-far = Results recorded so far
+write-up-so-far-replaced = These results are now in the meeting summary
 write-up-vote = Your vote: { $choice }
 write-up-vote-for = Your vote on behalf of { $member }: { $choice }
 

@@ -65,6 +65,10 @@ def render_summary_so_far(brief: MeetingBrief, _data: Data, words: Words) -> Mes
     return None if brief.sitting.state == "closed" else render_summary(brief, words, words.say("write-up-so-far"))
 
 
+def render_summary_replaced(brief: MeetingBrief, _data: Data, words: Words) -> Message:
+    return render_message(brief, words, words.say("write-up-so-far-replaced"))
+
+
 def render_receipt(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     """List how the reader was recorded on each entry. The notification names no motion and no vote."""
     rows, approvals = _list_rows(brief), _render_approvals(brief, words)

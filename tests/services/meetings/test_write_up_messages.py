@@ -122,9 +122,23 @@ async def test_an_abandoned_write_up_is_announced_and_so_is_what_is_added_later(
     assert "Flu clinics" in text(find(posts, "write-up-summary", TALKS))
     agreed = await agree_motion(world, meeting)
     await finish_meeting(world, meeting)
-    posts, _ = await deliver(world)
+    posts, edits = await deliver(world)
     assert list_sent(posts) == expect("meeting-over")
     assert list_objections(find(posts, RECEIPT, GP).blocks) == [agreed]
+    earlier = text(find(edits, "write-up-summary", TALKS))
+    assert ("now in the meeting summary" in earlier, "Flu clinics" in earlier) == (True, False)
+
+
+async def test_closing_with_nothing_new_turns_the_results_so_far_into_the_summary(world):
+    meeting = await start_write_up(world)
+    await enter_motion(world, meeting, title="Flu clinics")
+    world.now += HOLD
+    await deliver(world)
+    await finish_meeting(world, meeting)
+    posts, edits = await deliver(world)
+    assert posts == []
+    assert [kind for kind, to, _ in edits if to == TALKS] == ["meeting-over"]
+    assert "Flu clinics" in text(find(edits, "meeting-over", TALKS))
 
 
 async def test_a_vote_that_was_left_open_is_held_from_when_its_hands_are_recorded(world):
