@@ -14,7 +14,9 @@ from bot.services.decisions.casting_vote import ask_to_confirm
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.matter_interests import apply_interests
 from bot.services.decisions.presence_counted import refresh_ratifiers, tell_counted
+from bot.services.decisions.ratification import lift_stop_notices
 from bot.services.decisions.reopening import redraw_earlier
+from bot.services.decisions.signatory_notices import find_chair_to_tell
 from bot.services.decisions.signature import REQUEST as SIGNATURE_REQUEST
 from bot.services.decisions.signature import ask_signatories, signatories
 from bot.services.minutes.corrections import list_as_accepted
@@ -70,7 +72,7 @@ def set_hold(tx: Transaction, ident: str, hold: Hold | None, *, ending: Hold = H
 
 
 def tell_result(tx: Transaction, decision: Decision, stage: str, effect: Effect | None = None) -> None:
-    """Tell the channel and the signatories that a result is held, stands or is corrected, and refresh its messages."""
+    """Tell the channel, and anyone who could spend, that a result is held, stands or is corrected."""
     terms, was = tx.terms_on(decision), effect.before if effect else None
     has_cost = is_spending(tx, decision) or bool(was and was.pence)
     result = was.outcome.result.value if was and was.outcome else ""
@@ -80,11 +82,22 @@ def tell_result(tx: Transaction, decision: Decision, stage: str, effect: Effect 
         data["was_pence"] = was.pence
     about = f"{decision.id}:{tx.new_id()}"
     announce(tx, RESULT, decision, data, about=about)
-    signature = tx.signature(decision.id)
-    if terms.signature is not None and has_cost:
-        for person in sorted({*signing_under(tx, decision.body, terms), *([signature.person] if signature else [])}):
-            notify(tx, RESULT, decision, person, about, data=data)
+    people = _list_spenders(tx, decision, stage, result) if terms.signature is not None and has_cost else set()
+    for person in sorted(people - lift_stop_notices(tx, decision, data)):
+        notify(tx, RESULT, decision, person, about, data=data)
     refresh(tx, decision)
+
+
+def _list_spenders(tx: Transaction, decision: Decision, stage: str, was: str) -> set[str]:
+    """Return the signatories and, once it is signed, the Chair. No one can have spent if it was never carried."""
+    facts = load_facts(tx, decision)
+    outcome = outcome_now(tx, facts.as_confirmed)
+    was_carried = (was or (outcome.result if outcome else "")) in (Result.CARRIED, Result.NOT_RATIFIED)
+    if not (was_carried or facts.signature or tx.status_messages(decision.id, SIGNATURE_REQUEST)):
+        return set()
+    people = set(signing_under(tx, decision.body, tx.terms_on(decision)))
+    people |= {facts.signature.person} if facts.signature else set()
+    return people if stage == "relied" else people | find_chair_to_tell(tx, facts)  # See `_stop_later`.
 
 
 def is_held_up(tx: Transaction, decision: Decision) -> bool:
@@ -100,6 +113,7 @@ def refresh(tx: Transaction, decision: Decision) -> None:
     redraw_earlier(tx, decision)
     ask_committed(tx, decision)  # A corrected ratification leaves no mark on the decision for `redraw_earlier` to see.
     ask_signatories(tx, facts)
+    lift_stop_notices(tx, decision)
     if decision.hold is None:
         ask_to_confirm(tx, decision, terms, outcome_now(tx, facts))
 

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Result
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_result
 from bot.services.decisions.committed import ask_committed
@@ -18,7 +20,8 @@ from bot.services.people.seats import seated_under, signing_under
 from bot.services.record.awaited_rulings import answered, ask_to_rule
 from bot.services.record.disputes import disputed, is_stopped
 from bot.services.record.entries import hold_entry
-from bot.services.record.meeting_entries import read_held_answer
+from bot.services.record.meeting_entries import has_waiting_refusal, read_held_answer
+from bot.services.record.outcomes import outcome_now
 from bot.services.record.ratification_meetings import (
     is_meeting_over,
     list_prompted,
@@ -30,11 +33,14 @@ from storage.facts import ItemKind, ItemState, Ratification
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision, Meeting
     from storage.transaction import Transaction
 
+CORRECTED = "result-corrected"
 STARTING = "starting"
 """Marks the prompt that is sent at a meeting's start time."""
 
@@ -90,6 +96,8 @@ def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is
         answer = read_held_answer(entry)
         waits = hangs(tx, load_facts(tx, decision), entry.vote, ratified=answer.ratified)
         record_answer(tx, decision, meeting, replace(answer, at=tx.now(), waits=waits))
+    elif not is_correct:
+        lift_stop_notices(tx, decision)
     _refresh_held_answer(tx, decision)
 
 
@@ -118,6 +126,28 @@ def _send_stop_notices(
     announce(tx, "not-ratified", decision, data, about=f"{decision.id}:{occasion}")
     for person in _list_stopped(tx, decision):
         notify(tx, "not-ratified", decision, person, f"{decision.id}:{occasion}", data=data)
+
+
+def lift_stop_notices(tx: Transaction, decision: Decision, data: Mapping[str, object] | None = None) -> set[str]:
+    """If a refusal to ratify has left the record, tell those who were told to stop, once. Return who is told now."""
+    stops = Counter(message.to for message in tx.status_messages(decision.id, "not-ratified"))
+    if not stops or decision.hold is not None or _is_refused(tx, decision):
+        return set()
+    told = set()
+    for person in filter(stops.__contains__, _list_stopped(tx, decision)):
+        about = f"{decision.id}:lifted:{stops[person]}"
+        if tx.posted_at(f"{CORRECTED}:{about}:{person}") is None:
+            notify(tx, CORRECTED, decision, person, about, data={**(data or {}), "stage": "corrected"})
+            told.add(person)
+    return told
+
+
+def _is_refused(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a refusal to ratify is on record, even one that awaits a confirmation or a ruling."""
+    outcome, answers = outcome_now(tx, load_facts(tx, decision)), tx.meeting_answers(decision.id)
+    if outcome is not None and outcome.result is Result.NOT_RATIFIED:
+        return True
+    return has_waiting_refusal(tx, decision) or any(answer.waits and not answer.ratified for answer in answers[-1:])
 
 
 def settle_answered_items(tx: Transaction, meeting: str) -> None:

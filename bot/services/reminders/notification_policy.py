@@ -133,7 +133,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="A signed decision is disputed, the dispute ends, or spending is rescinded",
-        who="the signatory",
+        who="the signatory, and for a dispute the Chair",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("signed-disputed",),
@@ -154,7 +154,8 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="A correction to the minutes would change a result, and again when it is settled",
-        who="the channel and the signatories",
+        who="the channel; the signatories, if it was carried; the Chair, if it was signed; and everyone who was told "
+        "to stop, if a refusal to ratify is reversed",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("result-corrected",),

@@ -8,13 +8,23 @@ from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services import past_meeting_world as past
-from tests.services.corrections.correcting import LEAD, TEN, confirm, correct, draft, never_there, read, voted
+from tests.services.corrections.correcting import (
+    LEAD,
+    TEN,
+    confirm,
+    correct,
+    draft,
+    list_told,
+    never_there,
+    read,
+    voted,
+)
 from tests.services.meeting_world import gathered, matters
 from tests.services.meetings.test_past_meetings import carry_vote, record_ratification
 from tests.services.meetings.test_ratification_interests import records
 from tests.services.meetings.test_ratification_roll import carry, convene
 from tests.services.secrecy.months import accepted
-from tests.services.world import PEOPLE, SEATS, refused
+from tests.services.world import PEOPLE, SEATS, SIGNATORY, refused
 from tests.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, get_result
 
 
@@ -41,6 +51,45 @@ async def test_a_mistaken_answer_is_put_right_once_confirmed(world, tmp_path, wa
     accepted(await confirm(world, meeting))
     assert await get_result(world, decision) == result
     assert await audit(world, tmp_path) == ""
+
+
+async def list_people_told(world, kind, **data):
+    return sorted(to for to in await list_told(world, kind, **data) if to.startswith("U"))
+
+
+@pytest.mark.parametrize("how", [HowDecided.AGREED, HowDecided.NOT_PUT])
+async def test_everyone_who_was_told_to_stop_is_told_once_that_a_refusal_was_corrected(world, how):
+    meeting, decision = await answer_ratification(world, ratified=False)
+    stopped = await list_people_told(world, "not-ratified")
+    assert {*PEOPLE.values(), SIGNATORY} <= set(stopped)
+    assert await correct(world, meeting, ResultChange(decision=decision, how=how))
+    assert await list_people_told(world, "result-corrected", stage="corrected") == []
+    accepted(await confirm(world, meeting))
+    assert await list_people_told(world, "result-corrected", stage="corrected") == stopped
+
+
+@pytest.mark.parametrize("is_correct", [True, False])
+async def test_those_told_to_stop_hear_if_the_refusal_is_not_confirmed(world, is_correct):
+    await past.set_up(world)
+    decision = await carry_vote(world)
+    meeting = await past.write_up(world)
+    accepted(await record_ratification(world, decision, ratified=False))
+    stopped = await list_people_told(world, "not-ratified")
+    assert stopped
+    accepted(await past.answer(world, "lead", *await past.list_entry_ids(world, meeting), is_correct=is_correct))
+    assert await list_people_told(world, "result-corrected") == ([] if is_correct else stopped)
+
+
+async def test_the_signatory_first_hears_of_a_lost_motion_when_asked_to_sign_it(world):
+    meeting = await gathered(world, SEATS[1:])
+    motion = await enter_motion(world, meeting, against=SEATS[8:], **SPENDING)
+    await finish_meeting(world, meeting)
+    assert await get_result(world, motion) == ("lost",)
+    assert await correct(world, meeting, voted(motion, **{SEATS[8]: "for"}))
+    accepted(await confirm(world, meeting))
+    assert [row["kind"] for row in await world.parcels() if row["to"] == SIGNATORY and row["decision"]] == [
+        "signature-request"
+    ]
 
 
 @pytest.mark.parametrize(("present", "result"), [(7, ("signature",)), (6, ("ratification", "signature"))])
