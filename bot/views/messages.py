@@ -31,6 +31,7 @@ from bot.views.meetings import (
     left_rules,
     meeting,
     moving,
+    proxy_votes,
     short_notice,
     standing_down,
     tomorrow,
@@ -47,7 +48,6 @@ from bot.views.people import (
     mandates,
     missed,
     officer_cover,
-    proxy_votes,
     yearly,
 )
 from bot.views.votes import (

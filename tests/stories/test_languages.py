@@ -37,7 +37,7 @@ async def test_a_refusal_is_in_the_language_of_whoever_tapped(workspace):
     await workspace.tap(GUEST, "vote.for")
     told = await workspace.told(GUEST, "Dim ond aelodau all bleidleisio")
     assert "Nid yw eich pleidlais wedi’i chofnodi." in told["text"]
-    assert "(cymal " in told["text"]
+    assert "o gymal 2.2)" in told["text"]
 
 
 async def test_a_language_is_named_by_typing_it_and_one_that_is_not_there_is_said_so(workspace):

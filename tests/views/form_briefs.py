@@ -25,8 +25,8 @@ from bot.views.decisions import comments, opening_form
 from bot.views.decisions.paper_fields import PaperOptions
 from bot.views.meetings import before_vote, confidences, edit_agenda, papers, uploads
 from bot.views.meetings.apologies import render_apologies_form
+from bot.views.meetings.proxy_votes import render_recording_form
 from bot.views.minutes import corrections, notes
-from bot.views.people.proxy_votes import render_recording_form
 from bot.views.votes import (
     abstaining,
     committed,

@@ -15,7 +15,7 @@ from bot.services.read_models.register import BriefQuery, brief
 from bot.services.record.matter_links import FIELD_PREFIX
 from bot.text import Words
 from bot.views.components import pages
-from bot.views.components.blocks import Block, note
+from bot.views.components.blocks import note
 from bot.views.decisions.money import MONEY, asking
 from bot.views.decisions.same_matter import add_questions
 from bot.views.decisions.translation import read_in
@@ -39,7 +39,7 @@ async def open_decision_modal(desk: HandlerContext, tap: Interaction, draw: Draw
     await desk.open_modal(tap, await render_decision_modal(desk, tap, tap.value, draw))
 
 
-async def render_decision_modal(desk: HandlerContext, tap: Interaction, ident: str, draw: Draw) -> Block:
+async def render_decision_modal(desk: HandlerContext, tap: Interaction, ident: str, draw: Draw) -> Mapping[str, Any]:
     query = BriefQuery(act=tap.act, decision=ident, channel=tap.channel, reader=tap.act.person, names=True)
     decision = await desk.read(brief, query)
     words = await desk.words(tap)

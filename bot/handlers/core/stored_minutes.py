@@ -9,11 +9,12 @@ import structlog
 
 from bot.services.corrections.drafts import save_corrections
 from bot.services.corrections.late_proxies import disown_and_withdraw, lodge_and_recount
+from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.corrections.settling import count_doubts, settle_doubt
 from bot.services.corrections.waiting import answer_corrections, drop_correction
 from bot.services.minutes.corrections import amend_notes, answer_correction
 from bot.services.minutes.minutes import approve_minutes, send_minutes
-from bot.services.minutes.write_up_answers import answer_sending_and_release, answer_write_up
+from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.read_models.storing_minutes import (
     StoreEarlierMinutes,
     UnstoredQuery,

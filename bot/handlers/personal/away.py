@@ -49,6 +49,7 @@ from bot.views.components.blocks import Block, Message, note
 from bot.views.components.fields import AUTHORITY, FREE
 from bot.views.components.person_field import EMAIL
 from bot.views.meetings.apologies import render_apologies_form
+from bot.views.meetings.proxy_votes import read_votes
 from bot.views.people.away import (
     UNTIL_BACK,
     VIEWS_ONLY,
@@ -57,7 +58,6 @@ from bot.views.people.away import (
     render_form,
     render_naming_form,
 )
-from bot.views.people.proxy_votes import read_votes
 
 _FIELD_BY_REFUSAL = FIELD_BY_REFUSAL | dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "chair")
 _FIELD_BY_REFUSAL |= dict.fromkeys(("already-named", "already-your-deputy", "rules-on-the-seat"), "person")

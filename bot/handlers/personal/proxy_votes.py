@@ -18,7 +18,7 @@ from bot.services.read_models.proxy_votes import (
 from bot.services.read_models.typed_cover import TypedCover
 from bot.views.components import pages
 from bot.views.components.blocks import Block
-from bot.views.people.proxy_votes import read_votes, render_recording_form
+from bot.views.meetings.proxy_votes import read_votes, render_recording_form
 from storage.facts import ReceivedBy
 
 

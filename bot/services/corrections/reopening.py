@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
@@ -12,18 +12,17 @@ from bot.services.common.permissions import not_met
 from bot.services.corrections.drafts import load_for_correction
 from bot.services.corrections.waiting import list_waiting
 from bot.services.minutes.corrections import WORDS_LIMIT
+from bot.services.minutes.write_up_answers import reopen_refused_items
 from bot.services.people.at_meeting import announce_at, change, refuse_at, unsettled
 from bot.services.people.held_meetings import list_held
-from bot.services.record.meeting_entries import find_entry, is_waiting
-from storage.facts import ItemKind, ItemState, MinutesState, SittingState
+from storage.facts import MinutesState, SittingState
 from storage.facts.record_corrections import CorrectionState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Act, Meeting
-    from storage.facts.meeting_entries import MeetingEntry
+    from storage.facts import Act
     from storage.transaction import Transaction
 
 
@@ -70,17 +69,3 @@ def reopen_meeting(tx: Transaction, command: ReopenMeeting) -> MeetingReopened |
     update_agendas(tx, meeting.body.id)
     announce_at(tx, "meeting-reopened", meeting, tx.new_id(), by=tx.act.person)
     return MeetingReopened(meeting=command.meeting)
-
-
-def reopen_refused_items(tx: Transaction, meeting: Meeting) -> None:
-    """Let a meeting in progress take again each approval of minutes or ratification whose record was refused."""
-    for item in tx.items(meeting.id):
-        is_done = item.kind in (ItemKind.MINUTES, ItemKind.RATIFICATION) and item.state is ItemState.DONE
-        entry = find_entry(tx, meeting, item.decision) if is_done else None
-        if entry is not None and entry.is_correct is False and not _is_answered(tx, entry):
-            tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None)
-
-
-def _is_answered(tx: Transaction, entry: MeetingEntry) -> bool:
-    """Return whether a refused entry's business has since been recorded in a way that needed no confirmation."""
-    return not is_waiting(tx, replace(entry, is_correct=None))

@@ -82,8 +82,8 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
     """Record a member's objection to a vote recorded in their name, void it, and notify those concerned.
 
     After the close the ballot is not voided, and the announced result stays on record with the objection. The decision
-    is then disputed if it would not stand without that vote. The member can change or renew the objection for as long as
-    the vote counts, unless a meeting has overruled it.
+    is then disputed if it would not stand without that vote. The member can change or renew the objection for as long
+    as the vote counts, unless a meeting has overruled it.
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:

@@ -118,7 +118,7 @@ def _find_unlisted(tx: Transaction, facts: DecisionFacts, person: str) -> Counte
     if meeting is None or facts.decision.state is not DecisionState.CLOSED:
         return None
     if vote is not None:
-        held, until = load_as_held(tx, meeting), answer and answer.at
+        held, until = load_as_held(tx, meeting), answer.at if answer else None
         holders, voters = held.holders, held.terms.voters
         taken = {*vote.present, *vote.acting, *vote.vacant, *vote.barred, *vote.doubled}
     else:

@@ -8,20 +8,17 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import PERMISSIONS, not_met
-from bot.services.corrections.reopening import reopen_refused_items
-from bot.services.corrections.waiting import ask_again
 from bot.services.decisions.entry_answers import AnswerEntries, EntriesAnswered, answer_entries
 from bot.services.decisions.meeting_denials import confirm_proxy_vote
 from bot.services.decisions.ratification import release_answer
-from bot.services.meetings.alternate_confirmations import AnswerSending, SendingAnswered, answer_sending
 from bot.services.minutes.minutes import is_approval_unchecked, record_approval, update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, roles_at, tell_at
 from bot.services.record.approved_drafts import find_draft_to_approve
 from bot.services.record.confirmation_requests import list_requests, map_other_entries, request_confirmations
 from bot.services.record.confirmers import can_take_effect, list_entry_confirmers, list_entry_givers
-from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer
+from bot.services.record.meeting_entries import find_entry, is_waiting, list_entries, read_held_answer
 from bot.services.record.second_person import is_answer_unchecked
-from storage.facts import SittingState
+from storage.facts import ItemKind, ItemState, SittingState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 from storage.facts.record_corrections import CorrectionState
 
@@ -29,6 +26,7 @@ if TYPE_CHECKING:
     from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.confirmation_requests import WaitingEntry
+    from storage.facts import Meeting
     from storage.transaction import Transaction
 
 
@@ -73,32 +71,21 @@ def answer_write_up(
     return answered if isinstance(answered, EntriesAnswered) else EntriesAnswered(refs=())
 
 
-def answer_sending_and_release(
-    tx: Transaction, command: AnswerSending, store_copies: StoreCopies | None = None
-) -> SendingAnswered | Refusal:
-    """Like `answer_sending`, but the Chair's answer on a nomination also releases or voids what waited for it.
-
-    A deputy who is confirmed is asked about any corrections that wait for a second person.
-    """
-    result, sending = answer_sending(tx, command), tx.sending(command.sending)
-    if isinstance(result, Refusal) or sending is None:
-        return result
-    meeting = load_meeting(tx, sending.meeting)
-    if meeting is not None and command.sent and not sending.stand_in:
-        ask_again(tx, meeting, store_copies)
-    entries = list_entries(tx, meeting.meeting) if meeting and sending.stand_in else ()
-    waiting = [entry for entry in entries if entry.nominee == sending.stand_in and is_waiting(tx, entry)]
-    if meeting is None or not waiting:
-        return result
+def settle_nominated(
+    tx: Transaction, meeting: MeetingFacts, nominee: str, store_copies: StoreCopies | None, *, is_confirmed: bool
+) -> None:
+    """Release or void the entries that waited for the Chair's answer on a nomination."""
+    waiting = [row for row in list_entries(tx, meeting.meeting) if row.nominee == nominee and is_waiting(tx, row)]
+    if not waiting:
+        return
     for entry in waiting:
-        if command.sent:
+        if is_confirmed:
             _release(tx, meeting, replace(entry, nominee=None), store_copies)
         else:
             _record_answer(tx, meeting, entry, is_correct=False)
             _follow_answer(tx, meeting, entry, store_copies, is_correct=False)
     request_confirmations(tx, meeting.meeting.id)
     update_draft(tx, meeting.meeting.id, store_copies)
-    return result
 
 
 def _release(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, store_copies: StoreCopies | None) -> None:
@@ -179,3 +166,17 @@ def _follow_answer(
         data = {"by": tx.act.person, "what": entry.kind.value, "member": entry.about}
         data |= {"nominee": entry.nominee} if entry.nominee else {}
         tell_at(tx, "write-up-refused", meeting, entry.recorded_by, entry.id, **data)
+
+
+def reopen_refused_items(tx: Transaction, meeting: Meeting) -> None:
+    """Let a meeting in progress take again each approval of minutes or ratification whose record was refused."""
+    for item in tx.items(meeting.id):
+        is_done = item.kind in (ItemKind.MINUTES, ItemKind.RATIFICATION) and item.state is ItemState.DONE
+        entry = find_entry(tx, meeting, item.decision) if is_done else None
+        if entry is not None and entry.is_correct is False and not _is_answered(tx, entry):
+            tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None)
+
+
+def _is_answered(tx: Transaction, entry: MeetingEntry) -> bool:
+    """Return whether a refused entry's business has since been recorded in a way that needed no confirmation."""
+    return not is_waiting(tx, replace(entry, is_correct=None))

@@ -42,8 +42,8 @@ from bot.views.meetings.forms import (
     propose_text,
 )
 from bot.views.meetings.motions import ask_supporters, needs_supporters
+from bot.views.meetings.proxy_votes import ask_different_question
 from bot.views.meetings.show_of_hands import render_show_of_hands
-from bot.views.people.proxy_votes import ask_different_question
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping

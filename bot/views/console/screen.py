@@ -34,8 +34,8 @@ from bot.views.meetings.apologies import views_on
 from bot.views.meetings.items import declared_on, describe_chair, item_title
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.partners_away import partners_away
+from bot.views.meetings.proxy_votes import offer_recording
 from bot.views.meetings.who_is_there import describe_quorum, doubts
-from bot.views.people.proxy_votes import offer_recording
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping

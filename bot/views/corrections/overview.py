@@ -20,7 +20,7 @@ from bot.views.corrections.wording import (
     name_item,
 )
 from bot.views.meetings.meeting import which
-from bot.views.people.proxy_votes import offer_recording
+from bot.views.meetings.proxy_votes import offer_recording
 
 if TYPE_CHECKING:
     from bot.services.corrections.objections import Objection

@@ -43,9 +43,9 @@ from bot.views.meetings.meeting import (
 )
 from bot.views.meetings.moving import offer_change
 from bot.views.meetings.papers import offer_update, offer_uploads, papers_buttons, papers_lines
+from bot.views.meetings.proxy_votes import offer_recording
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import presence
-from bot.views.people.proxy_votes import offer_recording
 
 if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief

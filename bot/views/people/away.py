@@ -18,8 +18,8 @@ from bot.views.components.cover import MAX_ROWS, describe_cover, list_proxy_warn
 from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
 from bot.views.meetings.items import item_title
+from bot.views.meetings.proxy_votes import BLANK, ask_votes
 from bot.views.people.names import name_both_ways
-from bot.views.people.proxy_votes import BLANK, ask_votes
 from storage.facts.acting import NO_VOTE
 
 if TYPE_CHECKING:

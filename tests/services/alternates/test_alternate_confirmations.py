@@ -11,13 +11,13 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
+from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import owed_by
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.minutes.write_up_answers import answer_sending_and_release
 from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts

@@ -10,6 +10,7 @@ from bot.rules.facts.record import Choice
 from bot.services.agenda.coming import CheckAgendas, check_agendas
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
+from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.decisions.presence_denied import Deny, deny
@@ -18,7 +19,6 @@ from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
-from bot.services.minutes.write_up_answers import answer_sending_and_release
 from bot.services.record.confirmers import choose_meeting_confirmers
 from storage.facts import Step, StepKind
 from storage.facts.around_meetings import Denies

@@ -31,7 +31,7 @@ from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.text import words
 from bot.views.console.business import render_not_quorate
-from bot.views.people.proxy_votes import render_recording_form
+from bot.views.meetings.proxy_votes import render_recording_form
 from storage.facts import ReceivedBy
 from storage.facts.around_meetings import Denies
 from tests.services.alternates.naming import answer as accept

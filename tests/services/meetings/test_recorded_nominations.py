@@ -10,6 +10,7 @@ from datetime import timedelta
 import pytest
 
 from bot.evidence.verifier.write_ups import WriteUps
+from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.decisions.entry_answers import AnswerEntries
 from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.meetings.attendance import NoteOthers, note_others
@@ -17,7 +18,7 @@ from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.recorded_nominations import RecordNomination, record_nomination
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from bot.services.minutes.write_up_answers import answer_sending_and_release, answer_write_up
+from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.record.confirmation_requests import map_other_entries
 from bot.services.record.ratification_meetings import passed_over
 from bot.text import words
