@@ -3,6 +3,7 @@
 title-comment = Gwneud sylw
 submit-comment = Anfon sylw
 comment-readers = Bydd aelodau, ac unrhyw un yn sianel y pwyllgor, yn gweld eich sylw a’ch enw.
+    .away = Bydd aelodau, ac unrhyw un sy’n gallu darllen y bleidlais yn Slack, yn gweld eich sylw a’ch enw.
 comment-readers-confidential = Dim ond y rhai a gaiff ddarllen y bleidlais gyfrinachol hon fydd yn gweld eich sylw a’ch enw.
 comment-words = Eich sylw
     .hint = Nid pleidlais yw hyn, ac nid yw Quorate yn ychwanegu sut y gwnaethoch bleidleisio.
