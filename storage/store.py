@@ -273,9 +273,10 @@ class Store:
         work = partial(outbox.postpone, parcel=parcel, until=until, why=why, rest_until=rest_until, unsent=unsent)
         return await self._write(work, repeatable=True)
 
-    async def dead_letter(self, parcel: OutboxMessage, why: str) -> bool:
+    async def dead_letter(self, parcel: OutboxMessage, why: str, *, is_unreachable: bool = False) -> bool:
         """Mark a message as permanently undeliverable."""
-        return await self._write(lambda link: outbox.dead_letter(link, parcel, why), repeatable=True)
+        work = partial(outbox.dead_letter, parcel=parcel, why=why, is_unreachable=is_unreachable)
+        return await self._write(work, repeatable=True)
 
     async def backlog(self, now: datetime) -> tuple[int, datetime | None]:
         """Return the number of pending messages that are due, and when the oldest became due."""

@@ -243,7 +243,7 @@ class MemberMail:
         if retry.should_report:
             await self._report(message, trouble, failure.said)
         if retry.at is None:
-            await self.store.dead_letter(message, trouble.value)
+            await self.store.dead_letter(message, trouble.value, is_unreachable=trouble is Trouble.REFUSED)
         else:
             await self.store.postpone(message, retry.at, failure.why)
 

@@ -137,6 +137,11 @@ _DEAD_LETTER = Prepared(
         ),
     )
 )
+_GIVE_UP = Prepared(
+    update(TABLE)
+    .where(*_holds_lease, _same_recipient)
+    .values(leased_until=None, sent_hash=FORGOTTEN_HASH, why=bindparam("why"), state="buried")
+)
 _RECORD_DELIVERY = Prepared(
     update(TABLE)
     .where(TABLE.c.team == bindparam("by_team"), TABLE.c.key == bindparam("by_key"))
@@ -361,11 +366,14 @@ def postpone(
     return link.change(_POSTPONE, **values) == 1
 
 
-def dead_letter(link: DbConnection, parcel: OutboxMessage, why: str) -> bool:
+def dead_letter(link: DbConnection, parcel: OutboxMessage, why: str, *, is_unreachable: bool = False) -> bool:
     """Mark a message as permanently undeliverable.
 
-    If it was refreshed in the meantime it stays pending, unless it is a reminder that was never sent.
+    If it was refreshed in the meantime it stays pending, unless it is a reminder that was never sent. Pass
+    `is_unreachable` if the recipient was refused, so that only a new recipient keeps it pending.
     """
+    if is_unreachable and link.change(_GIVE_UP, **_lease_params(parcel), why=why, by_to=parcel.to):
+        return True
     return link.change(_DEAD_LETTER, **_lease_params(parcel), why=why, by_version=parcel.version) == 1
 
 
