@@ -143,12 +143,13 @@ class Delivery:
             return
         capacity = await self._limiter.capacity(len(self._tasks - self._emails - self._files))
         until = asyncio.get_running_loop().time() + LEASE_SECONDS / 2  # leave half for the last call
+        in_flight = set(self._tasks)  # One that ends during the claim may have kept other messages from being claimed.
         claimed = await self._claim(capacity) if capacity else []
         self._limiter.spend_tokens(sum(not parcel.redraw for parcel in claimed))
         self._start(claimed, until)
         if not capacity:
             await self._limiter.wait_for_token()
-        elif not claimed and (sending := self._tasks - self._emails - self._files):
+        elif not claimed and (sending := in_flight - self._emails - self._files):
             await asyncio.wait(sending, timeout=0.25, return_when=asyncio.FIRST_COMPLETED)
         elif not claimed:
             await self._limiter.wait_for_messages()
