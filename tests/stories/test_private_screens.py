@@ -32,9 +32,11 @@ def test_a_notification_does_not_name_a_confidential_proposal(kind):
 
 
 @pytest.mark.parametrize("state", [0, 1, 2], ids=["open", "closed", "withdrawn"])
-def test_no_message_about_a_confidential_proposal_previews_its_words_or_cost(state):
+@pytest.mark.parametrize("in_confidence", [True, False], ids=["confidential-comment", "earlier-comment"])
+def test_no_message_about_a_confidential_proposal_previews_its_words_or_cost(state, in_confidence):
     brief = every.decisions(SECRET)[state]
-    brief = replace(brief, confidential="Commercial", body=replace(brief.body, name="Cluster"))
+    comments = tuple(replace(comment, name="Huw Bevan", is_confidential=in_confidence) for comment in brief.comments)
+    brief = replace(brief, confidential="Commercial", body=replace(brief.body, name="Cluster"), comments=comments)
     messages = {kind: render(brief, every.data("x").get(kind, {}), every.SAY) for kind, render in RENDER.items()}
     previews = {kind: f"{shown.text} {shown.blocks[0]}" for kind, shown in messages.items() if shown}
     assert sum(SECRET in str(messages[kind].blocks) for kind in previews) > 30

@@ -61,7 +61,8 @@ def render_comment(brief: DecisionBrief, data: Data, words: Words) -> Message | 
         shown = compose_about(brief, words, lead, Quote(comment.words), words.say("comment-confidential"))
         return Message(words.say("colon", label=words.say("comment-new"), said=brief.ref), shown.blocks)
     blocks = [section(strong(lead)), rich(quote(own_lines(comment.words, WORDS_LIMIT)))]
-    return message([summarise(brief, words, lead, own(comment.words, WORDS_LIMIT))], blocks, footer=brief.ref)
+    preview = own(comment.words, WORDS_LIMIT) if brief.confidential is None else ""
+    return message([summarise(brief, words, lead, preview)], blocks, footer=brief.ref)
 
 
 def render_hidden(brief: DecisionBrief, _data: Data, words: Words) -> Message:
