@@ -52,7 +52,7 @@ async def test_every_route_to_a_vote_stores_the_same_spending_decision(workspace
     routes["Leaflets"] = "home > decision.new > decision.open"
     for title, route in routes.items():
         await follow(workspace, route)
-        assert list(list_fields(workspace, LEAD)) == ["title", "text", "amount", "class", "date", "time", "papers"]
+        assert list(list_fields(workspace, LEAD)) == ["title", "text", "amount", "class", "date", "time", "file"]
         await submit(workspace, LEAD, title=title, text=title, amount="450", date=day(workspace, 9), time="17:00")
         assert workspace.slack.view(LEAD) is None, route
         vote = await find_decision(workspace, title)
@@ -83,6 +83,7 @@ async def test_more_options_keeps_what_was_typed_and_can_make_the_vote_confident
     await follow(workspace, "open")
     assert "date" in (await submit(workspace, LEAD, **FRIDGE, date="2020-01-01")).errors
     await workspace.slack.press_view(LEAD, "open.more")
+    assert {"file", "papers"} <= set(list_fields(workspace, LEAD))
     await workspace.slack.press_view(LEAD, "open.date", day(workspace, 9))
     await submit(workspace, LEAD, confidential="Commercial")
     assert (await find_decision(workspace, FRIDGE["title"])).confidential == "Commercial"
@@ -103,7 +104,7 @@ async def test_every_route_to_chairs_action_stores_the_same_decision(workspace):
     routes = {"Boiler": "urgent", "Locum": "new > decision.urgent", "Roof": "home > decision.new > decision.urgent"}
     for title, route in routes.items():
         await follow(workspace, route)
-        assert list(list_fields(workspace, LEAD)) == ["title", "text", "amount", "reason", "papers"]
+        assert list(list_fields(workspace, LEAD)) == ["title", "text", "amount", "reason", "file", "papers"]
         await submit(workspace, LEAD, title=title, text=title, amount="900", reason="It is needed today.")
         await submit(workspace, LEAD)
         action = await find_decision(workspace, title)

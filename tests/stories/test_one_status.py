@@ -195,7 +195,8 @@ async def test_the_committees_page_counts_a_disputed_result(story):
     await story.press(NURSE, "vote.object")
     await story.do(Console(story.slack, NURSE, CHANNEL).submit(claim="abstain"))
     assert "Result disputed · £6,000\nDo not spend." in await story.read_result(SECOND)
-    assert "Voting had closed. The result is now: Result disputed. Do not spend." in read_messages(story, NURSE)
+    (receipt,) = (shown(message) for message in story.slack.dms(NURSE) if SECOND in shown(message))
+    assert f"£6,000 · Result disputed · {SECOND}\nYour vote: For\nYou said the vote recorded for you is" in receipt
 
 
 @with_story
