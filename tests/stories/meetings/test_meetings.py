@@ -119,7 +119,7 @@ async def nothing_more_to_do_before_it(workspace):
 
 
 async def what_came_of_it(workspace):
-    """The channel reads it in short, without a file; the secretary has the minutes as Word and PDF, in one message."""
+    """The channel reads it in short, without a file; the secretary downloads the minutes from her request."""
     short = await workspace.said("Meeting summary")
     assert "Flu clinics" in str(short["blocks"])
     assert workspace.slack.actions(short) == ["file.ask", "minutes.show"]
@@ -127,8 +127,14 @@ async def what_came_of_it(workspace):
     def brought():
         return [one["files"] for one in workspace.slack.dms(SECRETARY) if one["files"]]
 
-    (files,) = await workspace.until(brought, "the minutes as files")
-    assert [one["name"].rpartition(".")[2] for one in files] == ["docx", "pdf"]
+    request = await workspace.told(SECRETARY, "Check and send the draft minutes")
+    await workspace.slack.settled()
+    assert brought() == []
+    await workspace.slack.press(SECRETARY, workspace.slack.dm_channel(SECRETARY), request["ts"], "file.ask")
+    assert (await workspace.slack.submit(SECRETARY, {})).errors == {}
+    ((file,),) = await workspace.until(brought, "the minutes as a file")
+    assert "minutes" in file["name"]
+    assert file["name"].endswith(".docx")
     assert not any(one["files"] for one in workspace.slack.messages(CHANNEL, LEAD))
 
 
