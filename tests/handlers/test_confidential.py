@@ -173,7 +173,12 @@ async def test_who_marks_it_by_mistake_takes_it_back_and_everybody_reads_it(room
     await room.sends("GP", item=room.choice("GP", ZEBRA), reason="")
     await room.sends("GP")
     await room.confirmation("GP", "is not confidential")
-    assert "Agenda agreed" in await room.said(f"{ZEBRA} posts")
+
+    def list_headings():
+        agendas = (message["text"] for message in room.slack.messages(room.channel, "U0FINANCE"))
+        return [text.partition(":")[0] for text in agendas if f"{ZEBRA} posts" in text]
+
+    await room.workspace.until(lambda: list_headings() == ["Agenda agreed", "Agenda and papers"], "both agendas")
     await room.leaves()
     await room.types("GP", "/quorate agenda")
     await room.taps("GP", "agenda.confidential")
