@@ -99,6 +99,7 @@ async def test_no_answer_to_one_member_is_read_by_another(workspace):
     asking = Asking(workspace.slack, DENTAL, GP, LEAD)
     for typed in (*(verb for verb in VERBS if verb not in RECORDS), *BESIDES):
         await asking.types(typed)
+    await workspace.check_vote(DENTAL, CHANNEL, workspace.card(DENTAL)["ts"])  # This leaves the old button on the card.
     await asking.looks_at_message("card", workspace.card(DENTAL))
     await asking.looks_at_home()
     secretary = Asking(workspace.slack, "U0SECRETARY", GP, LEAD)  # She has a choice of committees.

@@ -13,7 +13,7 @@ _STORIES = {
         action.done agenda.add agenda.add+ agenda.agree agenda.confidential agenda.confidential+ agenda.leave-out agenda.show call.date home.meetings
         alternate.not-sent item.conflict item.rule.speak mandate.accept meeting.acting meeting.acting+
         meeting.action meeting.action+ meeting.agree-stand-down meeting.apologies meeting.apologies+
-        meeting.attendance
+        meeting.attendance meeting.come
         meeting.attendance+ meeting.call meeting.call+ meeting.close meeting.close+
         meeting.invite meeting.invite+ meeting.preside meeting.preside+
         meeting.run meeting.settle+ meeting.stand-down meeting.stand-down+
