@@ -62,7 +62,7 @@ _CODES_BY_MEANING = {
         restricted_action_thread_only_channel send_on_behalf_not_allowed slack_connect_blocked_file_type
         slack_connect_canvas_sharing_blocked slack_connect_clip_sharing_blocked slack_connect_file_link_sharing_blocked
         slack_connect_file_upload_sharing_blocked slack_connect_lists_sharing_blocked snippet_too_large
-        storage_limit_reached team_not_found too_many_attachments too_many_contact_cards too_many_users
+        storage_limit_reached team_not_found thread_not_found too_many_attachments too_many_contact_cards too_many_users
         unable_to_share_files unknown_snippet_type unknown_subtype ura_max_channels user_deactivated user_disabled
         user_is_external_guest user_is_restricted user_not_found user_not_in_channel user_not_visible
         users_list_not_supplied users_not_found view_too_large""",

@@ -64,6 +64,7 @@ LISTS = {
     "conversations.open": """
         channel_not_found invalid_user_combination method_not_supported_for_channel_type not_enough_users
         too_many_users user_disabled user_not_found user_not_visible users_list_not_supplied""",
+    "conversations.replies": "channel_not_found invalid_cursor invalid_ts_latest invalid_ts_oldest thread_not_found",
     "files.completeUploadExternal": """
         channel_not_found channels_limit_exceeded file_not_found file_type_not_allowed file_update_failed
         file_uploads_except_images_disabled invalid_blocks invalid_channel not_in_channel posting_to_channel_denied
