@@ -166,7 +166,7 @@ class Room:
         if not (ref := await read_store(self.workspace, find_held)):
             return await self.taps(who, "decision.explain", on=words)
         explained = await self.types(who, f"/quorate explain {ref}")
-        assert headline in explained
+        assert headline in explained, explained
         return explained
 
     def _find_in_channel(self, words: str) -> dict[str, Any] | None:

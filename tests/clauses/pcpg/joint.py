@@ -64,6 +64,7 @@ async def commissioning_principles_are_read_and_answered(room):
     await puts(
         room, title="Night sitters", text="That we ask for night sitters.", consensus="agreed", consulted="Carers"
     )
-    await room.sends(CHAIR, money="none")  # The motion before it under this item had a cost.
-    explanation = await room.explains("SENIORAHP", "Carried and final: Night sitters")
+    await room.sends(CHAIR, money="none")  # The motion before it had a cost, so this answer needs confirming.
+    explanation = await room.explains("SENIORAHP", "To be confirmed: Night sitters")
+    assert "Gwenllian Parry to confirm what Dr Kwame Boateng recorded" in explanation
     assert "Consulted under “Commissioning Principles” (Appendix 2): Carers" in explanation

@@ -54,7 +54,12 @@ async def test_a_member_checks_their_vote_then_casts_and_changes_it_in_details(w
     await workspace.tap(LEAD, "decision.needed")
     await slack.press_view(LEAD, "vote.remind")
     assert read(slack.view(LEAD)["blocks"])[1].startswith("Reminder sent to @")
-    assert "vote.remind" not in slack.actions(slack.view(LEAD))
+    await workspace.move(seconds=1, settle=True)
+    assert len(slack.dms("U0AHP")) == 2, "the request and the reminder"
+    await slack.press_view(LEAD, "vote.remind")
+    await workspace.move(seconds=1, settle=True)
+    assert read(slack.view(LEAD)["blocks"])[1].startswith("Reminder sent to @")
+    assert len(slack.dms("U0AHP")) == 2, "a double tap reminds no one twice"
 
 
 @pytest.mark.parametrize("limit", [(own_vote, "MAX_COMMANDS_DURING_DELAY", -1), (vote_rate, "MAX_VOTES", 0)])

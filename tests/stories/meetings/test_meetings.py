@@ -128,7 +128,7 @@ async def what_came_of_it(workspace):
         return [one["files"] for one in workspace.slack.dms(SECRETARY) if one["files"]]
 
     request = await workspace.told(SECRETARY, "Check and send the draft minutes")
-    await workspace.slack.settled()
+    await workspace.move(seconds=1, settle=True)
     assert brought() == []
     await workspace.slack.press(SECRETARY, workspace.slack.dm_channel(SECRETARY), request["ts"], "file.ask")
     assert (await workspace.slack.submit(SECRETARY, {})).errors == {}
