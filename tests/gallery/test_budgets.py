@@ -124,8 +124,10 @@ def find_excess(screen: Screen) -> list[str]:
         limits |= {"words": 35, "buttons": 5} if has_vote else {"words": 40, "buttons": 3}
     elif screen.submit and screen.kind == "meeting.run":
         has_vote = any(element["action_id"] == "vote.for" for element in rows)
-        used["fields"] = count_fields(screen.blocks)
+        if more == len(screen.blocks) or screen.blocks[more]["type"] != "header":  # Nothing has been revealed.
+            used["fields"] = count_fields(screen.blocks)
         limits |= {"words": 30, "fields": get_field_limit(screen.blocks), "buttons": 5 if has_vote else 3}
+        limits |= {"revealed fields": 7}
     elif screen.submit and screen.kind not in LISTS:
         limits |= {"words": 15 if used["fields"] else 40, "fields": 7, "revealed fields": 7}
         limits |= {"words": INTERVIEW_WORDS} if screen.kind == "setup.interview" and used["fields"] else {}

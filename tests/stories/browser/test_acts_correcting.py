@@ -7,6 +7,7 @@ from datetime import datetime
 import pytest
 
 from tests.stories.acts import MESSAGES, OPEN, Step, play
+from tests.stories.console import Console
 from tests.stories.meetings import running
 from tests.stories.workspace import CHANNEL
 
@@ -87,10 +88,10 @@ async def test_minutes_are_corrected_and_the_next_meeting_settles_what_is_left(d
     await play(window, steps)
     ahead = (await demo.move(seconds=1))["moments"]
     await demo.move(moment=next(one["id"] for one in ahead if one["label"] == "To the next meeting (cluster)"))
-    chair = running.console(demo)
-    await chair.start()
-    await chair.open_business()
-    await demo.slack.close(chair.user)
+    secretary = Console(demo.slack, "U0SECRETARY", CHANNEL)  # Whoever records the attendance can't record the answer.
+    await secretary.start()
+    await secretary.open_business()
+    await demo.slack.close(secretary.user)
     answer = {"answer": "Keep the record as it is", "votes": "9", "note": "Mr Vaughan was present."}
     steps = (
         Step(who=LEAD, types="/quorate run", shows=("Settle 1 question",), keeps=True),

@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
+from tests.stories.years import YEAR
 
 pytestmark = pytest.mark.browser
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
@@ -24,7 +25,8 @@ MEETING = (
     Step(who=CHAIR, at=OPEN, fills={"text": "That we work as one team."}, keeps=True, shows=("being decided?",)),
     Step(who=CHAIR, at=OPEN, taps="console.details", keeps=True, shows=("Evidence considered",)),
     Step(who=CHAIR, at=OPEN, fills=PUT, shows=("One team",)),
-    Step(who=VICE, at="pcpg", on=("Carried and final",), taps="decision.explain", keeps=True, shows=("One team",)),
+    Step(who=VICE, at="pcpg", sees=("One team", "Carried and final")),
+    Step(who=VICE, at="pcpg", types=f"/quorate explain pcpg-{YEAR}-1", keeps=True, shows=("One team",)),
     Step(who=VICE, at=OPEN, taps="approval.need"),
     Step(who=VICE, at=MESSAGES, sees=("your organisation must approve this",)),
     Step(who=PLANNER, at="pcpg", sees=("to get their organisation’s approval",)),
