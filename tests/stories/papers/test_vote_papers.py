@@ -127,7 +127,7 @@ async def test_the_secretary_adds_a_paper_and_the_chair_restarts_an_urgent_vote_
     await slack.press(GP, CHANNEL, card["ts"], "vote.for")
 
     await open_change_form(workspace, SECRETARY, card)
-    assert list(read_fields(slack, SECRETARY)) == ["file", "note"]
+    assert list(read_fields(slack, SECRETARY)) == ["title", "file", "note"]
     assert "decision.correct" not in slack.actions(slack.view(SECRETARY))
     await slack.submit(SECRETARY, {"file": [slack.hand_in("Quote.docx", WORD)]})
     assert {"decision.papers", "vote.change"} <= set(slack.actions(await workspace.told(GP, "added a paper")))
