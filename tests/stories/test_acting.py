@@ -83,11 +83,12 @@ async def test_a_free_proxy_for_a_period_asks_its_holder_each_time_with_buttons_
     assert "For (1)\nAnita Desai" in "\n".join(read(slack.view("U0PHARMACY")["blocks"]))
 
 
-async def test_an_outsider_names_nobody_and_learns_the_clause(workspace):
+async def test_an_outsider_names_nobody_and_learns_why(workspace):
+    """Clause 2.2 lists the members, but says nothing of cover, so it is not given as the reason."""
     await workspace.slack.command("U0FINANCE", CHANNEL, "/quorate alternate")
     view = str(workspace.slack.view("U0FINANCE"))
-    assert "2.2" in view
-    assert "Nothing was recorded" in view
+    assert "Nothing was recorded. Only members can ask someone to cover for them. If you should be a member" in view
+    assert "clause" not in view
 
 
 async def test_after_the_close_old_receipts_and_offers_have_no_buttons(workspace):
