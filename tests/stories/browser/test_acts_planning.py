@@ -14,6 +14,7 @@ CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
 SECRETARY = "Mair Hopkin"
 THERE = (VICE, PLANNER, "Robert Ashdown", "Carys Llewellyn", "Dewi Samuel", "Mostyn", "Eady")
 PUT = {"title": "One team", "how": "Agreed by consensus"}
+EXPLAIN = f"/quorate explain pcpg-{YEAR}-1"
 BEFORE = (
     Step(who=VICE, at="pcpg", types="/quorate agenda", keeps=True, shows=("Agenda",)),
     Step(who=VICE, at=OPEN, taps="agenda.add", fills={"title": "One team"}, shows=("One team",)),
@@ -26,10 +27,11 @@ MEETING = (
     Step(who=CHAIR, at=OPEN, taps="console.details", keeps=True, shows=("Evidence considered",)),
     Step(who=CHAIR, at=OPEN, fills=PUT, shows=("One team",)),
     Step(who=VICE, at="pcpg", sees=("One team", "Carried and final")),
-    Step(who=VICE, at="pcpg", types=f"/quorate explain pcpg-{YEAR}-1", keeps=True, shows=("One team",)),
+    Step(who=VICE, at="pcpg", types=EXPLAIN, keeps=True, shows=("One team",)),
     Step(who=VICE, at=OPEN, taps="approval.need"),
     Step(who=VICE, at=MESSAGES, sees=("your organisation must approve this",)),
-    Step(who=PLANNER, at="pcpg", sees=("to get their organisation’s approval",)),
+    Step(who=PLANNER, at="pcpg", sees=("It awaits approval by a member’s organisation. Do not act on this yet.",)),
+    Step(who=PLANNER, at="pcpg", types=EXPLAIN, shows=("to get their organisation’s approval",)),
     Step(who=PLANNER, at="pcpg", types="/quorate approval", sees=("your organisation must still approve",)),
 )
 
