@@ -152,7 +152,7 @@ AFTER_THE_CLOSE = (
     Step(
         who=DENTIST,
         types=f"/quorate object cluster-{YEAR}-5",
-        fills={"words": "I did not call."},
+        fills={"claim": "I did not vote", "words": "I did not call."},
         sees=("Objection recorded",),
     ),
     Step(who=GP, sees=("is incorrect", "so it stands", "I did not call.")),
@@ -319,6 +319,7 @@ async def test_the_chair_confirms_one_recorded_casting_vote_and_refuses_another(
     secretary = await start_meeting(demo, *titles)
     for title in titles:
         await record_casting_vote(secretary, title)
+    assert "Meeting closed." in await secretary.close_meeting()  # The request to confirm waits for the summary.
     await demo.slack.close("U0SECRETARY")
     both, last = ("Confirm 2 results",), ("Confirm this result", titles[1])
     steps = (
