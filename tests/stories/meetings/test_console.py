@@ -8,7 +8,7 @@ import pytest
 
 from bot.cli import adopt
 from bot.services.agenda.notes import merge_notes
-from bot.services.record import confirmers
+from bot.services.meetings import closing_checks
 from bot.terms.reading import read_terms_data
 from bot.views.components.blocks import button
 from tests.databases import sqlite_url
@@ -149,10 +149,13 @@ async def test_the_proposer_is_the_member_who_was_named_and_never_the_secretary(
     await secretary.choose("how", "hands")
     await secretary.press("console.supporters")
     await secretary.submit(proposed_by="Huw Bevan", seconded_by=["Anita Desai"])
+    await secretary.press("console.slack")  # Only a vote in Slack has a card.
     await workspace.until(lambda: "Proposed by Huw Bevan" in str(workspace.cards()), "the motion's card")
+    await secretary.press("console.hands")
     await secretary.choose("most", "For")
     await secretary.submit()
     await secretary.put("That the clinics open on Saturdays.", "hands")
+    await secretary.press("console.slack")
     await workspace.until(lambda: "open on Saturdays" in str(workspace.cards()), "the second card")
     assert "Proposed by" not in str(workspace.cards()[-1])
 
@@ -167,7 +170,7 @@ async def test_the_secretarys_record_closes_the_vote(workspace, secretary):
 async def test_two_people_see_the_same_step_and_the_chair_closes_what_the_secretary_may_not(
     workspace, chair, secretary, monkeypatch
 ):
-    monkeypatch.setattr(confirmers, "has_interest", lambda _tx, _matter, person: person == SECRETARY)
+    monkeypatch.setattr(closing_checks, "has_interest", lambda _tx, _matter, person: person == SECRETARY)
     await secretary.submit(text=MOTION)
     assert MOTION in await chair.open()
     await chair.submit(how="hands")
