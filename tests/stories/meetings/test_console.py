@@ -320,7 +320,7 @@ async def test_a_cost_in_the_motion_is_asked_about_on_the_same_screen(workspace,
     assert "Enter an amount" in await chair.try_submit(text="That we buy a fridge for £2,400.", amount="lots")
     await chair.submit(amount="")
     assert "Does this involve spending?" in await chair.submit(how="agreed")
-    await chair.submit(money="some", **{"class": "financial"})
+    assert "Enter the cost." in await chair.try_submit(money="some", **{"class": "financial"})
     assert "Carried, not yet final" in await chair.submit(amount="2,400")
     await chair.next_item()
     await chair.fill_in("console.defer")
