@@ -36,10 +36,10 @@ LISTS |= {"restore-notice", "restore-votes", "balances-changed"}  # These have a
 LISTS |= {"correct.save", "correct.settle"}  # These have a row for each correction.
 LISTS |= {"setup.differences"}  # This has a row for each example that differs.
 TITLES = re.compile(
-    rf"“[^”]*”|^Clause .*|^[\w ]+ meeting, (?:\w+ )?\d+ .*|Wound-care clinic[\w …]*|{TITLE}|Holder of [\w-]+"
+    rf"“[^”]*”|^Clause .*|(?<=Verification code: ).*|^[\w ]+ meeting, (?:\w+ )?\d+ .*|Wound-care clinic[\w …]*|{TITLE}|Holder of [\w-]+"
     r"|Rhydfelin (?:Pan Cluster Planning Group|Cluster)|Partnership Management Group|School governing body"
 )
-"""Quotations, and the names of proposals, meetings, committees and the sample members."""
+"""Quotations, a verification code's random words, and the names of proposals, meetings, committees and the sample members."""
 WORD = re.compile(r"[^\W_][\w’'.,:/-]*")
 BLOCK_TYPES = frozenset({"header", "section", "context", "actions", "input", "divider", "rich_text"})
 RETIRED_FORMS = {act.removesuffix("+") for act in RETIRED if act.endswith("+")}

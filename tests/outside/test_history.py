@@ -436,6 +436,7 @@ async def test_back_and_reload_in_a_browser_and_its_error_pages(demo, phone, bro
     await page.go_back()
     await expect(page.locator("h1")).to_have_text("Decision log")
     await page.goto(phone.origin + phone.page.url)
+    await page.locator("details", has_text="I’m away").locator("summary").click()
     await press("I’m away", "What will you miss?")
     await press("Continue", "Who will cover")
     await page.get_by_role("radio", name="A proxy").check()

@@ -35,7 +35,7 @@ class Step:
     types: str = ""
     on: tuple[str, ...] = ()
     row: str = ""
-    """Text that identifies the row whose button is tapped, if several rows have the same button."""
+    """Text that identifies the row whose button, beside or below it, is tapped if several rows have the same one."""
     taps: str = ""
     picks: str = ""
     sure: bool = False
@@ -98,7 +98,8 @@ async def _tap(window: Window, step: Step) -> None:
     else:
         place = window.page.locator("#home-blocks") if step.at == HOME else window.dialog
     if step.row:
-        place = place.locator("[data-block]").filter(has_text=step.row)
+        row = place.locator("[data-block]").filter(has_text=step.row)
+        place = row.or_(row.locator("xpath=following-sibling::*[1][contains(@class, 'block-actions')]"))
     if step.picks:
         select = place.locator(f'select[data-action-id="{step.taps}"]').first
         label = await select.locator("option", has_text=step.picks).first.inner_text()
