@@ -64,6 +64,12 @@ def check_write_up(tx, motion, outcome):
     assert outcome.result is Result.UNDETERMINED
 
 
+def check_scheduled_write_up(tx, motion, outcome):
+    meeting = tx.tabled(motion.id).meeting
+    assert (tx.tabled(motion.id).agreed, tx.sitting(meeting).state) == (True, SittingState.CLOSED)
+    assert (motion.text in SUBJECTS, motion.amount_pence, outcome.result) == (True, None, Result.CARRIED)
+
+
 TOURS = {
     "Declare an interest": ("cluster", check_interest, "left 8 in favour. Spending needs 75% of the other 11 members"),
     "Name a deputy": ("cluster", check_deputy, "Dr Ffion Morris took your place"),
@@ -72,10 +78,12 @@ TOURS = {
     "Partners who disagree": ("pmg", check_partners, "referred the item to their next meeting"),
     "Write up a meeting": ("pcpg", check_write_up, "until the Chair confirms it"),
 }
+SCHEDULED_WRITE_UP = ("pcpg", check_scheduled_write_up, "ready to send to members")
+"""Weeks later the tour writes up a meeting that Quorate scheduled, so a decision with no cost needs no second person."""
 
 
-async def take_and_check(visitor, demo, title):
-    committee, check, ending = TOURS[title]
+async def take_and_check(visitor, demo, title, expected=None):
+    committee, check, ending = expected or TOURS[title]
     assert ending in await visitor.take_tour(title)
     await expect(visitor.guide.get_by_role("button", name=f"{title} (done)")).to_be_visible()
 
@@ -122,5 +130,7 @@ async def test_after_the_first_steps_every_tour_can_be_taken_in_reverse_and_agai
     await visitor.send()
     await expect(visitor.dialog.locator(".dialog-guide")).to_contain_text("Try a short tour next. Close this window")
     await visitor.close()
-    for title in (*reversed(TOURS), *TOURS):
+    *others, write_up = TOURS
+    for title in (*reversed(TOURS), *others):
         await take_and_check(visitor, demo, title)
+    await take_and_check(visitor, demo, write_up, SCHEDULED_WRITE_UP)
