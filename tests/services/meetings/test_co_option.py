@@ -136,7 +136,7 @@ async def test_a_refused_appointment_takes_with_it_the_results_that_counted_the_
     accepted(await tick(world, meeting))
     following = await enter_motion(world, meeting, 1, against=[VACANT])
     await finish_meeting(world, meeting)
-    assert "after the meeting began, and is to be confirmed." in await past.read_minutes(world, meeting)
+    assert "after the meeting started, and is to be confirmed." in await past.read_minutes(world, meeting)
     (appointment,) = await past.list_entry_ids(world, meeting)
     accepted(await past.answer(world, "lead", appointment, is_correct=is_correct))
     assert [await get_result(world, motion) for motion in (election, following)] == [("carried",), result]

@@ -32,9 +32,7 @@ async def test_twelve_chairs_are_no_ordinary_matter_until_somebody_says_so_and_t
     assert set(late.errors) == {"date"}
     assert (await workspace.fill_in("U0LEAD", **matter, date=day, time="17:00")).result == "update"
     assert NAMED in page(workspace)
-    assert (await workspace.fill_in("U0LEAD")).errors == {
-        "money": "Choose whether this involves spending (clause 3.2.4)."
-    }
+    assert (await workspace.fill_in("U0LEAD")).errors == {"money": "Choose whether this involves spending."}
     assert "for decisions with no spending" in (await workspace.fill_in("U0LEAD", money="some")).errors["class"]
     await workspace.fill_in("U0LEAD", money="none")
     await wait_for_confirmation(workspace, "U0LEAD", "Vote started.")
