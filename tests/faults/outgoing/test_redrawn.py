@@ -85,10 +85,10 @@ async def test_a_reminder_that_stands_is_drawn_anew_as_often_as_it_takes(databas
         await _vote(office, PEOPLE[0], Choice.FOR, "vote")
         await office.until(lambda: office.errors["no_answer"] == 2, "two lost answers")
         await office.idle()
-        (stood,) = await office.owed("state", "sent_ts", key="k")
+        (stood,) = await office.owed("state", "sent_ts", kind="receipt")
         assert stood["state"] == "sent"
-        shown = next(one for one in office.slack.dms(PEOPLE[0]) if one["ts"] == stood["sent_ts"])
-        assert office.slack.actions(shown) == ["decision.needed"], shown
+        (shown,) = office.slack.dms(PEOPLE[0])  # The receipt has taken the reminder's place.
+        assert (shown["ts"], shown["text"][:13]) == (stood["sent_ts"], "Vote recorded"), shown
         assert office.came(since)
 
 

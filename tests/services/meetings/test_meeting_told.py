@@ -43,8 +43,11 @@ async def test_a_decision_by_consensus_names_those_who_were_there_and_nobody_as_
         f"Person {PEOPLE[seat]}"
         for seat in ("third-sector", "mental-health", "medicines", "senior-manager", "development-manager")
     ]
-    for shown in (result(brief, SAY), signature_request(brief, {}, SAY)):
-        assert "Agreed by consensus, 7 present" in shown.text
+    for shown, text in (
+        (result(brief, SAY), "Agreed by consensus, 7 present"),
+        (signature_request(brief, {}, SAY), "agreed by consensus, with 7 of 12 voting members present"),
+    ):
+        assert text in shown.text
         assert "0 members" not in str(shown)
 
 
