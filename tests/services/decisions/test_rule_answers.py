@@ -14,7 +14,7 @@ from bot.services.duties.owed import to_do
 from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome
 from bot.services.minutes.write_up_answers import answer_write_up
-from bot.services.record.entries import list_entry_confirmers
+from bot.services.record.confirmers import list_entry_confirmers
 from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
 from storage.facts import ItemState
 from storage.facts.stating import Verdict
