@@ -26,7 +26,6 @@ NEVER_AWAY = {
 ABOUT_SLACK = {
     "tells officers about the channel itself": "channel-alert-* message-alert-channel guest-by-hand-*"
     " channel-language* button-channel-* setup-language review-channel review-public review-shared",
-    "says who can read a comment, wherever it is written": "comment-readers",
     "tells someone who is moving to Slack what to type there": "link-code-how",
 }
 EXEMPT = [name for names in (NEVER_AWAY | ABOUT_SLACK).values() for name in names.split()]

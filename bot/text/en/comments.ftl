@@ -3,7 +3,7 @@
 title-comment = Comment
 submit-comment = Send comment
 comment-readers = Members, and anyone in the committee’s channel, will see your comment and name.
-    .away = Members, and anyone who can read the vote in Slack, will see your comment and name.
+    .away = Members, and anyone in Slack who can read the vote, will see your comment and name.
 comment-readers-confidential = Only those who may read this confidential vote will see your comment and name.
 comment-words = Your comment
     .hint = It is not a vote, and Quorate doesn’t add how you voted.
