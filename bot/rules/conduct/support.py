@@ -63,6 +63,19 @@ def enough_ask(terms: Terms, rule: Rule, by: Collection[str], vacant: Collection
     return Finding(code=code, clause=rule.clause, met=bool(answer.met), facts={**facts}, reading=rule.reading)
 
 
+def check_named_support(
+    terms: Terms, rule: Rule, named: Collection[str], others: Collection[str], vacant: Collection[str] = _NOBODY
+) -> Finding | None:
+    """Return why the seats in `named` can't have been some of a motion's supporters, or None if they can.
+
+    `others` are the seats that may have supported it without being minuted. Each is tried alone, and then all together.
+    """
+    additions = ((), *((seat,) for seat in others), others)
+    if not named or any(enough_ask(terms, rule, (*named, *added), vacant).met for added in additions):
+        return None
+    return enough_ask(terms, rule, named, vacant)
+
+
 def _get_voting_units(terms: Terms, seats: frozenset[str]) -> frozenset[str]:
     """Return the voting units of these seats: the seats themselves, or their organisations."""
     voting = seats & terms.voters

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_take_chair
-from bot.rules.conduct.support import enough_ask, seconders
+from bot.rules.conduct.support import check_named_support, seconders
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel, Ruling
 from bot.rules.terms.interests import KINDS
@@ -14,6 +14,7 @@ from bot.services.corrections.applying import list_taken_order
 from bot.services.corrections.interests import find_seat, list_declared
 from bot.services.corrections.options import list_attendance, list_business, list_open_items
 from bot.services.corrections.timeline import load_timeline
+from bot.services.meetings.tabling import is_fully_named
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.stays import ARRIVED
 from storage.facts import ItemKind, ItemState
@@ -136,13 +137,16 @@ def _check_support(tx: Transaction, meeting: MeetingFacts, change: SupportChange
         return _error("subject", "correction-not-listed")
     there = (row for row in list_attendance(tx, meeting) if row.state in ARRIVED)
     seats = {row.person: row.seat for row in there if row.seat in meeting.terms.seat_ids}
-    if not change.people or not seats.keys() >= set(change.people):
+    named = [person for person in change.people if person]
+    if not seats.keys() >= set(named):
         return _error("proposer", "supporter-not-there")
-    if len(set(change.people)) < len(change.people):
+    if len(set(named)) < len(named):
         return _error("seconders", "supporter-twice")
-    rule = seconders(meeting.terms, motion.decision_class, Channel.MEETING)
-    enough = enough_ask(meeting.terms, rule, tuple(seats[person] for person in change.people)) if rule else None
-    return {"seconders": enough} if enough is not None and not enough.met else {}
+    if (rule := seconders(meeting.terms, motion.decision_class, Channel.MEETING)) is None:
+        return {}
+    others = () if is_fully_named(change.people) else seats.values()
+    finding = check_named_support(meeting.terms, rule, [seats[person] for person in named], others)
+    return {} if finding is None else {"seconders": finding}
 
 
 def _check_item(tx: Transaction, meeting: MeetingFacts, change: ItemChange) -> _Errors:

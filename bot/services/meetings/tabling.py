@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.calendar.notice import short_notice
 from bot.rules.conduct.putting import wrong_meeting
-from bot.rules.conduct.support import enough_ask, seconders
+from bot.rules.conduct.support import check_named_support, seconders
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
@@ -53,7 +53,7 @@ from bot.services.people.at_meeting import (
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_dates import date_at_meeting, date_decision
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_hours import before_its_time
+from bot.services.people.meeting_hours import before_its_time, dispersed
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.dispute_stage import still_in_dispute
 from bot.services.record.disputes import is_in_force
@@ -190,7 +190,8 @@ def _check_and_put(
     if links.replaces and not command.replaces:  # What it replaces can decide its budget.
         return _check_and_put(tx, meeting, roll, item, replace(command, replaces=links.replaces))
     agreed = sought is not None and command.consensus == AGREED
-    error = out_of_order(tx, meeting, item, draft.decision_class, command.supported_by)
+    is_online = command.is_in_slack and not agreed and dispersed(meeting.terms, meeting.meeting, tx.now()) is None
+    error = out_of_order(tx, meeting, item, draft.decision_class, command.supported_by, needs_names=is_online)
     error = error or check_replaces(tx, item, command.replaces, rescinds=command.rescinds)
     error = error or check_motion_keeps_spending(tx, meeting.terms, item, draft, command.replaces)
     if (error := error or _check_all_heard(tx, roll, command, draft, agreed=agreed)) is not None:
@@ -395,18 +396,25 @@ def _put(
 
 
 def out_of_order(
-    tx: Transaction, house: MeetingFacts, item: AgendaItem, decision_class: str, people: tuple[str, ...]
+    tx: Transaction,
+    house: MeetingFacts,
+    item: AgendaItem,
+    decision_class: str,
+    people: tuple[str, ...],
+    *,
+    needs_names: bool = True,
 ) -> FieldErrors | None:
     """Return form errors if the motion is at the wrong type of meeting, or lacks notice or supporters.
 
-    `people` lists the proposer ("" if not given), then the seconders.
+    `people` lists the proposer ("" if not given), then the seconders. `needs_names` is for a vote that Quorate is about
+    to open. A motion that is only being recorded was seconded in the room, whether or not the names were taken down.
     """
     terms, held_at = house.terms, house.meeting.held_at
     kind = terms.decision_class(decision_class)
     error = wrong_meeting(kind, house.meeting.kind)
     if error is None and kind.notice is not None:
         error = short_notice(terms, kind.notice, _get_notice_time(house, item), held_at, days_off(terms, held_at))
-    errors = {"class": error} if error else _check_supporters(tx, house, item, decision_class, people)
+    errors = {"class": error} if error else _check_supporters(tx, house, item, kind.id, people, needs_names=needs_names)
     return FieldErrors(errors=errors) if errors else None
 
 
@@ -416,12 +424,19 @@ def _get_notice_time(meeting: MeetingFacts, item: AgendaItem) -> datetime | None
 
 
 def _check_supporters(
-    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, decision_class: str, people: tuple[str, ...]
+    tx: Transaction,
+    meeting: MeetingFacts,
+    item: AgendaItem,
+    decision_class: str,
+    people: tuple[str, ...],
+    *,
+    needs_names: bool,
 ) -> dict[str, Finding]:
     """Return errors, by field, unless the supporters are present, not ruled out, and enough. Each counts once."""
     terms = as_for(meeting.terms, decision_class)
     rule = seconders(terms, decision_class, Channel.MEETING)
-    if rule is None and not any(people):
+    needs_names = needs_names and rule is not None
+    if not needs_names and not any(people):
         return {}
     roll = take_roll(tx, meeting, item)
     taking_part = (meeting.there.keys() & terms.seat_ids) - roll.ruled_out - roll.unconfirmed_seats
@@ -430,10 +445,18 @@ def _check_supporters(
         for seat in sorted(taking_part, key=lambda seat_id: (seat_id in terms.voters, seat_id))
     }
     for name, named in (("proposed_by", people[:1]), ("seconded_by", people[1:])):
-        if not seat_of.keys() >= set(named):
+        if any(person not in seat_of for person in named if person or needs_names):
             return {name: Finding(code="supporter-not-there", met=False, reading="entry")}
     if rule is None and people[0] in people[1:]:
         return {"seconded_by": Finding(code="supporter-twice", met=False, reading="entry")}
+    if rule is None:
+        return {}
     vacant = [seat for seat in terms.seat_ids if meeting.holders.get(seat) is None]
-    finding = None if rule is None else enough_ask(terms, rule, [seat_of[person] for person in people], vacant)
-    return {} if finding is None or finding.met else {"seconded_by": finding}
+    others = () if needs_names or is_fully_named(people) else seat_of.values()
+    finding = check_named_support(terms, rule, [seat_of[person] for person in people if person], others, vacant)
+    return {} if finding is None else {"seconded_by": finding}
+
+
+def is_fully_named(people: tuple[str, ...]) -> bool:
+    """Return whether both a proposer and a seconder are named, so that no supporter is taken to be missing."""
+    return len(people) > 1 and all(people)

@@ -24,10 +24,16 @@ def list_applied(tx: Transaction, sitting: Sitting) -> Sequence[RecordCorrection
     return tx.record_corrections(sitting.meeting, CorrectionState.APPLIED) if has_closed else ()
 
 
+def map_corrected_support(applied: Sequence[RecordCorrection]) -> dict[str, tuple[str, ...]]:
+    """Return the latest proposer and seconders of each motion for which they were corrected."""
+    changes = (row.change for row in applied if isinstance(row.change, SupportChange))
+    return {change.decision: change.people if any(change.people) else () for change in changes}
+
+
 def correct_items(items: tuple[ItemBrief, ...], applied: Sequence[RecordCorrection]) -> tuple[ItemBrief, ...]:
     """Leave out motions that were never put and interests that were never declared, and correct the proposers."""
     changes = [row.change for row in applied if isinstance(row.change, InterestChange)]
-    support = {row.change.decision: row.change.people for row in applied if isinstance(row.change, SupportChange)}
+    support = map_corrected_support(applied)
     return tuple(
         _correct_item(item, {change.person for change in changes if change.item == item.item.id}, support)
         if applied

@@ -19,6 +19,7 @@ from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import Presider, presider, presiding_over
 from bot.services.read_models.comments import describe_comments
+from bot.services.read_models.corrected_items import map_corrected_support
 from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced
 from bot.services.read_models.readers import ReaderBrief, add_correcting, add_extending, reader_on
 from bot.services.read_models.seats import seat_briefs
@@ -64,6 +65,7 @@ from bot.services.record.unchecked_rules import list_held_results, map_rule_conf
 from bot.services.record.urgency import is_urgent
 from bot.services.record.withdrawn_actions import describe_withdrawal
 from storage.facts import DecisionState, ItemState, OfferState
+from storage.facts.record_corrections import CorrectionState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -166,8 +168,10 @@ def _name_people(
 def _find_proposer(tx: Transaction, decision: Decision) -> str:
     """Return a motion's recorded proposer, or the member whose proposal someone else started as a vote."""
     if decision.channel is Channel.MEETING:
-        tabled = tx.tabled(decision.id)
-        return (tabled.supported_by or "").partition(",")[0] if tabled else ""
+        if (tabled := tx.tabled(decision.id)) is None:
+            return ""
+        applied = tx.record_corrections(tabled.meeting, CorrectionState.APPLIED) if decision.closed_at else ()
+        return next(iter(map_corrected_support(applied).get(decision.id, (tabled.supported_by or "").split(","))), "")
     proposal = tx.proposal_behind(decision.id) if decision.channel is Channel.REMOTE else None
     if proposal is None or proposal.proposed_by == decision.opened_by:
         return ""

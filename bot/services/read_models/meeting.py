@@ -334,7 +334,7 @@ def _list_named_in_items(items: Iterable[ItemBrief]) -> Iterator[str]:
         for entry in item.interests:
             yield from filter(None, (entry.declared_by, entry.ruled_by, entry.raised_by))
         for put in item.put:
-            yield from (*put.supported_by, *put.proxies.values())
+            yield from (*filter(None, put.supported_by), *put.proxies.values())
         if item.about is not None:
             yield item.about.opened_by
 

@@ -54,6 +54,7 @@ correct-title-wording = Geiriad a chost
 correct-title-support = Cynnig ac eilio
 correct-proposer = Cynigiwyd gan
 correct-seconders = Eiliwyd gan
+correct-no-support = Nid oes cynigydd nac eilydd wedi’i enwi.
 correct-title-item = Canlyniad eitem
 correct-title-order = Trefn yr eitemau
 correct-title-votes = Pleidleisiau coll

@@ -54,6 +54,7 @@ correct-title-wording = Wording and cost
 correct-title-support = Proposer and seconder
 correct-proposer = Proposed by
 correct-seconders = Seconded by
+correct-no-support = No proposer or seconder is named.
 correct-title-item = Item’s outcome
 correct-title-order = Order of items
 correct-title-votes = Missing votes

@@ -265,7 +265,7 @@ class ChangeForm:
         people = list({row.person: self._name_attender(row) for row in there}.items())[:MAX_OPTIONS]
         return [
             which_one,
-            form.chosen(form.question("proposer", "correct-proposer", self.words), people),
+            form.chosen(form.question("proposer", "correct-proposer", self.words, optional=True), people),
             form.several(form.question("seconders", "correct-seconders", self.words, optional=True), people),
         ]
 

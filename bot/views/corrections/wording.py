@@ -10,6 +10,7 @@ from bot.text.marks import own, own_lines, person, strong
 from bot.text.naming import body_words, holder_of
 from bot.views.meetings.agenda_rows import number_items
 from bot.views.meetings.items import item_title
+from bot.views.meetings.motions import describe_support
 from bot.views.papers.minute_order import list_moments
 from storage.facts import PresenceState
 from storage.facts.record_corrections import (
@@ -91,11 +92,8 @@ def describe_change(brief: MeetingBrief, change: Change | None, words: Words) ->
             text = words.say("correct-wording-is", text=own_lines(change.text, MAX_QUOTED))
             return [strong(own(change.title, MAX_TITLE)), text, *filter(None, [cost])]
         case SupportChange():
-            proposer, *others = (name_person(brief, who) for who in change.people)
-            said = words.say(
-                "motion-seconded" if others else "motion-proposed", who=proposer, others=words.listing(others)
-            )
-            return [strong(name_decision(brief, change.decision, words)), said]
+            support = describe_support([who and name_person(brief, who) for who in change.people], words)
+            return [strong(name_decision(brief, change.decision, words)), support or words.say("correct-no-support")]
         case ItemChange() | OrderChange():
             return [strong(name_item(brief, change.item, words)), _describe_item(brief, change, words)]
         case ProxyChange():

@@ -26,6 +26,7 @@ from bot.views.decisions.status import describe_status
 from bot.views.decisions.tallies import agreed_there, explains_result, heads
 from bot.views.decisions.ties import TIES, describe_declined_casting, explain_tie
 from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
+from bot.views.meetings.motions import describe_support
 from bot.views.meetings.result_status import classify_ratification
 from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
 from bot.views.papers.runs import NAME, labelled, runs, typed
@@ -148,11 +149,10 @@ def _introduce_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[
     sentences = [words.say("minutes-looked-at", said=own(put.looked_at, MAX_QUOTE))] if put.looked_at else []
     sentences = [words.say("full-stop", sentence=sentence.removesuffix(".")) for sentence in sentences]
     sentences.append(who_was(put.decision.consulted, words))
-    match [own(brief.names.get(who, ""), NAME) or name_person(who, brief, words) for who in put.supported_by]:
-        case [proposer]:
-            sentences.append(words.say("motion-proposed", who=proposer))
-        case [proposer, *seconders]:
-            sentences.append(words.say("motion-seconded", who=proposer, others=words.listing(seconders)))
+    names = [
+        who and (own(brief.names.get(who, ""), NAME) or name_person(who, brief, words)) for who in put.supported_by
+    ]
+    sentences.append(describe_support(names, words))
     if spending := all_said(put.money, brief.terms, put.decision.decision_class, words):
         sentences.append(f"{words.say('money-back-label')} {spending}")
     return sentences

@@ -48,7 +48,7 @@ async def test_a_motion_is_put_once_two_who_are_there_support_it_and_the_minutes
     brief = await m.look(world, meeting, m.LEAD)
     fields = {one.get("block_id"): one for one in motion_step(brief, brief.items[-1], words())["blocks"]}
     assert len(fields["seconded_by"]["element"]["options"]) == 7
-    assert fields["proposed_by"]["optional"] is fields["seconded_by"]["optional"] is (place == "ordinary")
+    assert fields["proposed_by"]["optional"] is fields["seconded_by"]["optional"] is True
 
     async def put(*seats):
         return wrong(await m.put(world, meeting, supported_by=tuple(PEOPLE.get(one, "") for one in seats)))
