@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 import re
+import sys
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from importlib.resources import files
 from typing import Any
 
-from fluent.runtime import FluentBundle, FluentResource
+from fluent.runtime import FluentBundle, FluentResource, resolver
 from fluent.syntax.ast import MessageReference, TermReference
 from fluent.syntax.visitor import Visitor
 
 from bot.text.welsh import article, aspirate, soften
+
+# Fluent refuses a long value, to guard against a hostile catalogue, and has no option for this. Our catalogues are
+# trusted, and their values include lists and typed text, which the views shorten to fit.
+resolver.MAX_PART_LENGTH = sys.maxsize
 
 ENGLISH = "en"
 _ENTRY = re.compile(r"^(?=(-?[a-zA-Z][\w-]*) *=)", re.MULTILINE)

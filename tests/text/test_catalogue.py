@@ -63,3 +63,10 @@ def test_a_sentence_brings_those_to_which_it_refers(monkeypatch):
     assert (said, len(errors)) == ("two\nlines, a = b, one and an owl", 0)
     assert made.pattern("first.absent") is None
     assert made.pattern("fourth") is None
+
+
+@pytest.mark.parametrize("length", [2500, 2501, 100_000])
+def test_a_value_of_any_length_is_said_in_full(length):
+    made = Catalogue("en", "list = { $count ->\n    [one] { $items }\n   *[other] { CAP($items) }, { $items }.\n}\n")
+    items = "x" * length
+    assert made.format("list", {"count": 2, "items": items}) == f"X{items[1:]}, {items}."
