@@ -36,7 +36,7 @@ from tests.views.reading import read
 
 GP, DENTIST = PEOPLE["gp"], PEOPLE["dental"]
 RECEIPT, HOLD, SECOND = "write-up-receipt", timedelta(hours=2), timedelta(seconds=1)
-PER_MOTION = {"card", "result", "result-notice", "recorded-receipt", "counted"}
+PER_MOTION = {"card", "result", "result-notice", "recorded-receipt", "counted", "vote-objected", "count-denied"}
 
 
 async def deliver(world):
@@ -159,7 +159,7 @@ async def test_each_fact_can_be_objected_to_and_the_channel_hears(world):
     accepted(await world.do(object_to_vote, ObjectToVote, DENTIST, decision=voted))
     accepted(await world.do(deny, Deny, DENTIST, decision=agreed, said=Denies.AGREEING))
     posts, edits = await deliver(world)
-    assert list_sent(posts).count(("result", TALKS)) == 2
+    assert [kind for kind, to in list_sent(posts) if to == TALKS] == ["count-denied", "vote-objected"]
     receipt = find(edits, RECEIPT, DENTIST)
     assert "You said the vote recorded for you is incorrect." in text(receipt)
     assert "You said you did not agree." in text(receipt)
