@@ -11,7 +11,7 @@ from bot.services.common.permissions import PERMISSIONS
 from bot.services.console.note_drafts import TypedHands, find_draft, find_hands_draft, find_motion_draft
 from bot.services.console.starting import Expected, list_expected
 from bot.services.console.steps import MeetingStep, Stage, find_step
-from bot.services.corrections.settling import count_doubts
+from bot.services.corrections.settling import check_settler, count_doubts
 from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
 from bot.services.meetings.mistaken_hands import count_hands
@@ -81,6 +81,8 @@ class Console:
     """How many corrections to the minutes that are up for approval were accepted."""
     doubts: int = 0
     """How many questions about their record this meeting can settle."""
+    can_settle: bool = True
+    """The reader may record the answers to them."""
     has_dispersed: bool = False
     """The meeting is being entered afterwards, so members can no longer vote online."""
     not_awaited: frozenset[str] = frozenset()
@@ -160,7 +162,7 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
         return replace(console, expected=list_expected(tx, meeting, reader), welcome_draft=draft.typed if draft else "")
     if entry is not None and (entry.item.kind == "minutes" or entry.item.standing == StandingItem.MATTERS_ARISING):
         waits = step.stage is Stage.MINUTES and will_approval_wait(tx, meeting, reader)
-        return _add_matters_arising(tx, replace(console, approval_waits=waits), entry.item)
+        return _add_matters_arising(tx, replace(console, approval_waits=waits), meeting, entry.item)
     if step.stage is Stage.RATIFICATION:
         asked = find_ratifying_meeting(tx, AskedToRatify(act=query.act, decision=step.decision))
         return replace(console, ratification=asked, is_out_of_reach=_is_out_of_reach(tx, step.decision, asked))
@@ -218,7 +220,7 @@ def _can_vote(tx: Transaction, meeting: MeetingFacts, vote: Decision, seat: str)
     return person is not None and not isinstance(check_ballot(tx, vote, tx.terms_on(vote), person, seat), Finding)
 
 
-def _add_matters_arising(tx: Transaction, console: Console, item: AgendaItem) -> Console:
+def _add_matters_arising(tx: Transaction, console: Console, meeting: MeetingFacts, item: AgendaItem) -> Console:
     earlier = (action for action in tx.actions(item.body) if action.meeting != item.meeting and action.done_at is None)
     corrections = tx.corrections(item.decision) if item.decision else ()
     # The screen may be shared with the room during Part I, so it shows only the actions that anyone may read.
@@ -227,6 +229,7 @@ def _add_matters_arising(tx: Transaction, console: Console, item: AgendaItem) ->
         open_actions=tuple(action for action in earlier if not is_item_hidden(tx, action.item, "")),
         corrections_made=sum(bool(entry.answers and entry.taken) for entry in corrections),
         doubts=count_doubts(tx, item.decision, tx.act.person),
+        can_settle=check_settler(tx, meeting, tx.act.person) is None,
     )
 
 

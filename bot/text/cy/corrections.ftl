@@ -212,6 +212,7 @@ step-confirm-relied = Mae cyfarfod i gadarnhau hyn, am fod canlyniad cynharach w
 
 title-settle-doubt = Setlo’r cofnod
 console-doubts = Setlwch { $count } cwestiwn am y cofnodion hyn cyn eu cymeradwyo.
+console-doubts-other-officer = Gofynnwch i swyddog arall setlo { $count } cwestiwn am y cofnodion hyn, gan mai chi a gofnododd bresenoldeb.
 settle-answer = Beth benderfynodd y cyfarfod?
 settle-accept = Cywiro’r cofnod
 settle-keep = Cadw’r cofnod fel y mae

@@ -224,6 +224,10 @@ console-doubts = { $count ->
     [one] Settle 1 question about these minutes before approving them.
    *[other] Settle { $count } questions about these minutes before approving them.
 }
+console-doubts-other-officer = { $count ->
+    [one] Ask another officer to settle 1 question about these minutes, as you recorded attendance.
+   *[other] Ask another officer to settle { $count } questions about these minutes, as you recorded attendance.
+}
 settle-answer = What did the meeting decide?
 settle-accept = Correct the record
 settle-keep = Keep the record as it is

@@ -268,7 +268,9 @@ def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
     lines = [corrected if item.minutes_sent else words.say("console-minutes-unsent")]
     lines = [words.say("minutes-before")] if item.minutes_of is not None and item.minutes_of.earlier else lines
     lines += [words.say("approve-minutes-open", count=item.open_corrections)] if item.open_corrections else []
-    lines += [strong(words.say("console-doubts", count=console.doubts))] if console.doubts else []
+    if console.doubts:
+        key = "console-doubts" if console.can_settle else "console-doubts-other-officer"
+        lines.append(strong(words.say(key, count=console.doubts)))
     is_own = item.minutes_of is not None and not item.minutes_of.earlier
     answers = ("approved" if item.minutes_sent else "send", *(["outside"] if is_own else []), "deferred")
     choices = list_choices("console-minutes", answers, words)
@@ -277,9 +279,11 @@ def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
     outcome = form.picked(Field(name="minutes", label=words.say("settle-outcome")), choices)
     blocks = [section(*lines), outcome, *_render_open_actions(console, words)]
     read = button("minutes.show", words.say("console-read-minutes"), item.item.decision)
-    settle = [button("correct.settle", words.say("title-settle-doubt"), item.item.decision)] if console.doubts else []
+    settle = button("correct.settle", words.say("title-settle-doubt"), item.item.decision)
     submit = "console-record-outcome" if item.minutes_sent else "console-continue"
-    return Middle(blocks=blocks, submit=submit, buttons=[*settle, read])
+    return Middle(
+        blocks=blocks, submit=submit, buttons=[settle, read] if console.doubts and console.can_settle else [read]
+    )
 
 
 def _render_open_actions(console: Console, words: Words) -> list[Block]:

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
+from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.drafts import AcceptObjection, accept_objection
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
@@ -15,7 +16,10 @@ from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, send_minutes
+from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.record.disputes import is_disputed
+from bot.text import words
+from bot.views.console.screen import render_console
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.corrections.correcting import (
     LEAD,
@@ -68,6 +72,11 @@ async def settle(world, meeting, by=SECRETARY, *, accepts, votes):
     key = (await read(world, meeting)).options.doubts[0].key
     answer = {"key": key, "accepts": accepts, "votes": votes, "note": "The record was settled."}
     return await world.do(settle_doubt, SettleDoubt, by, meeting=meeting, **answer)
+
+
+async def read_run_meeting(world, meeting, reader):
+    console = await world.ask(read_console, MeetingQuery, reader, meeting=meeting, reader=reader)
+    return str(render_console(console, words()))
 
 
 async def close_and_read(world, meeting):
@@ -226,6 +235,12 @@ async def test_whoever_records_the_next_meetings_attendance_cannot_also_settle_t
     following = await called(world, date="2027-01-14", kind="ordinary")
     world.now = HELD + timedelta(days=days)
     accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=following, present=("lead", *TEN)))
+    (item,) = [item for item in await world.look(lambda tx: tx.items(following)) if item.decision == meeting]
+    accepted(await world.do(take_item, TakeItem, SECRETARY, item=item.id))
+    assert "Settle the record" in await read_run_meeting(world, following, LEAD)
+    screen = await read_run_meeting(world, following, SECRETARY)
+    assert "Ask another officer to settle 1 question" in screen
+    assert "Settle the record" not in screen
     refused(await settle(world, meeting, accepts=False, votes=9), "settling-second-person")
     assert await check_disputed(world, motion)
     accepted(await settle(world, meeting, LEAD, accepts=False, votes=9))
