@@ -145,6 +145,10 @@ class Sitting:
     """When the meeting that approved the minutes was held. Earlier releases stored it only for a write-up."""
     has_entries: bool | None = None
     """It has a `MeetingEntry`."""
+    name: str | None = None
+    """What the meeting is called in place of its type, such as "Annual meeting"."""
+    opening_words: str | None = None
+    """Text for the top of its agenda and minutes, such as a summons."""
 
     @property
     def lacks_notice(self) -> bool:
@@ -224,6 +228,8 @@ class AgendaItem:
     """The earliest `settled_at`, if the meeting has since gone back to the item."""
     deferred_until: str | None = None
     """The first day (ISO) on which a meeting may take it again, if it was deferred beyond the next."""
+    label: str | None = None
+    """The number that was typed before its title, such as "3.1" or "a)". Show it through `label_items`."""
 
     @property
     def titles(self) -> tuple[str, ...]:

@@ -59,6 +59,7 @@ NOT_PERSONAL = {
         *("proposals.form", "ratifications.note", "recordcorrections.preview"),
         *("sentups.title", "sentups.words", "sentups.attention", "sentups.concern", "sentups.own"),
         *("sittings.matters", "sittings.place", "sittings.financial_log", "sittings.reason"),
+        *("sittings.name", "sittings.opening_words"),
         *("subgroups.name", "subgroups.purpose", "tableddecisions.looked_at", "translations.words", "uploads.title"),
     ),
     "It is what someone said on the business, or the evidence for their vote, and a result may rest on it.": (

@@ -58,6 +58,8 @@ class Sittings(Row, table=True):
     taken_order: str | None = None
     reopened_at: datetime | None = column(Instant(), nullable=True)
     has_entries: bool | None = None
+    name: str | None = column(Text(), nullable=True)
+    opening_words: str | None = column(Text(), nullable=True)
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),
@@ -105,6 +107,7 @@ class AgendaItems(Row, table=True):
     papers_withdrawn: str | None = None
     first_settled_at: datetime | None = column(Instant(), nullable=True)
     deferred_until: str | None = None
+    label: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),

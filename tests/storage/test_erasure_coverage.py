@@ -42,6 +42,7 @@ SHORT_EXCUSED = {
         appointments.place checkpoints.words codes.change dutiesdone.name handovers.place installations.organisation
         issued.form mandates.why passes.why proposals.amount proxies.unconfirmed_from proxyinstructions.answer
         meetingentries.nominee proxyinstructions.received sendings.stand_in toldlines.name
+        agendaitems.label
     """,
 }
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.calendar.notice import check_notice
 from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
+from bot.services.agenda.labels import Label, label_items
 from bot.services.agenda.order import is_listed
 from bot.services.common.visibility import Readers, Shown, can_see
 from bot.services.meetings.quorum import out_of_reach, quorum_at
@@ -192,9 +193,18 @@ class MeetingBrief:
 
     @property
     def agenda(self) -> list[tuple[int, ItemBrief]]:
-        """The items that are on the agenda, each with its number."""
+        """The items that are on the agenda, each with its position from 1. People are shown its `label` instead."""
         listed = (entry for entry in self.items if is_listed(entry.item))
         return list(enumerate(listed, 1))
+
+    @property
+    def labels(self) -> dict[str, Label]:
+        """The label of each item that is on the agenda, by ID."""
+        return label_items(entry.item for entry in self.items)
+
+    def label(self, position: int) -> Label:
+        """Return the label of the item that has this position in `agenda`."""
+        return list(self.labels.values())[position - 1]
 
     @property
     def left_off(self) -> list[ItemBrief]:

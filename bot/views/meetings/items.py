@@ -49,6 +49,17 @@ def item_title(one: ItemBrief, words: Words) -> str:
     return words.called(own(one.item.title, TITLE))
 
 
+def numbered_title(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """Return an item's title after its number, as in "3.1 Payments". One that is not on the agenda has no number."""
+    return add_number(item_title(entry, words), entry, brief)
+
+
+def add_number(text: str, entry: ItemBrief, brief: MeetingBrief) -> str:
+    """Put an item's number before text about it."""
+    label = brief.labels.get(entry.item.id)
+    return text if label is None else f"{label.shown} {text}"
+
+
 def find_proposer(entry: ItemBrief) -> str:
     """Return who suggested an item. For a sub-committee's report it is the sender, even if someone else added it."""
     return entry.item.proposed_by if entry.report is None else entry.report.sent_by
