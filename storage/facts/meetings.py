@@ -312,7 +312,7 @@ EVERYONE = "everyone"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionPoint:
-    """An action assigned to someone. `due` is a date (YYYY-MM-DD) or empty."""
+    """An action agreed at a meeting. `owner` is a person, `EVERYONE` or empty. `due` is YYYY-MM-DD or empty."""
 
     team: str
     id: str
@@ -329,6 +329,12 @@ class ActionPoint:
     """The ID of the absent partner's written position on which this commitment rests. None for other actions."""
     earlier: str | None = None
     """Identifies the imported row, if this was recorded before the body used Quorate."""
+    done_meeting: str | None = None
+    """The later meeting that closed it under matters arising, whenever that was entered."""
+    changed_at: datetime | None = None
+    """When its words, owner or due date were last changed in Quorate."""
+    removed_at: datetime | None = None
+    """When it was removed. The row stays, because its number may be in minutes that were sent."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

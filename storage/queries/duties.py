@@ -30,7 +30,9 @@ _SELECT_DONE_KEYS = Prepared(
 )
 _a = ACTIONS.table.c
 _SELECT_OPEN_ACTIONS = Prepared(
-    ACTIONS.select().where(_a.body == bindparam("body"), _a.done_at.is_(None)).order_by(_a.due, _a.id)
+    ACTIONS.select()
+    .where(_a.body == bindparam("body"), _a.done_at.is_(None), _a.removed_at.is_(None))
+    .order_by(_a.due, _a.id)
 )
 MARKS, GROUPS = RowMapper(Marked, Marks), RowMapper(SubGroup, SubGroups)
 _m, _g = MARKS.table.c, GROUPS.table.c

@@ -47,7 +47,9 @@ _SELECT_TABLED, _SELECT_CORRECTIONS = of_meeting(TABLED, "decision"), of_meeting
 _a = ACTIONS.table.c
 _SELECT_ACTIONS = Prepared(ACTIONS.select().where(_a.body == bindparam("body")).order_by(_a.due, _a.entered_at, _a.id))
 _SELECT_ACTIONS_BY_OWNER = Prepared(
-    ACTIONS.select().where(_a.owner == bindparam("owner")).order_by(_a.due, _a.entered_at, _a.id)
+    ACTIONS.select()
+    .where(_a.owner == bindparam("owner"), _a.removed_at.is_(None))
+    .order_by(_a.due, _a.entered_at, _a.id)
 )
 _s = SITTINGS.table.c
 _SELECT_IN_STATE = Prepared(
@@ -325,7 +327,10 @@ class MeetingQueries(OutcomeQueries):
         return self._find(ACTIONS, action)
 
     def actions(self, body: str) -> tuple[ActionPoint, ...]:
-        """Return a body's actions by due date, with undated actions first."""
+        """Return a body's actions by due date, with undated actions first. Removed actions are left out."""
+        return tuple(action for action in self.all_actions(body) if action.removed_at is None)
+
+    def all_actions(self, body: str) -> tuple[ActionPoint, ...]:
         return self._all(ACTIONS, _SELECT_ACTIONS, body=body)
 
     def actions_of(self, owner: str) -> tuple[ActionPoint, ...]:
@@ -335,8 +340,11 @@ class MeetingQueries(OutcomeQueries):
         names = ("meeting", "words", "owner", "due", "earlier")
         ACTIONS.update(self._link, self.team, action.id, {name: getattr(action, name) for name in names})
 
-    def finish_action(self, action: str, at: datetime | None) -> None:
-        ACTIONS.update(self._link, self.team, action, {"done_at": at})
+    def finish_action(self, action: str, at: datetime | None, meeting: str | None = None) -> None:
+        self.update_action(action, done_at=at, done_meeting=meeting)
+
+    def update_action(self, action: str, **changes: Any) -> None:
+        ACTIONS.update(self._link, self.team, action, changes)
 
     def add_correction(self, correction: Correction) -> None:
         self._add(CORRECTIONS, correction)

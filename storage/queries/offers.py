@@ -76,7 +76,7 @@ _SELECT_BODIES_ASKING = Prepared(
             for table, column, open_ in (
                 (NOMINATIONS.table, _n.person, "state = 'offered'"),
                 (_mandates, _mandates.c.person, "state = 'offered'"),
-                (_actions, _actions.c.owner, "done_at IS NULL"),
+                (_actions, _actions.c.owner, "done_at IS NULL AND removed_at IS NULL"),
             )
         )
     )

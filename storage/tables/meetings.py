@@ -206,6 +206,9 @@ class ActionPoints(Row, table=True):
     done_at: datetime | None = column(Instant(), nullable=True)
     position: str | None
     earlier: str | None
+    done_meeting: str | None
+    changed_at: datetime | None = column(Instant(), nullable=True)
+    removed_at: datetime | None = column(Instant(), nullable=True)
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),
