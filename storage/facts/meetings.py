@@ -137,6 +137,8 @@ class Sitting:
     """The IDs of the items in the order in which they were taken, separated by spaces, if that has been corrected."""
     reopened_at: datetime | None = None
     """When the meeting was last reopened, having been closed too early."""
+    named_votes: str | None = None
+    """The IDs of the motions that are marked as recorded votes, separated by spaces."""
     outside_notice: OutsideNotice | None = None
     """Set if the meeting was entered afterwards. `called_by` then entered it, and notice was given at `called_at`."""
     approved_outside_at: datetime | None = None

@@ -56,6 +56,7 @@ class Sittings(Row, table=True):
     approving_meeting_at: datetime | None = column(Instant(), nullable=True)
     approved_outside_at: datetime | None = column(Instant(), nullable=True)
     taken_order: str | None = None
+    named_votes: str | None = None
     reopened_at: datetime | None = column(Instant(), nullable=True)
     has_entries: bool | None = None
     name: str | None = column(Text(), nullable=True)

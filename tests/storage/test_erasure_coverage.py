@@ -17,7 +17,7 @@ NOT_TYPED_BY_NAME = {
         about account adds_to again_of answers asked attendee author ballot became body bot budget channel corrected_as
         correction corrects cover decision earlier grantor holder holder_person id interest item key later mandate
         matter meeting meetings member message office origin owner parent person presenter presiding ref replaces
-        request rule seat sent_channel sponsors subject taken_order team to uploads uuid was
+        request rule seat sent_channel sponsors subject named_votes taken_order team to uploads uuid was
     """,
     "It holds a code.": """
         answer_type claim clause consent decision_class document duty ended ending kind language money_class
