@@ -137,6 +137,8 @@ class Sitting:
     """The IDs of the items in the order in which they were taken, separated by spaces, if that has been corrected."""
     reopened_at: datetime | None = None
     """When the meeting was last reopened, having been closed too early."""
+    named_votes: str | None = None
+    """The IDs of the motions that are marked as recorded votes, separated by spaces."""
     outside_notice: OutsideNotice | None = None
     """Set if the meeting was entered afterwards. `called_by` then entered it, and notice was given at `called_at`."""
     approved_outside_at: datetime | None = None
@@ -145,6 +147,10 @@ class Sitting:
     """When the meeting that approved the minutes was held. Earlier releases stored it only for a write-up."""
     has_entries: bool | None = None
     """It has a `MeetingEntry`."""
+    name: str | None = None
+    """What the meeting is called in place of its type, such as "Annual meeting"."""
+    opening_words: str | None = None
+    """Text for the top of its agenda and minutes, such as a summons."""
 
     @property
     def lacks_notice(self) -> bool:
@@ -224,6 +230,8 @@ class AgendaItem:
     """The earliest `settled_at`, if the meeting has since gone back to the item."""
     deferred_until: str | None = None
     """The first day (ISO) on which a meeting may take it again, if it was deferred beyond the next."""
+    label: str | None = None
+    """The number that was typed before its title, such as "3.1" or "a)". Show it through `label_items`."""
 
     @property
     def titles(self) -> tuple[str, ...]:
@@ -306,7 +314,7 @@ EVERYONE = "everyone"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionPoint:
-    """An action assigned to someone. `due` is a date (YYYY-MM-DD) or empty."""
+    """An action agreed at a meeting. `owner` is a person, `EVERYONE` or empty. `due` is YYYY-MM-DD or empty."""
 
     team: str
     id: str
@@ -323,6 +331,12 @@ class ActionPoint:
     """The ID of the absent partner's written position on which this commitment rests. None for other actions."""
     earlier: str | None = None
     """Identifies the imported row, if this was recorded before the body used Quorate."""
+    done_meeting: str | None = None
+    """The later meeting that closed it under matters arising, whenever that was entered."""
+    changed_at: datetime | None = None
+    """When its words, owner or due date were last changed in Quorate."""
+    removed_at: datetime | None = None
+    """When it was removed. The row stays, because its number may be in minutes that were sent."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
