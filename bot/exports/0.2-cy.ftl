@@ -228,6 +228,7 @@ due-late = Yn hwyr
 due-unknown = Dim cyfarfod wedi’i alw eto
 how-alone = Penderfyniad brys y cadeirydd
 how-meeting-agreed = Mewn cyfarfod, drwy gonsensws
+how-meeting-uncounted = Mewn cyfarfod, cytunwyd
 how-meeting-vote = Mewn cyfarfod, drwy bleidlais
 how-planned = Dim pleidlais: cytunwyd yn y cynllun
 how-remote-agreed = Rhwng cyfarfodydd, drwy gonsensws

@@ -231,6 +231,7 @@ due-late = Overdue
 due-unknown = No meeting called yet
 how-alone = Chair’s action
 how-meeting-agreed = At a meeting, by consensus
+how-meeting-uncounted = At a meeting, agreed
 how-meeting-vote = At a meeting, by vote
 how-planned = No vote: agreed in the plan
 how-remote-agreed = Between meetings, by consensus

@@ -76,6 +76,12 @@ class Table:
     widths: tuple[int, ...]
     rows: tuple[tuple[Runs, ...], ...]
     figures: tuple[int, ...] = ()
+    is_pasted: bool = False
+    """Someone pasted it. It has no caption, its headings may all be empty, and an empty cell keeps its place."""
+
+    @property
+    def has_headings(self) -> bool:
+        return not self.is_pasted or any(self.columns)
 
 
 Part: TypeAlias = Heading | Para | Bullets | Table

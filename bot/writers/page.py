@@ -100,7 +100,7 @@ def _render_part(part: Part, place: str) -> str:
             tag = "ol" if part.numbered else "ul"
             return f"<{tag}>{''.join(f'<li>{_render_runs(item)}</li>' for item in part.items)}</{tag}>"
         case Table():
-            return _render_table(part)
+            return _render_pasted_table(part) if part.is_pasted else _render_table(part)
 
 
 def _render_table(table: Table) -> str:
@@ -118,6 +118,18 @@ def _render_table(table: Table) -> str:
         f'<div class="wide" role="region" aria-label="{about}" tabindex="0"><table><caption>{about}</caption>'
         f"<colgroup>{''.join(cols)}</colgroup><thead><tr>{''.join(head)}</tr></thead><tbody>{''.join(rows)}</tbody></table></div>"
     )
+
+
+def _render_pasted_table(table: Table) -> str:
+    """Write a table that scrolls on a phone too. The style sheet stacks cells only if there is a colgroup."""
+    right = [' class="figure"' if place in table.figures else "" for place in range(len(table.columns))]
+    names = (f'<th scope="col"{look}>{escape(name)}</th>' for name, look in zip(table.columns, right, strict=True))
+    head = f"<thead><tr>{''.join(names)}</tr></thead>" if table.has_headings else ""
+    rows = (
+        f"<tr>{''.join(f'<td{look}>{_render_runs(cell)}</td>' for cell, look in zip(row, right, strict=True))}</tr>"
+        for row in table.rows
+    )
+    return f'<div class="wide" tabindex="0"><table>{head}<tbody>{"".join(rows)}</tbody></table></div>'
 
 
 def _render_runs(runs: tuple[Run, ...]) -> str:

@@ -79,9 +79,9 @@
       columns: part.widths.map(one => one * 1pt),
       align: (x, y) => if x in part.figures { right } else { left },
       stroke: (x, y) => (bottom: 0.5pt + edge, top: if y == 0 { 0.5pt + edge }),
-      fill: (x, y) => if y == 0 { tint },
+      fill: (x, y) => if y == 0 and part.columns.len() > 0 { tint },
       inset: 5pt,
-      table.header(..part.columns.map(strong)),
+      ..if part.columns.len() > 0 { (table.header(..part.columns.map(strong)),) },
       ..part.rows.map(row => row.cells.map(one => table.cell(breakable: row.tall, say(one)))).flatten(),
     ))
   } else if part.look == "decision" {

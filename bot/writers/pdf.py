@@ -142,6 +142,7 @@ def _convert_table(table: Table) -> dict[str, Any]:
         for row in table.rows
     ]
     heads = [in_pieces(name, wide, bold=True) for name, wide in zip(table.columns, inner, strict=True)]
+    heads = heads if table.has_headings else []
     return {"kind": "table", "columns": heads, "widths": widths, "figures": table.figures, "rows": rows}
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bot.papers import Bullets, Heading, Paper, Para, Part, Run, Table
 from bot.papers.awkward import mended
+from bot.papers.pasted import list_rows_as_lines
 from bot.writers.room import said
 
 
@@ -30,6 +31,8 @@ def _render_part(part: Part) -> str:
 
 def _render_table(table: Table) -> str:
     """Render a table with one line per row, labelling each cell but the first. Aligned columns break on a phone."""
+    if table.is_pasted:
+        return "\n".join(map(_render_runs, list_rows_as_lines(table)))
     rows = []
     for row in table.rows:
         first, *rest = (_render_runs(cell).replace("\n", " ") for cell in row)

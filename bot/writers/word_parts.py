@@ -109,14 +109,15 @@ class Parts:
         )
         grid = "".join(f'<w:gridCol w:w="{width}"/>' for width in widths)
         head = tuple((Run(words=name, bold=True),) for name in table.columns)
-        rows = (self._render_row(table, row, widths, head=at == 0) for at, row in enumerate((head, *table.rows)))
+        rows = [self._render_row(table, head, widths, head=True)] if table.has_headings else []
+        rows += (self._render_row(table, row, widths, head=False) for row in table.rows)
+        caption = "" if table.is_pasted else f'<w:tblCaption w:val="{about}"/><w:tblDescription w:val="{about}"/>'
         return (
             f'<w:tbl><w:tblPr><w:tblW w:w="{sum(widths)}" w:type="dxa"/><w:tblBorders>{edges}</w:tblBorders>'
             f'<w:tblLayout w:type="fixed"/><w:tblCellMar>{inset}</w:tblCellMar>'
             '<w:tblLook w:val="0620" w:firstRow="1" w:lastRow="0" w:firstColumn="0" w:lastColumn="0" w:noHBand="1" '
             'w:noVBand="1"/>'
-            f'<w:tblCaption w:val="{about}"/><w:tblDescription w:val="{about}"/></w:tblPr>'
-            f"<w:tblGrid>{grid}</w:tblGrid>{''.join(rows)}</w:tbl>"
+            f"{caption}</w:tblPr><w:tblGrid>{grid}</w:tblGrid>{''.join(rows)}</w:tbl>"
         )
 
     def _render_row(self, table: Table, row: tuple[tuple[Run, ...], ...], widths: list[int], *, head: bool) -> str:
@@ -131,7 +132,12 @@ class Parts:
             + "</w:tc>"
             for place, (cell, wide) in enumerate(zip(row, widths, strict=True))
         )
-        return f"<w:tr><w:trPr><w:cantSplit/>{'<w:tblHeader/>' if head else ''}</w:trPr>{''.join(cells)}</w:tr>"
+        # Word cuts off a row that is taller than the page, unless it may be split.
+        is_tall = table.is_pasted and any(
+            len(said(cell)) > wide / POINT * 2 for cell, wide in zip(row, widths, strict=True)
+        )
+        whole = "" if is_tall else "<w:cantSplit/>"
+        return f"<w:tr><w:trPr>{whole}{'<w:tblHeader/>' if head else ''}</w:trPr>{''.join(cells)}</w:tr>"
 
     def _render_run(self, run: Run) -> str:
         look = f'<w:rStyle w:val="{self.ids["hyperlink"]}"/>' if run.link else ""

@@ -305,7 +305,7 @@ class Tabled:
     supported_by: str | None = None
     """The proposer and the seconder, separated by commas."""
     counted: bool | None = None
-    """True if it was put to a show of hands. "Agreed" is stored as the same votes, although no one counted them."""
+    """True for a show of hands, False for "Agreed" (which is stored as the same votes), or else None."""
 
 
 EVERYONE = "everyone"

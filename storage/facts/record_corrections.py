@@ -127,6 +127,15 @@ class SupportChange:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class RecordedChange:
+    """Whether a motion's vote was a recorded vote, which names its voters to everyone who may read it."""
+
+    kind: Literal["recorded"] = "recorded"
+    decision: str
+    is_recorded: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ItemChange:
     """The outcome of an item that had no motion."""
 
@@ -162,6 +171,7 @@ Change = (
     | VotesChange
     | WordingChange
     | SupportChange
+    | RecordedChange
     | ItemChange
     | OrderChange
     | ProxyChange

@@ -10,7 +10,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.corrections.drafts import DraftChange, DraftVotes, draft_change, draft_votes
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.views.corrections.forms import EXCEPTIONS, FIRST, NEW_GUEST, NO_VOTE, NUMBERS, get_key
+from bot.views.corrections.forms import EXCEPTIONS, FIRST, NEW_GUEST, NO_VOTE, NUMBERS, YES, get_key
 from storage.facts import ItemState, PresenceState
 from storage.facts.record_corrections import (
     AttendanceChange,
@@ -19,6 +19,7 @@ from storage.facts.record_corrections import (
     InterestChange,
     ItemChange,
     OrderChange,
+    RecordedChange,
     ResultChange,
     SeatVote,
     SupportChange,
@@ -117,6 +118,12 @@ def _read_result(tap: Interaction, options: Options) -> Change | FieldErrors | N
     return ResultChange(decision=decision, how=HowDecided(how), votes=votes if needs else ())
 
 
+def _read_recorded(tap: Interaction, _options: Options) -> Change | None:
+    if not _is_filled_in(tap, "recorded"):
+        return None
+    return RecordedChange(decision=tap.entered("subject"), is_recorded=tap.entered("recorded") == YES)
+
+
 def _read_wording(tap: Interaction, options: Options) -> Call | None:
     motion = next((row.decision for row in options.business if row.decision.id == tap.entered("subject")), None)
     if motion is None or not _is_filled_in(tap, "text"):
@@ -134,6 +141,7 @@ _READERS: dict[str, Callable[[Interaction, Options], Change | FieldErrors | None
     "support": lambda tap, _: SupportChange(
         decision=tap.entered("subject"), people=(tap.entered("proposer"), *_read_list(tap, "seconders"))
     ),
+    "recorded": _read_recorded,
     "item": lambda tap, _: ItemChange(item=tap.entered("item"), state=ItemState(tap.entered("state"))),
     "order": lambda tap, _: OrderChange(item=tap.entered("item"), after=tap.entered("after").removeprefix(FIRST)),
 }

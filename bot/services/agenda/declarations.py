@@ -8,10 +8,11 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.parsing.notes import clean_notes
 from bot.services.agenda.items import note_outcome
 from bot.services.agenda.notes import NOTE_LIMIT, merge_notes
 from bot.services.common.crowds import told_alone
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import (
@@ -153,7 +154,7 @@ def unasked(tx: Transaction, house: MeetingFacts, said: str) -> Finding | None:
 
     `said` is a note of how they were invited. If it is given, it need only be valid and fit in the item's notes.
     """
-    words = clean_text(said, lines=True)
+    words = clean_notes(said)
     if words:
         item = declarations_item(tx, house)
         saved = item.note if item is not None and item.state is not ItemState.DONE else ""
@@ -165,7 +166,7 @@ def unasked(tx: Transaction, house: MeetingFacts, said: str) -> Finding | None:
 
 def note_asked(tx: Transaction, house: MeetingFacts, said: str) -> None:
     """Complete the declarations item, adding `said` to its notes for the minutes. Do nothing if `said` is empty."""
-    note, item = clean_text(said, lines=True), declarations_item(tx, house)
+    note, item = clean_notes(said), declarations_item(tx, house)
     if not note or item is None or item.state is ItemState.DONE:
         return
     note_outcome(tx, house, item, ItemState.DONE, merge_notes("", note, item.note))

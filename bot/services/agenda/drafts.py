@@ -6,9 +6,9 @@ from dataclasses import replace
 from enum import Enum, auto
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.notes import clean_notes
 from bot.services.agenda.notes import check_notes, is_joined, merge_notes, store_note
 from bot.services.agenda.order import is_listed
-from bot.services.common.fields import clean_text
 from bot.services.people.at_meeting import tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from storage.facts import MinutesState, SittingState
@@ -63,7 +63,7 @@ def can_write_notes(tx: Transaction, meeting: MeetingFacts, item: str, person: s
 
 def _is_overtaken(draft: NoteDraft, stored: str) -> bool:
     """Return whether the draft's text has been saved since. Slack can report typing after the press that saved it."""
-    return stored != clean_text(draft.base, lines=True) and clean_text(draft.typed, lines=True) in stored
+    return stored != clean_notes(draft.base) and clean_notes(draft.typed) in stored
 
 
 def forget_notes(tx: Transaction, draft: NoteDraft) -> None:

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.notes import clean_notes
 from bot.rules.terms.titles import Title, elsewhere_of
-from bot.services.common.fields import check_words, clean_text
+from bot.services.common.fields import check_words
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -19,22 +20,22 @@ NOTE_LIMIT = 20_000
 
 
 def check_notes(notes: str) -> Finding | None:
-    return check_words(clean_text(notes, lines=True), name="note", limit=NOTE_LIMIT, required=False)
+    return check_words(clean_notes(notes), name="note", limit=NOTE_LIMIT, required=False)
 
 
 def merge_notes(shown: str, typed: str, stored: str) -> str:
     """Apply one person's changes to the stored notes, line by line, keeping what anyone else has written since."""
-    shown, typed = (clean_text(text, lines=True) for text in (shown, typed))
+    shown, typed = (clean_notes(text) for text in (shown, typed))
     if stored == shown or (stored.startswith(shown) and typed.startswith(stored)):
         return typed
     before, after, current = (Counter(text.splitlines()) for text in (shown, typed, stored))
     retained = _drop_lines(stored, before - after - (before - current))
-    return clean_text("\n".join([*retained, *_drop_lines(typed, before | current)]), lines=True)
+    return clean_notes("\n".join([*retained, *_drop_lines(typed, before | current)]))
 
 
 def list_added_lines(shown: str, typed: str) -> list[str]:
     """Return the lines that a person has written or changed."""
-    return _drop_lines(clean_text(typed, lines=True), Counter(clean_text(shown, lines=True).splitlines()))
+    return _drop_lines(clean_notes(typed), Counter(clean_notes(shown).splitlines()))
 
 
 def _drop_lines(text: str, unwanted: Counter[str]) -> list[str]:
@@ -52,7 +53,7 @@ def _drop_lines(text: str, unwanted: Counter[str]) -> list[str]:
 
 def is_joined(merged: str, typed: str, stored: str) -> bool:
     """Return whether a merge produced notes that neither person wrote, which someone should therefore check."""
-    return merged not in (clean_text(typed, lines=True), stored)
+    return merged not in (clean_notes(typed), stored)
 
 
 def store_note(
@@ -78,10 +79,9 @@ def store_note(
 
 def _build_note(before: str, entered: str, elsewhere: Mapping[str, str] | None) -> str:
     """Return the new note with its translations. If the note changed, unedited translations are dropped as stale."""
-    words, previous = clean_text(entered, lines=True), elsewhere_of(before)
+    words, previous = clean_notes(entered), elsewhere_of(before)
     translations = {
-        language: clean_text(text, lines=True)
-        for language, text in (previous if elsewhere is None else elsewhere).items()
+        language: clean_notes(text) for language, text in (previous if elsewhere is None else elsewhere).items()
     }
     fresh = {
         language: text

@@ -14,6 +14,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.parsing.addresses import find_unsendable, has_stray_words
 from bot.rules.parsing.days import day_typed
 from bot.rules.parsing.letters import seen
+from bot.rules.parsing.notes import replace_word_bullets
 from bot.rules.parsing.sums import Unclear, sum_typed
 from storage.queries.inbox import service_result
 
@@ -26,7 +27,7 @@ AMOUNT_DIGITS = 12
 
 _LOCAL_TIME = re.compile(r"(?P<wall>\d{4}-\d{2}-\d{2}T\d{2}:\d{2})(?::00)?(?P<offset>[+-]\d{2}:\d{2}|Z)?", re.ASCII)
 """Matches a mention of a whole channel or user group, in Slack's markup or as typed."""
-_LINE_BREAK = re.compile(r"\r\n?|[\u0085\u2028\u2029]")
+_LINE_BREAK = re.compile(r"\r\n?|[\x0b\x0c\u0085\u2028\u2029]")
 
 
 @service_result
@@ -59,7 +60,7 @@ def clean_text(text: str, *, lines: bool = False) -> str:
     whitespace becomes one space.
     """
     text = _LINE_BREAK.sub("\n", text)
-    visible = seen(text)
+    visible = seen(replace_word_bullets(text) if lines else text)
     if not lines:
         return unicodedata.normalize("NFC", " ".join(visible.split()))
     rows = [" ".join(row.split()) for row in visible.split("\n")]

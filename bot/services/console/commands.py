@@ -153,7 +153,7 @@ def put_with_all_in_favour(tx: Transaction, command: PutDecision) -> DecisionPut
 
     If the actor can't record those votes, the motion waits at its show of hands.
     """
-    motion = put_for_show_of_hands(tx, command)
+    motion = put_for_show_of_hands(tx, replace(command, is_uncounted=True))
     if not isinstance(motion, DecisionPut):
         return motion
     listed = find_show_of_hands(tx, HandsQuery(act=command.act, decision=motion.decision))

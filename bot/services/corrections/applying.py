@@ -22,6 +22,7 @@ from bot.services.matters.interests import has_interest
 from bot.services.people.confidence import decision_told
 from bot.services.record.confirmers import choose_meeting_confirmers
 from bot.services.record.disputes import changes_result, matters
+from bot.services.record.named_votes import mark_recorded_vote
 from bot.services.record.outcomes import list_motions
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.rules_input import load_facts
@@ -34,11 +35,13 @@ from storage.facts.record_corrections import (
     ChairChange,
     CorrectionState,
     Effect,
+    HowDecided,
     InterestChange,
     ItemChange,
     OrderChange,
     Preview,
     ProxyChange,
+    RecordedChange,
     ResultChange,
     VotesChange,
     WordingChange,
@@ -51,7 +54,7 @@ if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Decision, Meeting
     from storage.facts.around_meetings import Denial
-    from storage.facts.record_corrections import RecordCorrection, Standing
+    from storage.facts.record_corrections import Change, RecordCorrection, Standing
     from storage.transaction import Transaction
 
 _ITEM_STATES = {**AFTER_A_VOTE, **dict.fromkeys((Result.INQUORATE, Result.NO_CONSENSUS), ItemState.DEFERRED)}
@@ -81,6 +84,7 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     timeline = load_timeline(tx, meeting)
     for correction in corrections:
         _apply_change(tx, meeting, timeline, correction, edits)
+    _mark_recorded_votes(tx, held.id, [correction.change for correction in corrections])
     moved = {c.change.person for c in corrections if isinstance(c.change, AttendanceChange | InterestChange)}
     recounts = {motion.id: recount_motion(tx, motion, polls[motion.id], edits[motion.id], moved) for motion in motions}
     for old, new in zip(questions, list_questions(tx, load_as_held(tx, held)), strict=True):
@@ -153,6 +157,16 @@ def _apply_change(
             edits[change.decision].author = correction.author
     for vote in change.votes if isinstance(change, ResultChange | VotesChange) else ():
         edits[vote.decision].votes[vote.seat], edits[vote.decision].author = vote.choice, correction.author
+
+
+def _mark_recorded_votes(tx: Transaction, meeting: str, changes: Sequence[Change]) -> None:
+    """A vote that loses its names loses its mark, so that names which are entered later are not published."""
+    marks = {change.decision: change.is_recorded for change in changes if isinstance(change, RecordedChange)}
+    for change in changes:
+        if isinstance(change, ResultChange) and (change.how is not HowDecided.COUNTED or change.numbers is not None):
+            marks[change.decision] = False
+    for motion, is_recorded in marks.items():
+        mark_recorded_vote(tx, meeting, motion, is_recorded=is_recorded)
 
 
 def list_taken_order(tx: Transaction, meeting: MeetingFacts) -> list[str]:

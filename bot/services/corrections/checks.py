@@ -25,6 +25,7 @@ from storage.facts.record_corrections import (
     InterestChange,
     ItemChange,
     OrderChange,
+    RecordedChange,
     ResultChange,
     SupportChange,
 )
@@ -52,6 +53,8 @@ def check_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> _Err
             return _check_result(tx, meeting, change)
         case SupportChange():
             return _check_support(tx, meeting, change)
+        case RecordedChange():
+            return _check_recorded(tx, meeting, change)
         case ItemChange():
             return _check_item(tx, meeting, change)
         case OrderChange():
@@ -147,6 +150,14 @@ def _check_support(tx: Transaction, meeting: MeetingFacts, change: SupportChange
     others = () if is_fully_named(change.people) else seats.values()
     finding = check_named_support(meeting.terms, rule, [seats[person] for person in named], others)
     return {} if finding is None else {"seconders": finding}
+
+
+def _check_recorded(tx: Transaction, meeting: MeetingFacts, change: RecordedChange) -> _Errors:
+    listed = (row for row in list_business(tx, meeting, tx.act.person) if row.has_names)
+    business = next((row for row in listed if row.decision.id == change.decision), None)
+    if business is None:
+        return _error("subject", "correction-not-listed")
+    return _error("recorded", UNCHANGED) if business.is_recorded == change.is_recorded else {}
 
 
 def _check_item(tx: Transaction, meeting: MeetingFacts, change: ItemChange) -> _Errors:

@@ -13,6 +13,7 @@ from bot.services.meetings.ratification import is_awaiting_ratification
 from bot.services.people.confidence import decision_told, is_item_hidden
 from bot.services.people.stays import ARRIVED
 from bot.services.record.disputes import disputed
+from bot.services.record.named_votes import can_name_voters, is_recorded_vote
 from bot.services.record.outcomes import list_motions
 from bot.services.record.ratification_roll import list_named_deputies
 from bot.services.record.rules_input import load_facts
@@ -57,6 +58,9 @@ class Business:
     """Members voted personally, so the wording and cost are fixed."""
     is_refused: bool = False
     """Its entry was refused, so even the same answers are a change."""
+    has_names: bool = False
+    """The record says how each person voted, and the ballot was not secret, so it can be a recorded vote."""
+    is_recorded: bool = False
 
     @property
     def takes_numbers(self) -> bool:
@@ -133,6 +137,8 @@ def _describe_motion(tx: Transaction, motion: Decision) -> Business:
         is_motion=True,
         has_own_votes=has_own_votes,
         is_refused=can_restore(tx, facts),
+        has_names=can_name_voters(tx, motion),
+        is_recorded=is_recorded_vote(tx, motion),
     )
 
 

@@ -116,6 +116,8 @@ class PutDecision:
     """This and `same_matter` are as in `OpenDecision`."""
     is_counted: bool = False
     """The meeting took a show of hands."""
+    is_uncounted: bool = False
+    """The meeting agreed it without a count, under terms that have no consensus."""
     is_in_slack: bool = True
     """Members vote on it themselves, so it gets a card. False if their hands are to be recorded."""
     rescinds: bool = False
@@ -374,7 +376,7 @@ def _put(
         presiding=house.chair_seat,
         looked_at=clean_text(form.looked_at) or None,
         supported_by=",".join(dict.fromkeys(form.supported_by)) or None,
-        counted=form.is_counted or None,
+        counted=False if form.is_uncounted else form.is_counted or None,
     )
     tx.add_tabled(tabled)
     if decision.again_of:  # Any sooner, the item would have no motion, and could be taken off as finished business.

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Run
 from bot.papers.kept import packed
-from bot.papers.rewriting import list_runs, map_runs, substitute
+from bot.papers.rewriting import list_runs, map_runs, substitute, substitute_across
+from bot.rules.parsing.notes import blank_layout
 from bot.services.minutes.stored import NATURE_PLACEHOLDER, list_stored, load_copy, log_stored, save_copy
 from storage.proof.matching import MIN_FRAGMENT, Phrase
 
@@ -38,10 +39,20 @@ def erase_from_paper(paper: Paper, erasure: Erasure) -> Paper:
     patterns = [*_list_patterns(erasure), *sorted(patterns, key=len, reverse=True)]
     if not patterns:
         return paper
-    pattern = re.compile("|".join((f"(?P<placeholder>{NATURE_PLACEHOLDER.pattern})", *patterns)))
-    return map_runs(
-        paper, lambda runs: substitute(runs, pattern, lambda match: match["placeholder"] or erasure.instead)
+
+    def choose_replacement(match: re.Match[str]) -> str:
+        return match["placeholder"] or erasure.instead
+
+    pattern, unmarked = (
+        _compile(patterns),
+        _compile(_list_patterns(replace(erasure, words=blank_layout(erasure.words)))),
     )
+    paper = substitute_across(paper, lambda text: unmarked.finditer(blank_layout(text)), choose_replacement)
+    return map_runs(paper, lambda runs: substitute(runs, pattern, choose_replacement))
+
+
+def _compile(patterns: list[str]) -> re.Pattern[str]:
+    return re.compile("|".join((f"(?P<placeholder>{NATURE_PLACEHOLDER.pattern})", *patterns)))
 
 
 def _list_patterns(erasure: Erasure) -> list[str]:

@@ -28,6 +28,7 @@ from storage.facts.record_corrections import (
     InterestChange,
     ItemChange,
     ProxyChange,
+    RecordedChange,
     ResultChange,
     SupportChange,
     VotesChange,
@@ -146,7 +147,9 @@ def _list_subjects(change: Change) -> Collection[str]:
         return change.items
     if isinstance(change, VotesChange):
         return {vote.decision for vote in change.votes}
-    return (change.decision,) if isinstance(change, ResultChange | WordingChange | SupportChange) else ()
+    return (
+        (change.decision,) if isinstance(change, ResultChange | WordingChange | SupportChange | RecordedChange) else ()
+    )
 
 
 def _redact_preview(tx: Transaction, preview: Preview, hidden: frozenset[str]) -> Preview:

@@ -21,6 +21,7 @@ from bot.services.record.dispute_stage import dispute_before
 from bot.services.record.disputes import dispute_on
 from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached, read_how_reached
 from bot.services.record.meeting_entries import find_entry, is_waiting
+from bot.services.record.named_votes import is_recorded_vote
 from bot.services.record.outcomes import ended, find_rescinded, opened_again, put_before, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
 from bot.services.record.ratification_meetings import answer_at
@@ -102,6 +103,8 @@ class PutBrief:
     """False for a secret ballot."""
     hands: tuple[tuple[str, Choice], ...] = ()
     """Each person and their counted vote, if a show of hands was divided. A proxy's vote is under its giver."""
+    is_recorded: bool = False
+    """It is marked as a recorded vote, so everyone who may read it sees `hands`, however the votes were cast."""
     rescinds: str = ""
     """The reference of the decision that it is a motion to rescind."""
     took_part: frozenset[str] = frozenset()
@@ -296,9 +299,9 @@ def _find_counted_proxies(tx: Transaction, decision: Decision, outcome: Outcome 
 
 
 def _list_hands(
-    tx: Transaction, decision: Decision, tabled: Tabled, outcome: Outcome | None
+    tx: Transaction, decision: Decision, tabled: Tabled, outcome: Outcome | None, *, is_recorded: bool
 ) -> tuple[tuple[str, Choice], ...]:
-    if outcome is None or not (tabled.counted or outcome.votes_against or outcome.abstentions):
+    if outcome is None or not (is_recorded or tabled.counted or outcome.votes_against or outcome.abstentions):
         return ()
     seats = seat_briefs(load_facts(tx, decision), tx.terms_on(decision), outcome)
     votes = ((seat.person if seat.via is Via.PROXY else seat.cast_by, seat.voted) for seat in seats)
@@ -328,6 +331,10 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
     current = read_outcome(tx, decision)
     has_count = tx.unnamed_count(decision.id) is not None
     by_show_of_hands = not has_count and any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id))
+    is_recorded = bool(meeting.sitting.named_votes) and is_recorded_vote(tx, decision)
+    hands = (
+        _list_hands(tx, decision, tabled, outcome, is_recorded=is_recorded) if by_show_of_hands or is_recorded else ()
+    )
     return PutBrief(
         decision=with_cost(tx, decision),
         spending=_find_status(tx, decision, meeting.meeting.id),
@@ -344,7 +351,8 @@ def _load_motion(tx: Transaction, meeting: MeetingFacts, tabled: Tabled, decisio
         proxies=_find_counted_proxies(tx, decision, outcome),
         reached=read_how_reached(tx, decision, outcome),
         by_show_of_hands=by_show_of_hands,
-        hands=_list_hands(tx, decision, tabled, outcome) if by_show_of_hands else (),
+        hands=hands,
+        is_recorded=is_recorded,
         names_voters=tx.terms_on(decision).ballots.shown != "never",
         took_part=_list_participants(tx, decision, tabled),
         casting_declined_by=_find_decliner(tx, decision, outcome),

@@ -44,6 +44,9 @@ class Minuted:
     earlier: tuple[ActionPoint, ...] = ()
     """Actions of earlier meetings that were still open at the close."""
     next: Meeting | None = None
+    next_venue: str = ""
+    replaces_draft: bool = False
+    """A draft had been sent before the meeting was reopened."""
     attendance: Attendance | None = None
     secretaries: frozenset[str] = frozenset()
     """The committee's secretaries at the time."""
@@ -98,6 +101,7 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     stays = attended.attendance.stays if attended.attendance else ()
     moved = {*came, *(stay.seat for stay in stays if stay.until is not None)}
     chair, item_chairs = find_chairs(tx, house, stays)
+    following = next(iter(tx.meetings(house.body.id, after=house.meeting.held_at)), None)
     return replace(
         attended,
         chair=chair,
@@ -110,8 +114,16 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         left=left,
         numbers=numbered(known, house.terms.time_zone),
         earlier=tuple(sorted(earlier, key=lambda action: (action.due or "9999", action.entered_at))),
-        next=next(iter(tx.meetings(house.body.id, after=house.meeting.held_at)), None),
+        next=following,
+        next_venue=sitting.place if following and (sitting := tx.sitting(following.id)) else "",
+        replaces_draft=house.sitting.reopened_at is not None and _count_drafts_sent(tx, house.meeting) > 1,
     )
+
+
+def _count_drafts_sent(tx: Transaction, meeting: Meeting) -> int:
+    """Corrections are not counted. A draft is only sent again after the meeting has been reopened."""
+    events = tx.entries_of(meeting.body, "slack:minutes:sent")
+    return sum(json.loads(event.bytes)["data"]["meeting"] == meeting.id for event in events)
 
 
 def _is_quorate_without(tx: Transaction, meeting: MeetingFacts, seats: set[str]) -> bool:

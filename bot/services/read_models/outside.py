@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass, replace
 from functools import partial
 from operator import itemgetter
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.links import LINK
 from bot.services.common.redaction import redact
 from bot.services.common.visibility import Readers, Shown
 from bot.services.interests.publication import is_publishable
@@ -16,16 +18,22 @@ from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.meeting import told_to
 from bot.services.read_models.withheld import decision_shown
 from bot.services.record.budgets import funding_of
+from bot.services.record.named_votes import is_recorded_vote
 from bot.services.registers.people import names_told
 
 if TYPE_CHECKING:
-    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief, SeatBrief
+    from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.registers.asked import Asked
     from storage.facts import Decision
     from storage.transaction import Transaction
 
 LOOKED_THROUGH = 50
+_JOINING_DETAILS = re.compile(
+    rf"{LINK.pattern}|\b(?:[\w.-]+\.[a-z]{{2,}}/|meeting id\b|pass ?(?:code|word)|cyfrinair|\d(?: ?\d){{8}})",
+    re.IGNORECASE,
+)
 _PUBLISHED_FIELDS = ("title", "text", "reason", "plan_line", "papers", "amount_pence", "money", "in_place_of")
 """The fields that a notice for outsiders adds to the public ones, unless the decision is confidential."""
 
@@ -49,7 +57,22 @@ def notice(tx: Transaction, asked: Asked, decision: Decision) -> NoticeBrief:
         brief = replace(brief, funding=funding_of(tx, decision))
     if asked.within:
         return NoticeBrief(decision=brief, asked=asked, interests=not asked.reader or asked.sees(Shown.INTERESTS))
-    return NoticeBrief(decision=_for_outsiders(tx, asked, brief), asked=asked, interests=False)
+    published = _for_outsiders(tx, asked, brief)
+    if _is_open_recorded_vote(tx, decision):
+        published = replace(published, seats=tuple(map(_name_voter, published.seats, brief.seats)))
+    return NoticeBrief(decision=published, asked=asked, interests=False)
+
+
+def _is_open_recorded_vote(tx: Transaction, decision: Decision) -> bool:
+    tabled = tx.tabled(decision.id) if decision.confidential is None else None
+    item = tx.item(tabled.item) if tabled else None
+    return item is not None and item.confidential is None and is_recorded_vote(tx, decision)
+
+
+def _name_voter(published: SeatBrief, whole: SeatBrief) -> SeatBrief:
+    """Add a seat's vote under its member's name. Outsiders may not know who a deputy or a proxy holder is."""
+    voter = whole.cast_by if whole.via is Via.SELF else whole.person or ""
+    return replace(published, voted=whole.voted, via=whole.via, cast_by=voter)
 
 
 def _for_outsiders(tx: Transaction, asked: Asked, brief: DecisionBrief) -> DecisionBrief:
@@ -80,20 +103,31 @@ def last_closed(tx: Transaction, body: str) -> str:
     return max(closed, key=itemgetter(0))[1] if closed else ""
 
 
+def _hide_voters(item: ItemBrief) -> ItemBrief:
+    is_open = item.confidential is None
+    return replace(item, put=tuple(put if put.is_recorded and is_open else replace(put, hands=()) for put in item.put))
+
+
+def _drop_joining_details(venue: str) -> str:
+    """Cut a venue off at its link or meeting code, which would let an outsider into a meeting that is still to come."""
+    details = _JOINING_DETAILS.search(venue)
+    return venue[: details.start()].rstrip(" ,;:(–-") if details else venue
+
+
 def told_outside(tx: Transaction, asked: Asked, brief: MeetingBrief) -> MeetingBrief:
     """Redact a meeting's brief for outsiders or the public.
 
-    It keeps only the names that they may read, and not how anyone voted. Corrections are dropped, because the minutes
-    already include them.
+    It keeps only the names that they may read, and says how anyone voted only in a recorded vote. Corrections are
+    dropped, because the minutes already include them.
     """
     brief = told_to(tx, brief, "")
     around = replace(brief.around, views=(), sendings=(), marks=())
     names = names_told(tx, asked, brief.names)
-    items = (replace(item, put=tuple(replace(put, hands=()) for put in item.put)) for item in brief.items)
+    items = map(_hide_voters, brief.items)
     return replace(
         brief,
         items=tuple(item.withhold_natures(partial(is_publishable, tx)) for item in items),
-        minuted=replace(brief.minuted, redrafted_at=()),
+        minuted=replace(brief.minuted, redrafted_at=(), next_venue=_drop_joining_details(brief.minuted.next_venue)),
         names=names,
         corrections=(),
         around=around,

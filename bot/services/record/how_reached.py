@@ -13,12 +13,15 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.rights import ALTERNATE_OVER_LIMIT
+from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.services.people.proxy_instructions import REST, list_set_aside, load_instructions
 from bot.services.people.recusals import list_declared_on, recusals
 from bot.services.record.called_votes import can_call_vote
+from bot.services.record.named_votes import can_name_voters, is_recorded_vote
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, OfferState
+from storage.facts.record_corrections import CorrectionState, ResultChange
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -56,6 +59,8 @@ class HowReached:
     """How many of the counted votes each person recorded for others."""
     lodged: Mapping[str, int] = field(default_factory=dict)
     """How many of the counted proxy votes each person lodged for others."""
+    is_uncounted: bool = False
+    """The meeting only agreed it. Its votes in favour were stored because the terms have no consensus."""
 
     def list_seats(self, why: SetAside) -> list[str]:
         return [seat for seat, reason in self.set_aside.items() if reason is why]
@@ -87,7 +92,23 @@ def read_how_reached(tx: Transaction, decision: Decision, outcome: Outcome | Non
         allowed=tuple(person for person in dict.fromkeys(interested) if person not in ruled.people),
         recorded=_count_recorded(tx, decision, outcome) if is_counted else {},
         lodged=dict(Counter(_list_lodgers(tx, decision, outcome))),
+        is_uncounted=is_counted and _was_only_agreed(tx, decision, outcome),
     )
+
+
+def _was_only_agreed(tx: Transaction, decision: Decision, outcome: Outcome) -> bool:
+    """Return whether a motion was entered as agreed, and nothing since has said that there was a vote."""
+    if decision.channel is not Channel.MEETING or outcome.votes_against or outcome.abstentions:
+        return False
+    tabled = tx.tabled(decision.id)
+    if tabled is None or tabled.counted is not False or outcome.result is Result.LOST:
+        return False
+    hands = {vote.ballot for vote in tx.recorded_votes(decision.id) if vote.by_show_of_hands}
+    if not can_name_voters(tx, decision) or any(ballot.id not in hands for ballot in tx.ballots(decision.id)):
+        return False
+    applied = tx.record_corrections(tabled.meeting, CorrectionState.APPLIED) if decision.correction else ()
+    is_recounted = any(isinstance(row.change, ResultChange) and row.change.decision == decision.id for row in applied)
+    return not is_recounted and not is_recorded_vote(tx, decision)
 
 
 def _find_set_aside(

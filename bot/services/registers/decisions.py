@@ -58,6 +58,11 @@ class DecisionLine:
     reached: HowReached = NOTHING_UNUSUAL
 
     @property
+    def has_figures(self) -> bool:
+        """False if a meeting agreed it without counting votes."""
+        return not (self.agreed or self.reached.is_uncounted)
+
+    @property
     def status(self) -> DecisionStatus:
         conditions = self.conditions
         if self.signature is not None and not self.signature.signed:  # A line may be built without its conditions.

@@ -24,6 +24,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.write_ups import Batch, hold_motion, queue_receipts
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.record.named_votes import mark_recorded_vote
 from bot.services.record.owing_votes import list_outstanding_votes, list_uncast_proxies
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import build_record, load_facts
@@ -112,6 +113,8 @@ class ShowOfHands:
     """The name of the member who holds each listed seat."""
     votes_in: int = 0
     """How many votes are already in, from Slack, instructed proxies or an earlier show of hands."""
+    can_be_recorded: bool = False
+    """It can be marked as a recorded vote, as a motion can and a ratification can't."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -127,6 +130,8 @@ class HandsEntered:
     """The answer for each free proxy, by its hand's key."""
     names_shown: bool = False
     """True if the screen showed the names on each side for this value of `most`."""
+    is_recorded: bool = False
+    """It was a recorded vote, so the names are for everyone who may read the item."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -207,7 +212,10 @@ def store_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusa
     decision = hands.decision
     batch = hold_motion(tx, decision)
     votes = [store_hand(tx, decision, voter, choice, batch) for voter, choice in hands.votes.items()]
-    data = {"ballots": votes, "not_voting": list(hands.not_voting)}
+    data: dict[str, object] = {"ballots": votes, "not_voting": list(hands.not_voting)}
+    if command.entered.is_recorded:
+        mark_recorded_vote(tx, hands.meeting.meeting.id, decision.id, is_recorded=True)
+        data["is_recorded"] = True
     tx.log(decision.body, "slack:hands:recorded", data, decision=decision.id)
     call_vote_if_opposed(tx, decision)
     return HandsRecorded(decision=decision.id, ref=decision.ref, votes=len(votes), not_voting=hands.not_voting)
@@ -258,6 +266,7 @@ def build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Sh
         names={ident: person.name for ident, person in people.items()},
         members={seat: people[holder].name for seat, holder in holders.items() if holder in people},
         votes_in=len(build_roll(terms, build_record(facts)).votes),
+        can_be_recorded=True,
     )
 
 

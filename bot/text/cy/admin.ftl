@@ -307,7 +307,7 @@ parent-named = Mae adroddiadau’n mynd i’r pwyllgor hwn nawr: { $name }.
 
 title-publish = Cyhoeddi
 publish-what = Yn gyhoeddus: aelodau, penderfyniadau a chanlyniadau, cofnodion wedi’u rhyddhau, buddiannau a chyllidebau.
-    .never = Byth yn gyhoeddus: pleidlais pob aelod, drafftiau ac unrhyw beth cyfrinachol.
+    .never = Byth yn gyhoeddus: drafftiau ac unrhyw beth cyfrinachol. Dim ond mewn pleidlais wedi’i chofnodi y cyhoeddir pleidlais pob aelod.
 publish-off = Ddim yn cyhoeddi
 publish-on = Yn cyhoeddi
 publish-sure = Bydd unrhyw un ar y we yn gallu darllen y cofnodion hyn. Caiff yr aelodau wybod nawr, a bydd ganddynt { $days } diwrnod i ddal manylion eu buddiannau yn ôl.

@@ -33,6 +33,11 @@ minute-list-apologies = Ymddiheuriadau:
 minute-list-absent = Yn absennol:
 minute-list-proxies = Pleidleisiau procsi:
 minute-list-vacant = Swyddi gwag:
+minute-vacancies = { $count ->
+        [one] Roedd 1 swydd wag.
+       *[other] Roedd { $count } o swyddi gwag.
+    }
+    .including = Roedd { $count } o swyddi gwag, gan gynnwys { $roles }.
 minute-list-taken-by = Cofnodwr:
 minute-person = { $name } ({ $details })
 minute-as-chair = { CAP($chair) }
@@ -145,7 +150,9 @@ minute-attended-for-item = Yn bresennol ar gyfer yr eitem hon: { $names }.
 minute-views = Anfonodd { $who } y sylwadau hyn ar yr eitem hon:
 minute-views-on-all = Anfonodd { $who } y sylwadau hyn ar yr agenda gyfan:
 minute-left-off = Gadawodd { $who } yr eitem hon oddi ar yr agenda: { $title }.
+minute-next-venue = { $moment }. Lleoliad: { $venue }
 minute-result-resolved = PENDERFYNWYD
+minute-result-agreed = CYTUNWYD
 minute-result-not-carried = GWRTHODWYD
 minute-result-not-agreed = DIM CYTUNDEB
 minute-result-not-ratified = HEB EI GADARNHAU
@@ -202,6 +209,7 @@ minute-log-provisional = Cadarnhawyd, heb fod yn derfynol eto
 minute-log-reopened = Cadarnhawyd, yna disodlwyd
 minute-awaits-signature = Roedd yn dal i aros am lofnod.
 minute-show-of-hands = Pleidleisiwyd drwy godi dwylo.
+minute-recorded-vote = Pleidlais wedi’i chofnodi oedd hon.
 minute-voters = { $choice ->
     [for] O blaid: { $names }.
     [against] Yn erbyn: { $names }.

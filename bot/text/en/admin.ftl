@@ -307,7 +307,7 @@ parent-named = Reports now go to { $name }.
 
 title-publish = Publishing
 publish-what = Published: members, decisions and results, released minutes, declared interests and budgets.
-    .never = Never published: how each member voted, drafts and anything confidential.
+    .never = Never published: drafts and anything confidential. How each member voted is published only for a recorded vote.
 publish-off = Publishing is off
 publish-on = Publishing is on
 publish-sure = Anyone on the web will be able to read these records. Members are told now, and have { $days } days to withhold details of their interests.

@@ -39,6 +39,11 @@ minute-list-apologies = Apologies:
 minute-list-absent = Absent:
 minute-list-proxies = Proxies:
 minute-list-vacant = Vacant:
+minute-vacancies = { $count ->
+        [one] There was 1 vacancy.
+       *[other] There were { $count } vacancies.
+    }
+    .including = There were { $count } vacancies, including { $roles }.
 minute-list-taken-by = Minutes taken by:
 minute-person = { $name } ({ $details })
 minute-as-chair = { CAP($chair) }
@@ -150,7 +155,9 @@ minute-attended-for-item = { CAP($names) } attended for this item.
 minute-views = { CAP($who) } sent these views on this item:
 minute-views-on-all = { CAP($who) } sent these views on the whole agenda:
 minute-left-off = Left off the agenda by { $who }: { $title }.
+minute-next-venue = { $moment }. Venue: { $venue }
 minute-result-resolved = RESOLVED
+minute-result-agreed = AGREED
 minute-result-not-carried = NOT CARRIED
 minute-result-not-agreed = NOT AGREED
 minute-result-not-ratified = NOT RATIFIED
@@ -207,6 +214,7 @@ minute-log-provisional = Ratified, not yet final
 minute-log-reopened = Ratified, then replaced
 minute-awaits-signature = It still awaited a signature.
 minute-show-of-hands = A show of hands was taken.
+minute-recorded-vote = This was a recorded vote.
 minute-voters = { $choice ->
     [for] For: { $names }.
     [against] Against: { $names }.

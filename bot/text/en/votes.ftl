@@ -550,6 +550,7 @@ item-vote-open = A vote is open on { $decision }: { $voted ->
 item-decided = { $decision }: { $result } ({ $how }).
 item-agreed = agreed by consensus
 item-voted = by a vote
+item-uncounted = agreed without a count
 
 ## Disputed results
 

@@ -12,9 +12,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from bot.rules.parsing.notes import clean_notes
 from bot.services.agenda.notes import NOTE_LIMIT
-from bot.services.common.fields import clean_text
-from bot.text import Words, clean, width
+from bot.text import Words, width
 from bot.views.components import form
 from bot.views.components.blocks import BLOCKS_IN_MODAL, Block
 from bot.views.components.form import MAX_TYPED, Field
@@ -79,12 +79,12 @@ def render_boxes(field: Field, text: str, words: Words, before: Boxes | None = N
     changes only if `text` is news to the reader.
     """
     for texts in (before.typed, before.shown) if before else ():
-        is_same = clean_text(join_boxes(texts), lines=True) == clean_text(text, lines=True)
+        is_same = clean_notes(join_boxes(texts)) == clean_notes(text)
         if before and is_same and all(width(part) <= MAX_TYPED for part in texts.values()):
             spare = _name_spare_box(field.name, before.typed)
             return _render(replace(field, action=before.action), {**texts, **dict.fromkeys(spare, "")}, words)
     token = hashlib.sha256(f"{before.action if before else ''}{text}".encode()).hexdigest()[:12]
-    texts = _split(field.name, clean(text))
+    texts = _split(field.name, clean_notes(text))
     spare = _name_spare_box(field.name, texts)
     return _render(replace(field, action=f"{TYPING}~{token}"), {**texts, **dict.fromkeys(spare, "")}, words)
 

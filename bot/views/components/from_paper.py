@@ -7,6 +7,7 @@ from itertools import zip_longest
 from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Para, Run, Table
+from bot.papers.pasted import list_rows_as_lines
 from bot.rules.parsing.links import strip_credentials
 from bot.text import cut, width
 from bot.views.components.blocks import PARAGRAPH, Block, header, rich
@@ -46,6 +47,9 @@ def drop_signing(parts: Sequence[Part]) -> list[Part]:
 
 
 def _label_cells(table: Table) -> Table:
+    if table.is_pasted:
+        return table
+
     def label(heading: str, cell: Runs) -> Runs:
         return (Run(words=f"{heading}: "), *cell) if any(run.words.strip() for run in cell) else cell
 
@@ -79,7 +83,11 @@ def _render_part(part: Part) -> list[Block]:
             kind = "rich_text_quote" if part.look == "note" else "rich_text_section"
             return [{**_render_section(runs), "type": kind} for runs in _split_runs(part.runs)]
         case Bullets():
+            if any(width("".join(run.words for run in item)) > PARAGRAPH for item in part.items):
+                return _render_long_list(part)
             return _render_list(part.items, "ordered" if part.numbered else "bullet")
+        case Table(is_pasted=True):
+            return [_render_section(runs) for line in list_rows_as_lines(part) for runs in _split_runs(line)]
         case _:
             return _render_list((_join_cells(row) for row in part.rows), "bullet")
 
@@ -101,6 +109,12 @@ def _split_runs(runs: Runs) -> list[Runs]:
 
 def _render_list(items: Iterable[Runs], style: str) -> list[Block]:
     return [{"type": "rich_text_list", "style": style, "elements": [_render_section(item) for item in items]}]
+
+
+def _render_long_list(part: Bullets) -> list[Block]:
+    """Render a list as paragraphs, which can be split. An item in one of Slack's lists would be cut short."""
+    marked = ((Run(words=f"{number}. " if part.numbered else "• "), *item) for number, item in enumerate(part.items, 1))
+    return [_render_section(runs) for item in marked for runs in _split_runs(item)]
 
 
 def _join_cells(row: tuple[Runs, ...]) -> Runs:

@@ -46,6 +46,7 @@ if TYPE_CHECKING:
 
 CALLBACK, PICK = "correct.change", "correct.pick"
 NEW_GUEST, NUMBERS, NO_VOTE, FIRST = "new-guest", "numbers", "none", "first"
+YES, NO = "yes", "no"
 EXCEPTIONS = (Choice.AGAINST.value, Choice.ABSTAIN.value, NO_VOTE)
 DECLARABLE = (ItemKind.MATTER, ItemKind.RATIFICATION)
 MAX_OPTIONS, MAX_QUESTIONS = 100, 90
@@ -67,6 +68,7 @@ class ChangeForm:
             "result": self._ask_result,
             "wording": self._ask_wording,
             "support": self._ask_support,
+            "recorded": self._ask_recorded,
             "item": self._ask_item,
             "order": self._ask_order,
             "votes": self._ask_votes,
@@ -268,6 +270,15 @@ class ChangeForm:
             form.chosen(form.question("proposer", "correct-proposer", self.words, optional=True), people),
             form.several(form.question("seconders", "correct-seconders", self.words, optional=True), people),
         ]
+
+    def _ask_recorded(self) -> list[Block]:
+        which_one, business = self._choose_business([row for row in self.options.business if row.has_names])
+        if business is None:
+            return [which_one]
+        say = self.words.say
+        answers = [(key, say(f"correct-recorded-{key}"), say(f"correct-recorded-{key}.gloss")) for key in (YES, NO)]
+        field = self._field("recorded", "correct-recorded")
+        return [which_one, form.picked(field, answers, entered=YES if business.is_recorded else NO)]
 
     def _ask_item(self) -> list[Block]:
         states = self._list_choices("correct-item", (ItemState.DONE, ItemState.DEFERRED))

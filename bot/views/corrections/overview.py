@@ -65,6 +65,7 @@ def _list_kinds(brief: MeetingBrief, options: Options) -> list[str]:
         "result": any(business.ways for business in options.business),
         "wording": any(business.takes_numbers for business in options.business),
         "support": any(business.is_motion for business in options.business),
+        "recorded": any(business.has_names for business in options.business),
         "item": bool(options.open_items),
         "order": len(options.order) > 1,
         "reopen": options.can_reopen,

@@ -21,6 +21,7 @@ from storage.facts.record_corrections import (
     ItemChange,
     OrderChange,
     ProxyChange,
+    RecordedChange,
     ResultChange,
     SupportChange,
     VotesChange,
@@ -94,6 +95,9 @@ def describe_change(brief: MeetingBrief, change: Change | None, words: Words) ->
         case SupportChange():
             support = describe_support([who and name_person(brief, who) for who in change.people], words)
             return [strong(name_decision(brief, change.decision, words)), support or words.say("correct-no-support")]
+        case RecordedChange():
+            said = words.say("correct-was-recorded" if change.is_recorded else "correct-was-not-recorded")
+            return [strong(name_decision(brief, change.decision, words)), said]
         case ItemChange() | OrderChange():
             return [strong(name_item(brief, change.item, words)), _describe_item(brief, change, words)]
         case ProxyChange():

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from bot.services.votes.show_of_hands import Hand, ShowOfHands, Voter
 
 CHANGED = "hands.changed"
+RECORDED = "recorded"
 MAX_NAME = 60
 NAMES_IN_BLOCK = 15
 """The number of names in a block. It is low enough that a block is never truncated, which would hide a name."""
@@ -45,7 +46,16 @@ def render_show_of_hands(listed: ShowOfHands, entered: HandsEntered, words: Word
         if hand.is_proxy:
             field = _build_field(listed, f"proxy.{hand.key}", labels[hand.key])
             blocks.append(form.chosen(field, choices, entered=entered.proxies.get(hand.key, ""), at_once=True))
-    return [*blocks, *_render_sides(listed, entered, labels, words)]
+    blocks += _render_sides(listed, entered, labels, words)
+    if listed.can_be_recorded and (entered.most or not people):
+        blocks.append(_render_recorded_mark(listed, entered, words))
+    return blocks
+
+
+def _render_recorded_mark(listed: ShowOfHands, entered: HandsEntered, words: Words) -> Block:
+    field = replace(_build_field(listed, RECORDED, words.say("hands-recorded")), optional=True)
+    choice = (RECORDED, words.say("hands-recorded.tick"), words.say("hands-recorded.gloss"))
+    return {**form.ticked(field, [choice], entered=[RECORDED] if entered.is_recorded else []), "dispatch_action": True}
 
 
 def render_optional_hands(listed: ShowOfHands, entered: HandsEntered, words: Words) -> list[Block]:
@@ -75,6 +85,7 @@ def read_show_of_hands(view: Mapping[str, Any]) -> HandsEntered:
             if name.startswith("proxy.") and chosen
         },
         names_shown=f"sides.{most}" in values,
+        is_recorded=bool(values.get(RECORDED)),
     )
 
 

@@ -106,6 +106,8 @@ def title_of_line(line: DecisionLine, words: Words) -> str:
 def how(line: DecisionLine, words: Words) -> str:
     """Describe where and how a decision was taken, such as "At a meeting, by vote"."""
     method, words = classify_method(line), for_export(words)
+    if line.reached.is_uncounted:
+        return words.say("how-meeting-uncounted")
     if method is not Method.URGENT:
         return words.say(f"how-{method}")
     key = "delegated-how-alone" if line.terms.is_urgent_delegated else "how-alone"

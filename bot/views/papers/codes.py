@@ -94,7 +94,7 @@ def classify_method(line: DecisionLine) -> Method:
     if line.reached.is_planned:
         return Method.PLANNED
     findings = line.outcome.findings if line.outcome is not None else ()
-    is_agreed = line.agreed or any(finding.code == "consensus" and finding.met for finding in findings)
+    is_agreed = not line.has_figures or any(finding.code == "consensus" and finding.met for finding in findings)
     if channel is Channel.MEETING:
         return Method.MEETING_AGREED if is_agreed else Method.MEETING_VOTE
     return Method.REMOTE_AGREED if is_agreed else Method.REMOTE_VOTE

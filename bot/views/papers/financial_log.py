@@ -160,7 +160,7 @@ def _choose_cost_key(entry: LogLine) -> str:
 def _describe_method(entry: LogLine, words: Words) -> str:
     """Describe how a decision was carried, such as "At a meeting, by vote: 9 for, 9 needed"."""
     method, outcome = how(entry.line, words), entry.line.outcome
-    if outcome is None or outcome.needed is None or entry.line.agreed:
+    if outcome is None or outcome.needed is None or not entry.line.has_figures:
         return method
     figures = words.say("log-votes", how=method, votes=outcome.votes_for, needed=outcome.needed)
     return add_casting_vote(figures, entry.line, words)

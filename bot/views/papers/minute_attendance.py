@@ -37,13 +37,15 @@ MAX_IN_A_LINE = 7
 
 def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return a line for each group that has anyone in it, and then whether the meeting was quorate."""
+    vacant = [seat for seat in brief.terms.seats if _is_vacant(seat.id, brief)]
+    has_numbered_vacancy = any(seat.kind for seat in vacant)
     groups = {
         "present": [_describe_member(stays, brief, words) for stays in _group_present(brief)],
         "attending": _list_attending(brief, words),
         "apologies": _list_apologies(brief, words),
         "absent": [name_member(seat, brief, words) for seat in _find_absent(brief)],
         "proxies": _list_proxies(brief, words),
-        "vacant": [words.called(seat.title) for seat in brief.terms.seats if _is_vacant(seat.id, brief)],
+        "vacant": [] if has_numbered_vacancy else [words.called(seat.title) for seat in vacant],
         "taken-by": [name_person(who, brief, words) for who in filter(None, [brief.minuted.taken_by])],
     }
     lines: list[Part] = [
@@ -52,6 +54,10 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
         if names
     ]
     sentences = (*_describe_nominations(brief, words), *doubts(brief, words))
+    if has_numbered_vacancy:
+        offices = words.listing([words.called(seat.title) for seat in vacant if not seat.kind])
+        key = "minute-vacancies.including" if offices else "minute-vacancies"
+        sentences = (words.say(key, count=len(vacant), roles=offices), *sentences)
     sentences += (_describe_quorum(brief, words), *describe_disputed_attendance(brief, words))
     sentences += tuple(
         describe_lodging(lodging, name_member(lodging.seat, brief, words), name_person(lodging.by, brief, words), words)
@@ -159,9 +165,8 @@ def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
             guests += 1
             continue
         details = []
-        if is_named(who, brief):
-            details += [words.called(title_of(brief.terms, place))] if place else []
-            details += [words.say("minute-as-secretary")] if is_secretary else []
+        if is_named(who, brief) and (place or is_secretary):
+            details.append(words.called(title_of(brief.terms, place)) if place else words.say("minute-as-secretary"))
         times = _describe_invitation(who, brief, words) or _describe_times(group, brief, words)
         lines.append(_add_details(name_person(who, brief, words), [*details, *times], words))
     return [*lines, words.say("minute-guests", count=guests)] if guests else lines

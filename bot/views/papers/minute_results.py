@@ -63,12 +63,15 @@ _NAMING_FACTS = ("group", "group_classes", "blocked_by", "missing", "lacking")
 
 
 def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full: bool = True) -> list[Part]:
-    """Return the lines for an item's motions and its outcome. Without `in_full`, omit the lead-up and the names."""
+    """Return the lines for an item's motions and its outcome.
+
+    Without `in_full`, omit the lead-up, and name the voters only in a recorded vote.
+    """
     parts: list[Part] = []
     for put in item.put:
         parts += _make_paragraph(_introduce_motion(put, brief, words), words) if in_full else []
         parts += _describe_motion(put, brief, words)
-        parts += _make_paragraph(_name_voters(put, brief, words), words) if in_full else []
+        parts += _make_paragraph(_name_voters(put, brief, words), words) if in_full or put.is_recorded else []
     if item.about is not None and item.terms is not None:
         day = _format_day(item.about.closed_at or item.about.opened_at, brief, words)
         label = words.say("paper-result", result=words.say("minute-result-unconfirmed"))
@@ -188,7 +191,11 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[P
         details.append(describe_standing(minuted, words))
     if put.agreed and dispute is not None and dispute.denials:
         details.append(agreed_there(outcome, dispute, brief.terms, words))
-    details += [*_explain_outcome(put, outcome, brief, words), *_describe_proxies(put.proxies, brief, words)]
+    is_counted = not put.reached.is_uncounted
+    details += [
+        *_explain_outcome(put, outcome, brief, words),
+        *_describe_proxies(put.proxies, brief, words, voted=is_counted),
+    ]
     details += _describe_how_reached(put.reached, decision, brief, words)
     parts: list[Part] = [_quote_decision(label, "", decision, words), *_make_paragraph(details, words)]
     if dispute is not put.dispute:
@@ -225,13 +232,14 @@ def describe_standing(put: PutBrief, words: Words) -> str:
 
 
 def _name_voters(put: PutBrief, brief: MeetingBrief, words: Words) -> list[str]:
-    """Say who voted for, who voted against and who abstained in a show of hands."""
+    """Say who voted for, who voted against and who abstained in a show of hands or a recorded vote."""
     sides = {choice: [name_person(who, brief, words) for who, vote in put.hands if vote is choice] for choice in Choice}
-    return [
+    sentences = [
         words.say("minute-voters", choice=choice.value, names=words.listing(names))
         for choice, names in sides.items()
         if names
     ]
+    return [words.say("minute-recorded-vote"), *sentences] if put.is_recorded and sentences else sentences
 
 
 def _describe_objections(put: PutBrief, dispute: Dispute | None, brief: MeetingBrief, words: Words) -> list[str]:
@@ -268,10 +276,20 @@ def _make_result_label(result: str, put: PutBrief, outcome: Outcome, brief: Meet
     has_figures = result == "unconfirmed" or outcome.lacks_notice
     if outcome.present is None or (outcome.result is Result.UNDETERMINED and not has_figures):
         return words.say("paper-result", result=label)
-    if put.agreed and outcome.lacks_notice:
+    if (put.agreed and outcome.lacks_notice) or (put.reached.is_uncounted and has_figures):
         return words.say("minute-by-vote", result=label, figures=words.say("minute-agreed-by-all"))
     if put.agreed:
         return words.say("minute-by-consensus" if result == "resolved" else "paper-result", result=label)
+    if put.reached.is_uncounted and result == "resolved":
+        return words.say("paper-result", result=words.say("minute-result-agreed"))
+    return _add_figures(result, put, outcome, brief, words, has_figures=has_figures)
+
+
+def _add_figures(
+    result: str, put: PutBrief, outcome: Outcome, brief: MeetingBrief, words: Words, *, has_figures: bool
+) -> str:
+    """Return the label of a result that was reached by a vote."""
+    label = words.say(f"minute-result-{result}")
     figures = _format_votes(outcome.votes_for, outcome.votes_against, outcome.abstentions, words)
     if result == "disputed" or has_figures:
         return words.say("minute-by-vote", result=label, figures=figures)

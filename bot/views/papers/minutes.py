@@ -10,8 +10,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Para
+from bot.rules.parsing.links import PLACE_LIMIT
 from bot.services.agenda.items import is_other_business
-from bot.text import body_words, own
+from bot.text import body_words, linked, own
 from bot.views.decisions.funding import list_balances
 from bot.views.meetings.items import item_title
 from bot.views.meetings.papers import describe_changes, papers_lines
@@ -23,6 +24,7 @@ from bot.views.papers.minute_attendance import list_attendance
 from bot.views.papers.minute_interests import describe_interests, list_declarations, recall_interests
 from bot.views.papers.minute_money import build_spending_table, note_later_amounts
 from bot.views.papers.minute_names import find_meeting_chair, find_occupant, name_person
+from bot.views.papers.minute_notes import lay_out_notes
 from bot.views.papers.minute_order import sort_as_taken
 from bot.views.papers.minute_results import list_results
 from bot.views.papers.minute_write_ups import describe_outside_approval, describe_write_up
@@ -41,7 +43,7 @@ PLACES = {"there": "present", "discussed": "items"}
 
 
 def minutes(brief: MeetingBrief, words: Words) -> Paper:
-    """Return the minutes: attendance, a summary, each item, actions, the financial log, approval, and then Part II."""
+    """Return the minutes: attendance, each item, actions, the financial log, approval, and then Part II."""
     words = by_name(brief, words)
     if brief.sitting.state is SittingState.STOOD_DOWN:
         notice: list[Part] = [_make_sentence("paper-stood-down", words)]
@@ -54,14 +56,13 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     parts: list[Part] = [*build_lead(brief.body, words, lead), *list_time_and_venue(brief, words)]
     parts += _make_paragraphs([*describe_write_up(brief, words), *_describe_short_notice(brief, words)], words)
     parts += _build_section("there", [*list_attendance(brief, words), *_make_paragraphs(late_papers, words)], words)
-    parts += _build_section("short", in_short(brief, words), words)
     parts += _build_section("discussed", _list_business(brief, words), words)
     parts += _build_section("actions", _list_actions(brief, words), words)
     parts += _build_section("money", _list_spending(brief, words), words)
     parts += _build_section("corrections", [] if brief.part_two else _list_corrections(brief, words), words)
-    parts += _build_section("next", [_describe_next_meeting(brief, words)], words)
+    parts += _build_section("next", _describe_next_meeting(brief, words), words)
     parts = [*_keep_last_with_next(parts), *_build_section("approval", _list_approval(brief, words), words)]
-    paper = paper_of(brief, "minutes", status(brief, words), parts, words)
+    paper = replace(paper_of(brief, "minutes", status(brief, words), parts, words), contents="")
     return add_part_two(paper, _build_part_two(brief, words) if brief.has_part_two else [], brief, words)
 
 
@@ -86,7 +87,7 @@ def status(brief: MeetingBrief, words: Words) -> str:
     if since is None:
         return words.say("paper-status-none")
     accepted = list_redrafts(brief)
-    if sitting.minutes == "none" or (sitting.minutes == "draft" and sitting.reopened_at is not None):
+    if sitting.minutes == "none" or (sitting.minutes == "draft" and brief.minuted.replaces_draft):
         return words.say(f"paper-status-reopened-{sitting.minutes}", day=words.date(max((since, *accepted)), zone))
     if sitting.minutes == "draft" and accepted:
         facts = {"number": len(accepted) + 1, "count": len(accepted), "day": words.date(accepted[-1], zone)}
@@ -185,7 +186,7 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
         sentences = [*recall_interests(item, declared_at, brief, words), *_describe_people(item, brief, words)]
         parts += _make_paragraphs([" ".join(sentences)] if sentences else [], words)
     parts += _make_paragraphs(describe_changes(item, brief, words, in_full=True), words)
-    parts += [Para(runs=typed(item.item.note, words))] if item.item.note else []
+    parts += lay_out_notes(item.item.note, words)
     parts += [*_list_views(item.item.id, brief, words), *list_results(item, brief, words)]
     parts += list_action_lines(item.item.id, brief, words)
     if item.item.standing == StandingItem.OTHER_BUSINESS:
@@ -270,11 +271,14 @@ def _list_corrections(brief: MeetingBrief, words: Words) -> list[Part]:
     return [Bullets(items=lines)] if lines else []
 
 
-def _describe_next_meeting(brief: MeetingBrief, words: Words) -> Para:
+def _describe_next_meeting(brief: MeetingBrief, words: Words) -> list[Part]:
     following = brief.minuted.next
     if following is None:
-        return _make_sentence("paper-next-none", words)
-    return Para(runs=runs(describe_moment(following.held_at, following.zone, words), words))
+        return [_make_sentence("paper-next-none", words)]
+    moment, venue = describe_moment(following.held_at, following.zone, words), brief.minuted.next_venue
+    if venue:
+        moment = words.say("minute-next-venue", moment=moment, venue=linked(own(venue, PLACE_LIMIT)))
+    return _make_paragraphs([moment], words)
 
 
 def _list_approval(brief: MeetingBrief, words: Words) -> list[Part]:

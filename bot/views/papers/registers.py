@@ -127,7 +127,7 @@ def _build_decisions(data: Registers, words: Words) -> Sheet:
 
 def _make_decision_row(line: DecisionLine, data: Registers, words: Words) -> tuple[Value, ...]:
     decision, outcome = line.decision, line.outcome
-    counted = outcome is not None and outcome.present is not None and not line.agreed
+    counted = outcome is not None and outcome.present is not None and line.has_figures
     votes = (outcome.votes_for, outcome.votes_against, outcome.abstentions) if counted and outcome else (None,) * 3
     return (
         decision.ref,

@@ -31,8 +31,13 @@ def labelled(label: str, sentence: str, words: Words) -> Runs:
 def typed(text: str, words: Words) -> Runs:
     """Convert text that a user typed to runs, tagged with its language if that differs from the document's."""
     cleaned = clean(words.called(text))
-    language = tongue_of(cleaned)
-    return runs(linked(cleaned), words, lang="" if language in ("", words.language) else _make_language_tag(language))
+    return runs(linked(cleaned), words, lang=find_other_language(cleaned, words))
+
+
+def find_other_language(text: str, words: Words) -> str:
+    """Return the tag of a text's language if it differs from the document's, and otherwise ""."""
+    language = tongue_of(text)
+    return "" if language in ("", words.language) else _make_language_tag(language)
 
 
 def _parse_runs(sentence: str, words: Words, *, bold: bool, lang: str) -> Iterator[Run]:

@@ -59,7 +59,17 @@ async def test_the_draft_that_is_sent_after_reopening_has_the_new_business(world
     await enter_motion(world, meeting, 1, text="That we open on Saturdays.")
     accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
     assert "Revised draft: not yet sent" in await past.read_minutes(world, meeting)
-    assert "That we open on Saturdays." in await send(world, meeting)
+    sent = await send(world, meeting)
+    assert ("That we open on Saturdays." in sent, "Revised draft of" in sent) == (True, True)
+
+
+async def test_the_first_draft_that_members_see_is_not_called_revised(world):
+    meeting, _ = await hold_meeting(world)
+    accepted(await world.do(reopen_meeting, ReopenMeeting, SECRETARY, meeting=meeting, reason="Too early."))
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
+    assert "First draft: not yet sent" in await past.read_minutes(world, meeting)
+    sent = await send(world, meeting)
+    assert ("Draft 1, sent to members" in sent, "Revised" in sent) == (True, False)
 
 
 @pytest.mark.parametrize("is_changed", [True, False])

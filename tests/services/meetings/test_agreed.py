@@ -2,20 +2,27 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
 from bot.papers.kept import said_in
 from bot.rules.facts.record import Choice
 from bot.services.console.commands import put_with_all_in_favour
 from bot.services.meetings.tabling import PutDecision
+from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
+from bot.views.papers.documents import drawn
 from bot.views.papers.minutes import minutes
+from bot.writers import written
 from tests.services.alternates.naming import answer, lodge
 from tests.services.conflicts.test_recorded_interests import record
+from tests.services.corrections.correcting import correct, voted
 from tests.services.meeting_world import LEAD, gathered, look, matters, put
 from tests.services.meetings.test_secretary_closes import MEMBERS, SPENDING, adopt_with
 from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
+from tests.services.write_up_world import enter_motion, finish_meeting
 
 
 def remove_consensus(terms):
@@ -52,7 +59,7 @@ async def test_a_member_who_left_the_room_is_not_counted_and_no_show_of_hands_is
     await record(committee, (await matters(committee, meeting))[0].id)
     assert (await agree(committee, meeting)).votes_for == 11
     text = said_in(minutes(await look(committee, meeting, LEAD), words()))
-    assert "RESOLVED" in text
+    assert ("AGREED: That we do." in text, "RESOLVED" in text) == (True, False)
     assert "show of hands" not in text
 
 
@@ -63,6 +70,45 @@ async def test_a_free_proxy_is_in_favour_and_an_instruction_stands(committee, in
     await answer(committee, proxy, by=PEOPLE["gp"])
     outcome = await agree(committee, meeting)
     assert (outcome.votes_for, outcome.votes_against) == figures
+
+
+@pytest.mark.parametrize(
+    ("present", "label", "method", "code", "votes"),
+    [
+        (8, "NOT CARRIED (8 for, 0 against; 9 required):", "At a meeting, by vote", "meeting-vote", 8),
+        (9, "AGREED:", "At a meeting, agreed", "meeting-agreed", None),
+    ],
+)
+async def test_what_was_only_agreed_has_no_figures_unless_they_defeated_it(
+    committee, present, label, method, code, votes
+):
+    meeting = await gathered(committee, MEMBERS[: present - 1])
+    await agree(committee, meeting, **SPENDING)
+    assert label in said_in(minutes(await look(committee, meeting, LEAD), words()))
+    row = await read_register(committee)
+    assert (row["how"], row["how_code"], row["for"]) == (method, code, votes)
+
+
+async def test_a_unanimous_show_of_hands_is_still_a_vote(committee):
+    meeting = await gathered(committee, MEMBERS)
+    await enter_motion(committee, meeting, consensus="vote")
+    assert "RESOLVED, unanimously:" in said_in(minutes(await look(committee, meeting, LEAD), words()))
+    assert (await read_register(committee))["how"] == "At a meeting, by vote"
+
+
+async def test_a_correction_that_gives_the_hands_makes_it_a_vote(committee):
+    meeting = await gathered(committee, MEMBERS)
+    await agree(committee, meeting)
+    await finish_meeting(committee, meeting)
+    (tabled,) = await committee.look(lambda tx: tx.tabled_at(meeting))
+    assert not await correct(committee, meeting, voted(tabled.decision, gp=None))
+    assert "RESOLVED (11 for, 0 against):" in said_in(minutes(await look(committee, meeting, LEAD), words()))
+
+
+async def read_register(world):
+    brief = await world.ask(document, DocumentQuery, SECRETARY, document=Document.DECISIONS, about=world.body)
+    (row,) = json.loads(written(drawn(brief, words()), "json"))["sheets"]["decisions"]["rows"]
+    return row
 
 
 async def test_a_proposer_cannot_second_their_own_motion(world):

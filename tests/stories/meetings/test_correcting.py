@@ -123,3 +123,23 @@ async def test_a_proposer_and_seconder_are_added_afterwards(workspace):
 def find_more(screen, label):
     (menu,) = next(block for block in screen.view["blocks"] if block["block_id"].startswith("more"))["elements"]
     return next(option["value"] for option in menu["options"] if option["text"]["text"] == label)
+
+
+async def test_a_recorded_vote_is_ticked_with_its_names_and_unticked_by_a_correction(workspace):
+    secretary = await start_late(workspace, timedelta(days=2))
+    await secretary.go_to("Winter pressures")
+    await secretary.put("That we run flu clinics.", "hands")
+    await secretary.choose("most", "For")
+    await secretary.choose("recorded", ["This was a recorded vote"])
+    await secretary.submit(against=["gp"])
+    await secretary.press("meeting.close")
+    assert "This was a recorded vote. For: " in await secretary.submit(confirmed="yes")
+    await secretary.press("correct.open")
+    await secretary.press_row("Whether it was a recorded vote")
+    assert await secretary.try_submit() == "Change an answer, or go back. The record already says this."
+    assert "Only the committee will see how each member voted." in await secretary.submit(recorded="no")
+    await secretary.submit(reason="No one asked for one.")
+    while secretary.view:
+        await workspace.slack.close(secretary.user)
+    await workspace.slack.command(secretary.user, secretary.channel, "/quorate minutes")
+    assert (f"Against: @{GP}" in secretary.text, "recorded vote" in secretary.text) == (True, False)

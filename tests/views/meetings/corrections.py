@@ -43,6 +43,7 @@ def list_changes(own):
         facts.VotesChange(votes=VOTES),
         facts.WordingChange(decision=MOTION, title=own, text=own, decision_class="financial", amount_pence=600_00),
         facts.SupportChange(decision=MOTION, people=("U0GP", "U0DENTAL")),
+        facts.RecordedChange(decision=MOTION, is_recorded=True),
         facts.ItemChange(item="I2", state=ItemState.DEFERRED),
         facts.OrderChange(item="I2", after="I3"),
         None,
@@ -73,7 +74,11 @@ def make_options(own, motion):
         items=("I2", "I3"),
         order=("I2", "I3"),
         open_items=("I2",),
-        business=(Business(decision=motion, how=facts.HowDecided.COUNTED, ways=ways, hands=hands, is_motion=True),),
+        business=(
+            Business(
+                decision=motion, how=facts.HowDecided.COUNTED, ways=ways, hands=hands, is_motion=True, has_names=True
+            ),
+        ),
         budgets=(("G1", own), ("G2", own)),
         objections=(Objection(person="U0GP", seat="gp", decision=MOTION, claim="against", is_decisive=True),),
         doubts=(),
@@ -94,7 +99,8 @@ def views(own, closed, words):
     yield "correct minutes, preview", render_overview(change(drafts=make_set(own, ABSENT)), words)
     missing = replace(PREVIEW, missing=(facts.MissingVote(decision=MOTION, seat="gp", person="U0GP"),))
     asking = change(drafts=replace(make_set(own, ABSENT), preview=missing))
-    for kind in ("attendance", "chair", "interest", "result", "wording", "support", "item", "order", "votes", "reopen"):
+    kinds = ("attendance", "chair", "interest", "result", "wording", "support", "recorded", "item", "order", "votes")
+    for kind in (*kinds, "reopen"):
         entered = {"subject": "gp:U0GP"} if kind == "attendance" else {}
         yield f"correct {kind}", ChangeForm(asking, options, entered, words).render(kind)
     yield "settle corrections", render_doubt(closed, Doubt(key="corrections", voters=9, needed=5), words)

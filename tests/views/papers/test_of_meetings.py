@@ -23,15 +23,16 @@ from tests.views.papers.reading import headings, lines, said
 EN, CY = words("en"), words("cy")
 
 
-def test_minutes_begin_with_attendance_and_a_summary_and_end_with_where_to_sign():
+def test_minutes_begin_with_attendance_have_no_summary_or_contents_and_end_with_where_to_sign():
     paper = minutes.minutes(at.closed(), EN)
     assert headings(paper) == [
-        "Attendance", "Summary", "Business", "Actions", "Financial log", "Corrections",
+        "Attendance", "Business", "Actions", "Financial log", "Corrections",
         "Date of next meeting", "Approval",
     ]  # fmt: skip
     assert headings(paper, 2)[0] == "1. Declarations of interest"
-    short = list(lines(paper))
-    assert short[short.index("# Summary") + 1] == "- Carried: Winter pressures, £500 (item 3)."
+    assert (paper.contents, agenda.pack(at.closed(), EN).contents) == ("", "Contents")
+    note = list(lines(minutes.note(at.closed(), EN)))
+    assert note[note.index("# Summary") + 1] == "- Carried: Winter pressures, £500 (item 3)."
 
 
 @pytest.mark.parametrize("draw", [minutes.minutes, minutes.note, agenda.agenda, agenda.pack])
@@ -201,3 +202,35 @@ def test_the_two_languages_never_share_a_files_name():
         names = {file_name(brief, said_, "pdf") for said_ in (EN, CY)}
         assert len(names) == 2, document
         assert all(name.isascii() and name == name.lower() and " " not in name for name in names)
+
+
+def list_minutes(brief=None, **changes):
+    return list(lines(minutes.minutes(dataclasses.replace(brief or at.closed(), **changes), EN)))
+
+
+@pytest.mark.parametrize(
+    ("numbered", "named", "line"),
+    [
+        (0, 1, "Vacant: Treasurer"),
+        (1, 0, "There was 1 vacancy."),
+        (5, 0, "There were 5 vacancies."),
+        (2, 1, "There were 3 vacancies, including Treasurer."),
+    ],
+)
+def test_vacant_numbered_seats_are_counted_and_an_office_is_named(numbered, named, line):
+    brief = at.closed()
+    seat = brief.terms.seats[-1]
+    added = [dataclasses.replace(seat, id=f"g{n}", title=f"Governor {n}", kind="governor") for n in range(numbered)]
+    added += [dataclasses.replace(seat, id="treasurer", title="Treasurer")] * named
+    terms = dataclasses.replace(brief.terms, seats=(*brief.terms.seats, *added))
+    holders = {seat.id: brief.holders.get(seat.id) or "U0GP" for seat in brief.terms.seats}
+    assert [one for one in list_minutes(terms=terms, holders=holders) if "acan" in one] == [line]
+
+
+def test_a_secretary_who_attends_in_another_role_is_given_only_that():
+    brief = at.closed()
+    place = brief.terms.attendees[0]
+    stays = (Stay(seat=place.id, person="U0GP"), Stay(seat="", person="U0DENTAL"))
+    minuted = Minuted(attendance=Attendance(stays=stays, apologies={}), secretaries=frozenset({"U0GP", "U0DENTAL"}))
+    (line,) = (one for one in list_minutes(minuted=minuted) if one.startswith("In attendance:"))
+    assert (f"({place.title})" in line, line.count("Secretary)")) == (True, 1)

@@ -88,7 +88,7 @@ EVENTS = (
     Event("A resignation is reported", says("Welcome", RESIGNATION)),
     Event(
         "An applicant is co-opted unanimously",
-        says("Co-option", f"RESOLVED, unanimously: That {HAL} be co-opted."),
+        says("Co-option", f"AGREED: That {HAL} be co-opted."),
         has_row("decisions", "Co-option", DAY, 6, "Carried"),
     ),
     Event(
@@ -113,7 +113,7 @@ EVENTS = (
     Event("The meeting pauses for the public", says_only("Public questions", PAUSE)),
     Event(
         "Two planning objections pass with all in favour",
-        *(says(site, "RESOLVED, unanimously: That the council objects") for site in ("Mill Lane", "Top Field")),
+        *(says(site, "AGREED: That the council objects") for site in ("Mill Lane", "Top Field")),
         *(has_row("decisions", f"Planning: {site}", DAY, "Carried") for site in ("Mill Lane", "Top Field")),
     ),
     Event(
@@ -150,13 +150,13 @@ EVENTS = (
     Event("A member leaves", lists("Present", f"{FAY} (left after item 14)"), has_row("decisions", "Payments", 6)),
     Event(
         "Seven payments, £663.50 in all, pass together",
-        says("Payments", "RESOLVED, unanimously: That the seven payments listed be made.", "£663.50"),
+        says("Payments", "AGREED: That the seven payments listed be made.", "£663.50"),
         has_row("log", DAY, 66350),
     ),
     Event("The clerk takes an action", says("Payments", f"ACTION 27/1: {SECRETARY} to send the payments to the bank.")),
     Event(
         "A booking is agreed under other business",
-        says("Hall booking", "RESOLVED, unanimously: That the hall be booked"),
+        says("Hall booking", "AGREED: That the hall be booked"),
         says("Any other business", "Item 19 was raised as other business."),
         in_order("Payments", "Any other business", "Hall booking"),
     ),
@@ -166,7 +166,7 @@ EVENTS = (
     ),
     Event(
         "The public are excluded by resolution",
-        says("Exclusion", "RESOLVED, unanimously: That the press and public be excluded."),
+        says("Exclusion", "AGREED: That the press and public be excluded."),
         in_order("Exclusion of the public", "taken in Part II"),
     ),
     Event(

@@ -1,0 +1,37 @@
+"""Recorded votes: the motions whose voters are named to everyone who may read them, and not only to members."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.people.room import is_agreed
+
+if TYPE_CHECKING:
+    from storage.facts import Decision
+    from storage.transaction import Transaction
+
+
+def can_name_voters(tx: Transaction, motion: Decision) -> bool:
+    """Return whether the record says how each person voted on a motion, and the ballot was not secret."""
+    tabled = tx.tabled(motion.id)
+    if tabled is None or tx.terms_on(motion).ballots.shown == "never" or is_agreed(tx, motion, tabled):
+        return False
+    return tx.unnamed_count(motion.id) is None and bool(tx.ballots(motion.id) or tx.proxy_votes(motion.id))
+
+
+def is_recorded_vote(tx: Transaction, decision: Decision) -> bool:
+    tabled = tx.tabled(decision.id)
+    return tabled is not None and decision.id in _list_marked(tx, tabled.meeting) and can_name_voters(tx, decision)
+
+
+def mark_recorded_vote(tx: Transaction, meeting: str, motion: str, *, is_recorded: bool) -> None:
+    """Set or clear the mark. The caller has locked the meeting, and logs the change."""
+    marked = _list_marked(tx, meeting)
+    wanted = marked | {motion} if is_recorded else marked - {motion}
+    if wanted != marked:
+        tx.update_sitting(meeting, named_votes=" ".join(sorted(wanted)) or None)
+
+
+def _list_marked(tx: Transaction, meeting: str) -> set[str]:
+    sitting = tx.sitting(meeting)
+    return set((sitting.named_votes or "").split()) if sitting else set()

@@ -1,0 +1,38 @@
+"""The minutes give the next meeting's venue. Only members are told how to join it online."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.services.common.visibility import Readers
+from tests.services.minutes import stored_world as stored
+from tests.services.world import SECRETARY
+from tests.views.papers.reading import lines
+
+
+async def read_next(world, held, **reader):
+    shown = list(lines(await stored.read(world, held, **reader)))
+    return shown[shown.index("# Date of next meeting") + 1]
+
+
+@pytest.mark.parametrize(
+    ("venue", "public"),
+    [
+        ("Room 2, 14 Mill Lane", ". Venue: Room 2, 14 Mill Lane"),
+        ("The hall, https://meet.example.org/j/81", ". Venue: The hall"),
+        ("Zoom (meeting ID 812 3456 7890)", ". Venue: Zoom"),
+        ("meet.example.org/abc", ""),
+    ],
+)
+async def test_the_venue_follows_the_time(world, venue, public):
+    held = await stored.hold_meeting(world, confidential=False)
+    following = (await world.look(lambda tx: tx.meetings(world.body)))[-1].id
+    if await world.look(lambda tx: tx.sitting(following)) is None:
+        await stored.begin_next_meeting(world)
+    await stored.change(world, lambda tx: tx.update_sitting(following, place=venue))
+    members, outsiders = (
+        await read_next(world, held, person=SECRETARY),
+        await read_next(world, held, readers=Readers.PUBLIC),
+    )
+    moment, _, place = members.partition(". Venue: ")
+    assert (place, outsiders) == (venue, moment + public)
