@@ -32,6 +32,11 @@ class Label:
     is_heading: bool = False
     """The next item is one of its sub-items."""
 
+    @property
+    def alone(self) -> str:
+        """What goes before the title where the item above is not shown: "3.", "3.1" or "3(a)"."""
+        return self.shown if self.cited in self.shown else self.cited
+
 
 def label_items(items: Iterable[AgendaItem]) -> dict[str, Label]:
     """Return the label of each item that is on the agenda, by ID. `items` are all of one meeting's, in order."""

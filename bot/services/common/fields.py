@@ -18,6 +18,8 @@ from bot.rules.parsing.sums import Unclear, sum_typed
 from storage.queries.inbox import service_result
 
 TITLE_LIMIT = 150
+ITEM_TITLE_LIMIT = 500
+"""A council's agenda gives each item as a sentence that says what is to be decided."""
 TEXT_LIMIT = 2_900
 """A Slack section holds 3,000 characters. The remainder is left for the text that the view adds."""
 REASON_LIMIT = 500

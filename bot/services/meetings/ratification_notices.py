@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.hours import morning, working_day
+from bot.services.agenda.labels import label_items
 from bot.services.common.messages import notify
 from bot.services.people.at_meeting import days_off
 from bot.services.record.outdated_notices import NOTICE, find_meeting_change, retire_outdated_notices
@@ -24,7 +25,6 @@ if TYPE_CHECKING:
 AHEAD = timedelta(days=3)
 LOOK_AHEAD = timedelta(days=14)
 """Longer than `AHEAD` and any run of days off."""
-_UNLISTED = (ItemState.PROPOSED, ItemState.NOT_TAKEN)
 
 
 def compute_notice_time(terms: Terms, meeting: Meeting) -> datetime:
@@ -60,15 +60,16 @@ def _list_unsent(tx: Transaction, body: str) -> Iterator[tuple[Decision, str, st
             yield decision, person, f"{decision.id}:{earlier}" if earlier else decision.id, data
 
 
-def _map_unannounced(tx: Transaction, meeting: Meeting) -> dict[str, list[tuple[int, Decision]]]:
+def _map_unannounced(tx: Transaction, meeting: Meeting) -> dict[str, list[tuple[str, Decision]]]:
     """Return the decisions that each person is due to hear of, with their item numbers.
 
     A decision is announced once, and again only if that meeting is moved or cancelled.
     """
-    agenda = (item for item in tx.items(meeting.id) if item.state not in _UNLISTED)
-    due: dict[str, list[tuple[int, Decision]]] = {}
+    items = tx.items(meeting.id)
+    labels = label_items(items)
+    due: dict[str, list[tuple[str, Decision]]] = {}
     announced: set[tuple[str, str]] = set()
-    for number, item in enumerate(agenda, 1):
+    for item in (item for item in items if item.id in labels):
         decision = tx.decision(item.decision) if item.kind is ItemKind.RATIFICATION else None
         if decision is None or tx.now() < compute_notice_time(tx.terms_on(decision), meeting):
             continue
@@ -77,6 +78,6 @@ def _map_unannounced(tx: Transaction, meeting: Meeting) -> dict[str, list[tuple[
                 covered = (decision.id, *str(notice.data.get("others", "")).split())
                 announced.update((notice.to, ident) for ident in covered)
         for person in list_prompted(tx, decision, meeting) if item.state is ItemState.ACCEPTED else ():
-            due.setdefault(person, []).append((number, decision))
+            due.setdefault(person, []).append((labels[item.id].cited, decision))
     left = {person: [entry for entry in due[person] if (person, entry[1].id) not in announced] for person in due}
     return {person: entries for person, entries in left.items() if entries}

@@ -202,6 +202,10 @@ class MeetingBrief:
         """The label of each item that is on the agenda, by ID."""
         return label_items(entry.item for entry in self.items)
 
+    @property
+    def has_typed_numbers(self) -> bool:
+        return any(entry.item.label for _, entry in self.agenda)
+
     def label(self, position: int) -> Label:
         """Return the label of the item that has this position in `agenda`."""
         return list(self.labels.values())[position - 1]

@@ -12,7 +12,7 @@ from bot.views.components.form import Field
 from bot.views.components.shortened import split_text
 from bot.views.console.parts import MAX_QUOTED, render_quote
 from bot.views.console.screen import number_item
-from bot.views.meetings.agenda_rows import number_items
+from bot.views.meetings.agenda_rows import render_numbered
 from bot.views.meetings.confidences import mark
 from bot.views.meetings.items import item_line
 from bot.views.meetings.pages import waiting
@@ -44,9 +44,7 @@ def render_agenda(brief: MeetingBrief, words: Words, notice: str = "") -> Block:
         [form.chosen(Field(name="go_to", label=words.say("column-item")), choices, entered=first)] if choices else []
     )
     blocks.append(actions("agenda", button("agenda.add", words.say("submit-item"), meeting), *mark(brief, words)))
-    numbers = number_items(brief)
-    lines = [item_line(item, brief, words) for item in brief.items if item.item.id in numbers]
-    blocks += [rich(bullets(lines, numbered=True))] if lines else []
+    blocks += render_numbered([(item, item_line(item, brief, words)) for _, item in brief.agenda], brief)
     left_off = [item_line(item, brief, words) for item in brief.left_off]
     blocks += [rich(bullets(left_off))] if left_off else []
     blocks += [*waiting(brief, words), *recalled(brief, words)]
@@ -61,9 +59,8 @@ def describe_appointment(brief: MeetingBrief, words: Words) -> dict[str, Any]:
     No role is chosen if the vacant ones differ.
     """
     day = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date()
-    agreed = words.say(
-        "console-appointed-at", day=words.plain_day(day), number=number_items(brief).get(brief.sitting.item, 0)
-    )
+    label = brief.labels.get(brief.sitting.item)
+    agreed = words.say("console-appointed-at", day=words.plain_day(day), number=label.cited if label else 0)
     vacant = [seat for seat in brief.terms.seats if brief.holders.get(seat.id) is None]
     place = f"seat:{vacant[0].id}" if len({seat.kind or seat.id for seat in vacant}) == 1 else ""
     return {"since": day.isoformat(), "agreed": agreed, "place": place, "can_sit": bool(vacant)}

@@ -29,9 +29,9 @@ from bot.views.console import business, motions
 from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, render_details
 from bot.views.meetings import left_rules, pages
 from bot.views.meetings.agenda import details
-from bot.views.meetings.agenda_rows import list_arrangements, number_items
+from bot.views.meetings.agenda_rows import list_arrangements
 from bot.views.meetings.apologies import views_on
-from bot.views.meetings.items import declared_on, describe_chair, item_title
+from bot.views.meetings.items import declared_on, describe_chair, listed_title, numbered_title
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.partners_away import partners_away
 from bot.views.meetings.proxy_votes import offer_recording
@@ -173,7 +173,9 @@ def _render_disputes(console: Console, words: Words) -> list[Block]:
     """Point to each earlier item whose result is disputed, while the meeting can still put its motion again."""
     brief = console.meeting
     titles = [
-        item_title(entry, words) for entry in brief.items if entry.is_disputed and entry.item.id != console.step.item
+        listed_title(entry, brief, words)
+        for entry in brief.items
+        if entry.is_disputed and entry.item.id != console.step.item
     ]
     if not titles or brief.open_votes:
         return []
@@ -184,8 +186,7 @@ def _render_disputes(console: Console, words: Words) -> list[Block]:
 
 def number_item(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Return an item's title, preceded by its agenda number if it has one."""
-    number, title = number_items(brief).get(item.item.id), item_title(item, words)
-    return title if number is None else words.say("item-numbered", number=number, title=title)
+    return numbered_title(item, brief, words, is_alone=True)
 
 
 def _render_about_item(console: Console, words: Words) -> list[Block]:
@@ -272,7 +273,7 @@ def _describe_next(console: Console, words: Words) -> str:
     brief, item = console.meeting, console.item
     next_id = find_following([entry.item for entry in brief.items], item.item) if item else ""
     following = next((entry for entry in brief.items if entry.item.id == next_id), None)
-    facts = [words.say("console-following", item=item_title(following, words))] if following else []
+    facts = [words.say("console-following", item=listed_title(following, brief, words))] if following else []
     if item is not None and (late := sum(entry.item.state == "proposed" for entry in brief.items)):
         facts.append(words.say("console-late-items", count=late))
     return " · ".join([*facts, words.say("run-as-of", time=words.clock(brief.now, brief.meeting.zone))])

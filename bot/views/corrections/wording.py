@@ -8,8 +8,7 @@ from bot.rules.facts.record import Choice
 from bot.services.people.stays import ARRIVED
 from bot.text.marks import own, own_lines, person, strong
 from bot.text.naming import body_words, holder_of
-from bot.views.meetings.agenda_rows import number_items
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import add_number, item_title
 from bot.views.papers.minute_order import list_moments
 from storage.facts import PresenceState
 from storage.facts.record_corrections import (
@@ -58,8 +57,7 @@ def name_item(brief: MeetingBrief, ident: str, words: Words) -> str:
     item = next(item for item in brief.items if item.item.id == ident)
     is_hidden = ident in get_correcting(brief).hidden
     title = words.say("correct-confidential", ref="").strip() if is_hidden else item_title(item, words)
-    number = number_items(brief).get(ident)
-    return title if number is None else words.say("item-numbered", number=number, title=title)
+    return add_number(title, item, brief, is_alone=True)
 
 
 def name_person(brief: MeetingBrief, who: str) -> str:
@@ -70,8 +68,9 @@ def name_person(brief: MeetingBrief, who: str) -> str:
 
 
 def _list_numbers(brief: MeetingBrief, items: Iterable[str], words: Words) -> dict[str, object]:
-    numbers = sorted(filter(None, map(number_items(brief).get, items)))
-    return {"count": len(numbers), "numbers": words.listing(map(str, numbers))}
+    chosen = set(items)
+    numbers = [label.cited for item, label in brief.labels.items() if item in chosen]
+    return {"count": len(numbers), "numbers": words.listing(numbers)}
 
 
 def describe_change(brief: MeetingBrief, change: Change | None, words: Words) -> list[str]:

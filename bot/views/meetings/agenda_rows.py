@@ -7,13 +7,24 @@ from typing import TYPE_CHECKING
 from bot.services.agenda.order import is_listed
 from bot.services.common.visibility import Shown
 from bot.text import own, pieces, strong
-from bot.views.components.blocks import BLOCKS_IN_MODAL, Block, bounded, header, paragraph, rich, section, spaced
+from bot.views.components.blocks import (
+    BLOCKS_IN_MODAL,
+    Block,
+    bounded,
+    bullets,
+    header,
+    paragraph,
+    rich,
+    section,
+    spaced,
+)
+from bot.views.components.shortened import in_pieces
 from bot.views.decisions.wording import reason_kept
-from bot.views.meetings.items import TITLE, item_title
+from bot.views.meetings.items import TITLE, add_number, item_title
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Sequence
 
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
@@ -26,6 +37,15 @@ MAX_ROWS = BLOCKS_IN_MODAL - 10
 def number_items(brief: MeetingBrief) -> dict[str, int]:
     """Return the number of each item that is on the agenda, by ID."""
     return {entry.item.id: number for number, entry in brief.agenda}
+
+
+def render_numbered(lines: Sequence[tuple[ItemBrief, str]], brief: MeetingBrief, lead: str = "") -> list[Block]:
+    """Render a line about each item after its number, in blocks that can be dropped from the end if they don't fit."""
+    heading = paragraph(f"{lead}\n" if brief.has_typed_numbers else lead, bold=True) if lead else None
+    if brief.has_typed_numbers:  # Slack's own lists can only count from 1.
+        parts = list(map(paragraph, spaced([add_number(line, entry, brief) for entry, line in lines])))
+        return in_pieces(rich(heading, *parts))
+    return in_pieces(rich(heading, bullets((line for _, line in lines), numbered=True))) if lines else []
 
 
 def render_rows(

@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.services.common.fields import ITEM_TITLE_LIMIT
+from bot.services.common.visibility import Shown
 from bot.services.record.decision_status import MayAct
 from bot.text import Words, holder_of, own, stress
 from bot.text.urgent import choose_variant
@@ -24,11 +26,14 @@ if TYPE_CHECKING:
     from storage.facts import AgendaItem, Conflict, ItemConflict
 
 TITLE = 150
+"""The length to which a title is cut, except as a heading or on paper."""
 
 
-def item_title(one: ItemBrief, words: Words) -> str:
-    """Return an agenda item's title. Items that Quorate adds automatically get a translated title."""
+def item_title(one: ItemBrief, words: Words, most: int = ITEM_TITLE_LIMIT) -> str:
+    """Return an agenda item's title. One that Quorate added has a translated title, unless a line has placed it."""
     kind = one.item.kind.value
+    if kind in ("declarations", "minutes") and one.item.title and not one.is_withheld:
+        return own(one.item.title, most)
     if one.item.standing and not one.item.title:
         return words.say(f"item-standing-{one.item.standing}")
     if kind == "declarations":
@@ -46,18 +51,26 @@ def item_title(one: ItemBrief, words: Words) -> str:
         return words.say("item-to-confirm", title=own(one.about.title, TITLE), ref=one.about.ref)
     if kind == "ratification" and one.about is not None:
         return words.say("item-to-ratify", title=own(one.about.title, TITLE), ref=one.about.ref)
-    return words.called(own(one.item.title, TITLE))
+    return words.called(own(one.item.title, most))
 
 
-def numbered_title(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+def numbered_title(entry: ItemBrief, brief: MeetingBrief, words: Words, *, is_alone: bool = False) -> str:
     """Return an item's title after its number, as in "3.1 Payments". One that is not on the agenda has no number."""
-    return add_number(item_title(entry, words), entry, brief)
+    return add_number(item_title(entry, words), entry, brief, is_alone=is_alone)
 
 
-def add_number(text: str, entry: ItemBrief, brief: MeetingBrief) -> str:
-    """Put an item's number before text about it."""
+def listed_title(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """Return a short title for a menu or a sentence. It has its number if the agenda's numbers were typed."""
+    title = item_title(entry, words, TITLE)
+    return add_number(title, entry, brief, is_alone=True) if brief.has_typed_numbers else title
+
+
+def add_number(text: str, entry: ItemBrief, brief: MeetingBrief, *, is_alone: bool = False) -> str:
+    """Put an item's number before text about it. `is_alone` means that the item above it is not shown."""
+    if Shown.AGENDA not in brief.shown:  # A guest sees only their own items, from which no number can be worked out.
+        return f"{entry.item.label} {text}" if entry.item.label else text
     label = brief.labels.get(entry.item.id)
-    return text if label is None else f"{label.shown} {text}"
+    return text if label is None else f"{label.alone if is_alone else label.shown} {text}"
 
 
 def find_proposer(entry: ItemBrief) -> str:
@@ -110,7 +123,7 @@ def with_guests(said: str, one: ItemBrief, brief: MeetingBrief, words: Words) ->
 
 def item_stands(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Return an item's title with its amount, any reason for confidentiality, its request and its status."""
-    title = item_title(one, words)
+    title = item_title(one, words, TITLE)
     if one.about is not None and one.about.amount_pence:
         title = words.say("item-sum", title=title, amount=words.money(one.about.amount_pence))
     if one.item.confidential is not None:

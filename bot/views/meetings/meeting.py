@@ -117,8 +117,8 @@ def state_of(brief: MeetingBrief, words: Words) -> str:
 
 
 def kind_of(brief: MeetingBrief, words: Words) -> str:
-    """Return the name of the meeting's type, such as ordinary or extraordinary."""
-    return kind_of_meeting(brief.terms, brief.meeting.kind, words)
+    """Return the meeting's own name, or else that of its type, such as ordinary or extraordinary."""
+    return own(brief.sitting.name or "", NAME) or kind_of_meeting(brief.terms, brief.meeting.kind, words)
 
 
 def notice(brief: MeetingBrief, _data: Data, words: Words) -> Message:

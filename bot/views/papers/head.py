@@ -10,9 +10,10 @@ from bot.papers import Paper, Para, Run
 from bot.rules.days.local_times import moment_at
 from bot.rules.parsing.links import PLACE_LIMIT
 from bot.services.people.meeting_times import find_times
-from bot.text import body_words, kind_of_meeting, linked, own, title_of, words
+from bot.text import body_words, linked, own, title_of, words
+from bot.views.meetings.meeting import kind_of
 from bot.views.papers.corrected import list_redrafts
-from bot.views.papers.runs import NAME, labelled, runs
+from bot.views.papers.runs import NAME, labelled, runs, typed
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -33,7 +34,7 @@ def paper_of(brief: MeetingBrief, kind: str, status: str, parts: list[Part], wor
     body = own(brief.body.name, NAME)
     return Paper(
         title=title,
-        subtitle=words.say("paper-meeting", kind=kind_of_meeting(brief.terms, brief.meeting.kind, words), day=day),
+        subtitle=words.say("paper-meeting", kind=kind_of(brief, words), day=day),
         body=body,
         status=status,
         lang=f"{words.language}-GB",
@@ -83,6 +84,11 @@ def build_lead(body: Body, words: Words, sentence: str = "") -> list[Part]:
 def describe_moment(moment: datetime, zone: str, words: Words) -> str:
     """Return a day and a local time, such as "Thursday 17 December 2026, 10am"."""
     return words.say("day-and-time", day=words.date(moment, zone), time=words.clock(moment, zone))
+
+
+def list_opening_words(brief: MeetingBrief, words: Words) -> list[Part]:
+    text = brief.sitting.opening_words
+    return [Para(runs=typed(text, words))] if text else []
 
 
 def list_time_and_venue(brief: MeetingBrief, words: Words) -> list[Part]:

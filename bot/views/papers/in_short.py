@@ -73,7 +73,8 @@ def in_short(brief: MeetingBrief, words: Words, *, is_abridged: bool = False, is
     unanswered = {item.item.id for item in brief.items if is_unanswered(item, brief)}
     actions = select_actions(brief.actions, brief, part_two=False)
     items = sort_as_taken((brief if is_current else without_later_disputes(brief)).part_one, brief)
-    titles = _group_titles(items, words, lambda item: _list_entries(item, words, unanswered))
+    labelled_items = [(brief.label(number).cited, item) for number, item in items]
+    titles = _group_titles(labelled_items, words, lambda item: _list_entries(item, words, unanswered))
     lines = _make_lines(titles, len(actions), words, is_abridged=is_abridged)
     if not brief.part_two:
         return [Bullets(items=lines) if lines else Para(runs=runs(words.say("paper-short-none"), words))]
@@ -91,7 +92,7 @@ def list_outcomes(
 
 
 def _group_titles(
-    items: Iterable[tuple[int, ItemBrief]], words: Words, list_entries: Callable[[ItemBrief], Iterable[Entry]]
+    items: Iterable[tuple[int | str, ItemBrief]], words: Words, list_entries: Callable[[ItemBrief], Iterable[Entry]]
 ) -> dict[str, list[str]]:
     titles: dict[str, list[str]] = {}
     for number, item in items:

@@ -168,7 +168,7 @@ def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
 
 
 def _describe_invitation(who: str, brief: MeetingBrief, words: Words) -> list[str]:
-    numbers = [str(number) for number, entry in brief.agenda if who in entry.invited]
+    numbers = [brief.label(number).cited for number, entry in brief.agenda if who in entry.invited]
     return [words.say("minute-for-items", count=len(numbers), numbers=words.listing(numbers))] if numbers else []
 
 
@@ -186,7 +186,7 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
     if since is not None and any(moment.at < since and not moment.is_vote_open for moment in moments):
         first = next((moment.number for moment in moments if moment.at >= since), None)
         details.append(
-            words.say("minute-from-item", number=first)
+            words.say("minute-from-item", number=brief.label(first).cited)
             if first
             else _say_with_time("minute-from", since if is_timed else None, brief, words)
         )
@@ -194,15 +194,17 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
         moment for moment in moments if (since is None or since <= moment.at) and (until is None or moment.at <= until)
     ]
     attended = {moment.number for moment in between if any(stay.covers(moment.at) for stay in stays)}
-    if missed := list(dict.fromkeys(str(moment.number) for moment in between if moment.number not in attended)):
-        details.append(words.say("minute-missed-items", count=len(missed), numbers=words.listing(missed)))
+    if missed := list(dict.fromkeys(moment.number for moment in between if moment.number not in attended)):
+        numbers = words.listing(brief.label(number).cited for number in missed)
+        details.append(words.say("minute-missed-items", count=len(missed), numbers=numbers))
     if until is not None:
         key = "minute-until" if stays[-1].handed_over else "minute-left"
         if between:
             number = between[-1].number
             goes_on = next((moment.number for moment in moments if moment.at > until), None) == number
             key = f"{key}-during" if goes_on else f"{key}-after"
-            details.append(_say_with_time(key, until if is_timed else None, brief, words, number=number))
+            cited = brief.label(number).cited
+            details.append(_say_with_time(key, until if is_timed else None, brief, words, number=cited))
         else:
             details.append(_say_with_time(key, until if is_timed else None, brief, words))
     return details
@@ -219,7 +221,7 @@ def _follow_corrected_order(stays: Sequence[Stay], moments: Sequence[Moment]) ->
     return (attended, renumbered) if attended else (list(stays), sorted(moments))
 
 
-def _say_with_time(key: str, entered_at: datetime | None, brief: MeetingBrief, words: Words, **facts: int) -> str:
+def _say_with_time(key: str, entered_at: datetime | None, brief: MeetingBrief, words: Words, **facts: str) -> str:
     """Give the time of an arrival or departure only if it was entered as it happened."""
     if entered_at is not None and was_during(brief.meeting, brief.sitting, entered_at):
         return words.say(key, time=words.clock(entered_at, brief.meeting.zone), **facts)

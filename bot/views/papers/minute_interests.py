@@ -52,7 +52,7 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
             "minute-interest-recalled",
             who=name_person(entries[-1].declared_by, brief, words),
             ruling=entries[-1].ruling.value if entries[-1].ruling else "none",
-            number=declared_at,
+            number=brief.label(declared_at).cited,
         )
         for entries in interests
         if declared_at is not None and entries[-1].in_error is not InError.AGREED and entries not in late
@@ -112,9 +112,9 @@ def _describe(number: int, entries: Sequence[Entry], item: ItemBrief, brief: Mee
     facts = {"who": name_person(first.declared_by, brief, words), "nature": describe_nature(first.nature, words)}
     if first.raised_by:
         by = _name_ruler(first.raised_by, brief, words)
-        opening = words.say("minute-asked-to-abstain", by=by, number=number, **facts)
+        opening = words.say("minute-asked-to-abstain", by=by, number=brief.label(number).cited, **facts)
     else:
-        opening = words.say("minute-interest", kind=first.kind, number=number, **facts)
+        opening = words.say("minute-interest", kind=first.kind, number=brief.label(number).cited, **facts)
     return " ".join([opening, *(_describe_ruling(entry, item, brief, words) for entry in entries)])
 
 

@@ -13,10 +13,17 @@ from bot.papers import Bullets, Heading, Para
 from bot.services.agenda.items import is_other_business
 from bot.text import body_words, own
 from bot.views.decisions.funding import list_balances
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import add_number, item_title, numbered_title
 from bot.views.meetings.papers import describe_changes, papers_lines
 from bot.views.papers.corrected import corrections, list_redrafts
-from bot.views.papers.head import build_lead, by_name, describe_moment, list_time_and_venue, paper_of
+from bot.views.papers.head import (
+    build_lead,
+    by_name,
+    describe_moment,
+    list_opening_words,
+    list_time_and_venue,
+    paper_of,
+)
 from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_actions import build_action_table, list_action_lines
 from bot.views.papers.minute_attendance import list_attendance
@@ -52,6 +59,7 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     lead = describe_outside_approval(brief, words) or lead
     late_papers = papers_lines(brief, words) if brief.around.papers.late else []
     parts: list[Part] = [*build_lead(brief.body, words, lead), *list_time_and_venue(brief, words)]
+    parts += list_opening_words(brief, words)
     parts += _make_paragraphs([*describe_write_up(brief, words), *_describe_short_notice(brief, words)], words)
     parts += _build_section("there", [*list_attendance(brief, words), *_make_paragraphs(late_papers, words)], words)
     parts += _build_section("short", in_short(brief, words), words)
@@ -138,8 +146,8 @@ def _build_subsection(key: str, parts: list[Part], words: Words) -> list[Part]:
     return [Heading(level=2, runs=runs(words.say(key), words)), *parts] if parts else []
 
 
-def _make_heading(number: int, title: str, words: Words) -> Heading:
-    return Heading(level=2, runs=runs(words.say("item-numbered", number=number, title=title), words))
+def _make_heading(title: str, words: Words) -> Heading:
+    return Heading(level=2, runs=runs(title, words))
 
 
 def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -153,7 +161,8 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
             continue
         was_reached = item.item.state is not ItemState.ACCEPTED or bool(item.put)
         key = "minute-taken-in-part-two" if was_reached else "minute-listed-for-part-two"
-        parts.append(_make_heading(number, words.say(key, reason=_format_reason(item.confidential)), words))
+        title = words.say(key, reason=_format_reason(item.confidential))
+        parts.append(_make_heading(add_number(title, item, brief), words))
     for item in brief.left_off:
         facts = {"title": item_title(item, words), "who": name_person(item.item.left_off_by or "", brief, words)}
         parts += _make_paragraphs([words.say("minute-left-off", **facts)], words)
@@ -174,7 +183,7 @@ def _format_reason(reason: str) -> str:
 
 
 def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
-    parts: list[Part] = [_make_heading(number, item_title(item, words), words)]
+    parts: list[Part] = [_make_heading(numbered_title(item, brief, words), words)]
     # Interests in Part I are set out under the declarations, if the agenda has that item. Part II has its own.
     declarations = (number for number, entry in brief.part_one if entry.item.kind is ItemKind.DECLARATIONS)
     declared_at = next(declarations, None) if item.confidential is None else None
@@ -190,7 +199,8 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
     parts += list_action_lines(item.item.id, brief, words)
     if item.item.standing == StandingItem.OTHER_BUSINESS:
         parts += _make_paragraphs(_refer_to_other_business(brief, words), words)
-    if len(parts) == 1 and item.item.standing and brief.sitting.state is SittingState.CLOSED:
+    is_placed = item.item.standing == StandingItem.MATTERS_ARISING and bool(item.item.title)
+    if len(parts) == 1 and item.item.standing and not is_placed and brief.sitting.state is SittingState.CLOSED:
         parts.append(
             _make_sentence("minute-welcome" if item.item.standing == "welcome" else "minute-no-other-business", words)
         )
@@ -199,7 +209,7 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
 
 def _refer_to_other_business(brief: MeetingBrief, words: Words) -> list[str]:
     """Point to the items that were raised as other business, since each is minuted under its own number."""
-    numbers = [str(number) for number, entry in brief.agenda if is_other_business(entry.item)]
+    numbers = [brief.label(number).cited for number, entry in brief.agenda if is_other_business(entry.item)]
     return [words.say("minute-other-business", numbers=words.listing(numbers), count=len(numbers))] if numbers else []
 
 
@@ -233,9 +243,9 @@ def _list_views(item_id: str, brief: MeetingBrief, words: Words) -> list[Part]:
 
 def _list_decisions(items: list[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:
     parts: list[Part] = []
-    for number, item in sort_as_taken(items, brief):
+    for _, item in sort_as_taken(items, brief):
         if item.put or item.about is not None:
-            parts.append(_make_heading(number, item_title(item, words), words))
+            parts.append(_make_heading(numbered_title(item, brief, words), words))
             parts += list_results(item, brief, words, in_full=False)
     return parts
 
@@ -296,7 +306,7 @@ def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:
     for number, item in sort_as_taken(brief.part_two, brief):
         if item.is_withheld:
             parts += [
-                _make_heading(number, item_title(item, words), words),
+                _make_heading(numbered_title(item, brief, words), words),
                 _make_sentence("minute-item-withheld", words),
             ]
         else:
