@@ -181,6 +181,8 @@ class Decision:
     """Who confirmed the cost, or that there is none, when the form questioned it."""
     named_pence: int | None = None
     """The largest amount in the text that prompted that question. None if it named none that is known in pounds."""
+    lacks_cost: bool | None = None
+    """True if it is a motion to spend whose cost was not stated. It authorises nothing."""
 
     @property
     def titles(self) -> tuple[str, ...]:

@@ -44,7 +44,7 @@ OTHER_FIELDS = {
         committed_pence committed_at
         reminded_at corrected_as extended_at votes_from asked_at veto_until unopposed_at edition translated matter
         casting_until downtime_seconds
-        replaced_pence reported_pence named_pence cost_confirmed_by
+        replaced_pence reported_pence named_pence cost_confirmed_by lacks_cost
         title_history chair_extended_by chair_extended_at
     """,
 }
