@@ -41,7 +41,7 @@ _PHRASES = (
     (Standing.WAITING, r"Tied(?=$|[.:]| \()|(Chair’s action|Urgent decision) proposed"),
     (Standing.ENDED, r"Not (carried|agreed|quorate|unanimous)|No (decision|consensus|valid)|Tied, so|In dispute"),
     (Standing.ENDED, r"Deferred|Referred|Chair’s action not taken|Urgent decision not made"),
-    (Standing.FINAL, r"Carried|Resolved|Ratified|Final|Chair’s action taken|Urgent decision made"),
+    (Standing.FINAL, r"Carried|Resolved|Agreed:|Ratified|Final|Chair’s action taken|Urgent decision made"),
 )
 """The first that starts a sentence decides, because "RESOLVED" can be followed by "Vetoed"."""
 _PATTERNS = [(standing, re.compile(rf"(?:^|[.:·] )(?:{phrases})", re.MULTILINE)) for standing, phrases in _PHRASES]

@@ -11,16 +11,17 @@ from typing import TYPE_CHECKING, TypeAlias
 from bot.rules.parsing.letters import seen
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Sequence
 
 MAX_COLUMNS = 10
 """A wider table would not fit across a page, so each of its rows becomes a line."""
 
 _LINE_END = re.compile("\r\n?|[\x0c\x85\u2028\u2029]")
+_MAX_INDENT = 8
 _SOFT_BREAK = "\x0b"
 _WORD_BULLET = re.compile(r"^([^\S\n]*)[\uf020-\uf0ff][^\S\n]*", re.MULTILINE)
 """Word's bullets are private-use characters from its symbol fonts."""
-_WORD_SUB_BULLET = re.compile(r"^[ \t]*o\t(?=[^\t\n]*$)", re.MULTILINE)
+_WORD_SUB_BULLET = re.compile(r"^\t*o\t(?=[^\t]+$)")
 _SYMBOLS = "•·◦▪▫‣⁃●○■➢➤"
 _DASHES = "*–—-"
 _NUMBER = r"\(?(?:\d{1,3}|[A-Za-z]|[ivx]{2,5})[.)]"
@@ -54,17 +55,27 @@ Block: TypeAlias = str | PastedList | PastedTable
 
 def clean_notes(text: str) -> str:
     """Normalise notes for storage like other text, but keep the tabs between cells and the indents in lists."""
-    text = _WORD_SUB_BULLET.sub("  • ", replace_word_bullets(_LINE_END.sub("\n", text)))
+    text = replace_word_bullets(_LINE_END.sub("\n", text))
     lines: list[str] = []
     is_in_list = False
     for raw in (line for paragraph in text.split("\n") for line in _break_softly(paragraph)):
-        visible = seen(raw)
-        line = "\t".join(" ".join(cell.split()) for cell in visible.split("\t")) if visible.strip() else ""
+        indent, line = _clean_line(raw)
         is_item = _ITEM.fullmatch(line) is not None
-        indent = min(len(visible) - len(visible.lstrip(" ")), 8) if line and (is_item or is_in_list) else 0
+        indent = indent if is_item or is_in_list else 0
         is_in_list = is_item or (is_in_list and (indent > 0 or line.startswith("\t")))
         lines.append(" " * indent + line)
     return unicodedata.normalize("NFC", re.sub(r"\n{3,}", "\n\n", "\n".join(lines))).strip("\n")
+
+
+def _clean_line(raw: str) -> tuple[int, str]:
+    """Return the number of spaces that a line is indented by, and the rest of it."""
+    visible = seen(raw)
+    if not visible.strip():
+        return 0, ""
+    line = "\t".join(" ".join(cell.split()) for cell in visible.split("\t"))
+    if _WORD_SUB_BULLET.match(line):
+        return 2, _WORD_SUB_BULLET.sub("• ", line)
+    return min(len(visible) - len(visible.lstrip(" ")), _MAX_INDENT), line
 
 
 def replace_word_bullets(text: str) -> str:
@@ -74,7 +85,7 @@ def replace_word_bullets(text: str) -> str:
 def _break_softly(paragraph: str) -> list[str]:
     """Split at Word's line breaks. The lines stay in their list item, and a cell stays on its row."""
     first, *rest = paragraph.split(_SOFT_BREAK)
-    if rest and _ITEM.fullmatch(first) and not any("\t" in line.strip() for line in rest):
+    if rest and _ITEM.fullmatch(_clean_line(first)[1]) and not any("\t" in line.strip() for line in rest):
         return [first, *(f"  {line}" for line in rest)]
     cells = [line for line in (first, *rest) if "\t" in line]
     is_one_row = len({line.count("\t") for line in cells}) > 1 or len(cells) == 1
@@ -119,14 +130,14 @@ def _read_table(lines: list[str]) -> PastedTable | str:
     if len(used) > MAX_COLUMNS:
         return "\n".join(" | ".join(cell or "–" for cell in row) for row in cells)
     rows = tuple(tuple(row[place] if place < len(row) else "" for place in used) for row in cells)
-    figures = tuple(place for place in range(len(used)) if _are_figures([row[place] for row in rows[1:] or rows]))
-    has_headings = any(rows[0][place] not in _NIL for place in figures) and not any(
-        character.isdigit() for cell in rows[0] for character in cell
-    )
+    columns = list(zip(*rows, strict=True))
+    has_digits = any(character.isdigit() for cell in rows[0] for character in cell)
+    has_headings = not has_digits and any(first not in _NIL and _are_figures(rest) for first, *rest in columns)
+    figures = tuple(place for place, column in enumerate(columns) if _are_figures(column[has_headings:]))
     return PastedTable(rows=rows, figures=figures, has_headings=has_headings)
 
 
-def _are_figures(cells: list[str]) -> bool:
+def _are_figures(cells: Sequence[str]) -> bool:
     filled = [cell for cell in cells if cell not in _NIL]
     return bool(filled) and all(map(_FIGURE.fullmatch, filled))
 

@@ -55,9 +55,9 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
     ]
     sentences = (*_describe_nominations(brief, words), *doubts(brief, words))
     if has_numbered_vacancy:
-        offices = words.listing([words.called(seat.title) for seat in vacant if not seat.kind])
+        offices = [words.called(seat.title) for seat in vacant if not seat.kind]
         key = "minute-vacancies.including" if offices else "minute-vacancies"
-        sentences = (words.say(key, count=len(vacant), roles=offices), *sentences)
+        sentences = (words.say(key, count=len(vacant), roles=words.listing(offices)), *sentences)
     sentences += (_describe_quorum(brief, words), *describe_disputed_attendance(brief, words))
     sentences += tuple(
         describe_lodging(lodging, name_member(lodging.seat, brief, words), name_person(lodging.by, brief, words), words)

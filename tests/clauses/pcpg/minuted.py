@@ -21,7 +21,8 @@ async def minutes_and_actions_are_one_record(room):
     minutes = await room.types("SECRETARY", "/quorate minutes")
     for noted in (
         "Present: @U0DIRECTOROFPUBLICHEALTH (Director of Public Health; Chair)",
-        "Carried: Ten beds (item 3); Night nurses (item 3)",
+        "(pcpg-2026-1)",
+        "RESOLVED",
         "(pcpg-2026-2)",
         "Find the ten beds – @U0LEAD – 20\u00a0Jan\u00a02027",
     ):

@@ -48,7 +48,7 @@ def test_lists_stay_lists_and_keep_their_own_numbers(text, blocks):
         ("2156\tOak\t19.10\n2157\tBryn", "2156,Oak,19.10/2157,Bryn,", (0, 2), False),
         ("Oak\t\nBryn\t35", "Oak,/Bryn,35", (1,), False),
         ("Oak\t20\n-\t35", "Oak,20/-,35", (1,), False),
-        ("1.\tOak\t20\n2.\tBryn\t", "1.,Oak,20/2.,Bryn,", (), False),
+        ("1.\tOak\t20\n2.\tBryn\t", "1.,Oak,20/2.,Bryn,", (2,), False),
         ("\tChair\t\tAnn\n\tClerk\t\tHuw", "Chair,Ann/Clerk,Huw", (), False),
         ("Oak\x0bLtd\t90\t18", "Oak Ltd,90,18", (1, 2), False),
         ("Oak\t90\x0bBryn\t35", "Oak,90/Bryn,35", (1,), False),

@@ -73,20 +73,18 @@ async def test_a_free_proxy_is_in_favour_and_an_instruction_stands(committee, in
 
 
 @pytest.mark.parametrize(
-    ("present", "label", "method", "code", "votes"),
+    ("present", "label", "row"),
     [
-        (8, "NOT CARRIED (8 for, 0 against; 9 required):", "At a meeting, by vote", "meeting-vote", 8),
-        (9, "AGREED:", "At a meeting, agreed", "meeting-agreed", None),
+        (8, "NOT CARRIED (8 for, 0 against; 9 required):", ("At a meeting, by vote", "meeting-vote", 8)),
+        (9, "AGREED:", ("At a meeting, agreed", "meeting-agreed", None)),
     ],
 )
-async def test_what_was_only_agreed_has_no_figures_unless_they_defeated_it(
-    committee, present, label, method, code, votes
-):
+async def test_what_was_only_agreed_has_no_figures_unless_they_defeated_it(committee, present, label, row):
     meeting = await gathered(committee, MEMBERS[: present - 1])
     await agree(committee, meeting, **SPENDING)
     assert label in said_in(minutes(await look(committee, meeting, LEAD), words()))
-    row = await read_register(committee)
-    assert (row["how"], row["how_code"], row["for"]) == (method, code, votes)
+    listed = await read_register(committee)
+    assert (listed["how"], listed["how_code"], listed["for"]) == row
 
 
 async def test_a_unanimous_show_of_hands_is_still_a_vote(committee):
@@ -106,7 +104,7 @@ async def test_a_correction_that_gives_the_hands_makes_it_a_vote(committee):
 
 
 async def read_register(world):
-    brief = await world.ask(document, DocumentQuery, SECRETARY, document=Document.DECISIONS, about=world.body)
+    brief = await world.ask(document, DocumentQuery, SECRETARY, document=Document.DECISIONS, body=world.body)
     (row,) = json.loads(written(drawn(brief, words()), "json"))["sheets"]["decisions"]["rows"]
     return row
 

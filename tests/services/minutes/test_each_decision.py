@@ -48,8 +48,8 @@ async def test_what_the_casting_vote_carried_is_carried_in_the_minutes(world):
     assert "Tied" in shown(await read_screen(world, meeting, CHAIR))
     await world.do(give_casting_vote, GiveCastingVote, CHAIR, decision=decision, choice=Choice.FOR)
     after = await look(world, meeting, CHAIR)
-    for page in (await read_screen(world, meeting, CHAIR), minutes(after, SAY)):
-        assert "Carried" in shown(page)
+    for page, result in ((await read_screen(world, meeting, CHAIR), "Carried"), (minutes(after, SAY), "RESOLVED")):
+        assert result in shown(page)
         assert "Tied" not in shown(page)
     assert "RESOLVED, on the Chair’s casting vote (2 for, 2 against):" in shown(minutes(after, SAY))
 

@@ -32,7 +32,7 @@ async def test_the_venue_follows_the_time(world, venue, public):
     await stored.change(world, lambda tx: tx.update_sitting(following, place=venue))
     members, outsiders = (
         await read_next(world, held, person=SECRETARY),
-        await read_next(world, held, readers=Readers.PUBLIC),
+        await read_next(world, held, readers=Readers.OUTSIDE),
     )
     moment, _, place = members.partition(". Venue: ")
     assert (place, outsiders) == (venue, moment + public)

@@ -55,7 +55,8 @@ def test_a_disputed_decision_is_disputed_everywhere():
         (Document.NOTE, Readers.MEMBERS),
     ):
         text = read(motion.life, kind, meeting, readers=readers)
-        assert f"Disputed: {MATTER}, £4,000" in text
+        assert (f"Disputed: {MATTER}, £4,000" in text) is (kind is Document.NOTE)
+        assert "£4,000" in text
         assert "DISPUTED (9 for, 3 against):" in text
         assert "disputed the vote recorded for them." in text
         assert [wrong for wrong in ("Carried:", "not yet final:", "did not affect") if wrong in text] == []
@@ -74,7 +75,7 @@ def test_a_vote_is_not_unanimous_while_a_member_disputes_their_hand():
     motion.dispute("dental")
     text = read(motion.life, Document.MINUTES, meeting)
     assert "RESOLVED (12 for, 0 against):" in text
-    assert f"Carried: {MATTER}" in text
+    assert f"Carried: {MATTER}" in read(motion.life, Document.NOTE, meeting)
     brief = load(motion.life, Document.MINUTES, meeting).about
     ending = "disputed the vote recorded for them. This did not affect the result."
     assert f"a show of hands was taken. {brief.names['dental']} {ending}".lower() in text.lower()
@@ -144,7 +145,7 @@ def test_a_ratification_claims_no_vote_and_says_if_a_signature_is_awaited(is_sig
     meeting = close(life)
     text = read(life, Document.MINUTES, meeting)
     status = "Ratified" if is_signed else "Ratified, awaiting signature"
-    assert f"{status}: {MATTER}, £12,500" in text
+    assert f"{status}: {MATTER}, £12,500" in read(life, Document.NOTE, meeting)
     assert f"£12,500 | {status}\n" in text
     assert read_screens(life, meeting) == (status.lower(), status)
     assert ("It still awaited a signature." in text) is not is_signed

@@ -96,8 +96,9 @@ async def test_items_keep_their_numbers_and_are_listed_as_they_were_taken(world)
     text = await meeting.close()
     assert list_business(text) == ["5. Parks", "3. Budget", "4. Roads"]
     assert find_line(text, EXPLANATION)
+    text = await meeting.close(note)
     assert "Parks (item 5); Budget (item 3)." in find_line(text, "Carried:")
-    assert list_business(await meeting.close(note)) == ["5. Parks", "3. Budget"]
+    assert list_business(text) == ["5. Parks", "3. Budget"]
 
 
 async def test_going_back_to_add_a_note_does_not_move_an_item(world):
@@ -147,6 +148,7 @@ async def test_each_outcome_is_called_what_it_was(world):
     await meeting.finish("Parks", ItemState.DEFERRED)
     text = await meeting.close()
     assert [line for line in text if line.endswith("ED.")] == ["REFERRED.", "DEFERRED."]
+    text = await meeting.close(note)
     assert find_line(text, "Referred:").endswith("Referred: Roads (item 4).")
     assert find_line(text, "Deferred:").endswith("Deferred: Parks (item 5).")
 

@@ -30,7 +30,7 @@ from tests.views.papers.reading import lines
 RECORDED = "This was a recorded vote. For: "
 
 
-async def read(world, about, kind=Document.MINUTES, readers=Readers.PUBLIC):
+async def read(world, about, kind=Document.MINUTES, readers=Readers.OUTSIDE):
     brief = await world.ask(document, DocumentQuery, "", document=kind, about=about, owed=True, readers=readers)
     return "\n".join(lines(drawn(brief, words())))
 
@@ -67,12 +67,12 @@ def test_the_mark_names_even_a_unanimous_vote_to_outsiders_and_in_the_note(is_re
         assert (RECORDED in text, "For: " in text) == (is_recorded, is_recorded)
 
 
-async def test_a_correction_sets_and_clears_the_mark_in_every_public_document(world, tmp_path):
+async def test_a_correction_sets_and_clears_the_mark_in_every_document_for_outsiders(world, tmp_path):
     meeting, motion = await hold_meeting(world)
     gp = await get_name(world, "gp")
 
     async def find_names():
-        notice = (await read(world, motion, Document.NOTICE)).splitlines()
+        notice = (await read(world, motion, Document.NOTICE, Readers.PUBLIC)).splitlines()
         has_row = any(line.startswith(gp) and line.endswith("| Against") for line in notice)
         return f"Against: {gp}." in await read(world, meeting), has_row
 
@@ -128,4 +128,4 @@ async def test_a_sent_draft_is_replaced_with_the_names_and_approval_fixes_them(w
     accepted(await world.do(save_corrections_and_store, SaveCorrections, SECRETARY, **facts))
     await stored.approve(world, held)
     assert isinstance(await draft(world, held.meeting, mark(held.decision, is_recorded=False)), Refusal)
-    assert RECORDED in await read(world, held.meeting)
+    assert RECORDED in await read(world, held.meeting, readers=Readers.PUBLIC)

@@ -44,7 +44,7 @@ def test_welsh_is_offered_unless_the_committee_uses_only_english(language, is_of
 def test_the_summary_names_every_item_but_the_first_layout_is_unchanged():
     brief = with_items(7, ItemState.REFERRED)
     titles = [f"Topic {number} (item {number})" for number in range(1, 8)]
-    assert f"Referred: {'; '.join(titles)}." in said_in(minutes.minutes(brief, EN))
+    assert f"Referred: {'; '.join(titles)}." in said_in(minutes.note(brief, EN))
     earlier = said_in(first_minutes.minutes(brief, EN))
     assert f"Deferred: {'; '.join(titles[:3])}; and 4 more." in earlier
     assert WELSH_LINE in earlier
