@@ -137,6 +137,7 @@ column-version = Fersiwn
 column-voted = Pleidleisiodd
 column-votes-asked = Pleidleisiau a gynhaliwyd
 column-who = Enw
+column-wording = Geiriad
 
 ## Descriptions above a table
 

@@ -137,6 +137,7 @@ column-version = Version
 column-voted = Voted
 column-votes-asked = Votes held
 column-who = Name
+column-wording = Wording
 
 ## Descriptions above a table
 

@@ -12,6 +12,7 @@ from datetime import datetime
 from typing import Any, Literal
 
 from bot.rules.parsing.links import LINK, strip_credentials
+from bot.rules.parsing.motion_titles import MAX_LENGTH, MotionTitle, shorten
 from bot.rules.terms.titles import each
 from bot.text.clean import clean, cut, escape, one_line
 from bot.text.welsh import PERSON
@@ -83,6 +84,8 @@ def name_as_markup(name: str) -> str:
 
 def own(text: str, most: int = MAX_TEXT_LENGTH) -> str:
     """Make user text safe to use in a sentence: clean it, put it on one line and truncate it."""
+    if isinstance(text, MotionTitle):
+        text = shorten(one_line(text.wording), min(most, MAX_LENGTH))
     return each(text, lambda part: cut(one_line(part), most))
 
 

@@ -21,13 +21,15 @@ from sqlalchemy import (
     ColumnElement,
     Dialect,
     FunctionElement,
+    Label,
+    ScalarSelect,
     Select,
     Text,
     bindparam,
 )
 from sqlalchemy.ext.compiler import compiles
 from sqlalchemy.sql.operators import eq
-from sqlalchemy.sql.visitors import replacement_traverse
+from sqlalchemy.sql.visitors import iterate, replacement_traverse
 
 from storage.database.connection import DbConnection, Driver, Prepared
 
@@ -151,7 +153,7 @@ class BatchReadConnection(DbConnection):
 def _find_batch_queries(statement: Prepared) -> tuple[_BatchQuery, ...]:
     """Return each way to batch a query. There are none if it limits, locks or aggregates rows."""
     query = statement.build
-    if not isinstance(query, Select) or not all(isinstance(column, Column) for column in query.exported_columns):
+    if not isinstance(query, Select) or not all(map(_depends_only_on_row, query.selected_columns)):
         return ()
     if query.whereclause is None or _limits_or_groups(query):
         return ()
@@ -162,6 +164,13 @@ def _find_batch_queries(statement: Prepared) -> tuple[_BatchQuery, ...]:
         if isinstance(clause, BinaryExpression) and clause.operator is eq and isinstance(clause.right, BindParameter)
         if isinstance(clause.left, Column) and (kind := _referenced_table(clause.left))
     )
+
+
+def _depends_only_on_row(column: ColumnElement[Any]) -> bool:
+    """Return whether this is a column, or a named subquery that has no parameters."""
+    if isinstance(column, Label) and isinstance(column.element, ScalarSelect):
+        return not any(isinstance(part, BindParameter) for part in iterate(column))
+    return isinstance(column, Column)
 
 
 def _limits_or_groups(query: Select[Any]) -> bool:

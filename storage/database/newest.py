@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import cache
 
-from sqlalchemy import Integer, bindparam, select, true
+from sqlalchemy import Integer, Label, bindparam, select, true
 
 from storage import tables as t
 from storage.database.batch_reads import among
@@ -12,8 +12,8 @@ from storage.database.connection import Prepared
 
 
 @cache
-def newest(columns: tuple[str, ...], dialect: str, *, of_state: bool) -> Prepared:
-    """Build the query for a dialect.
+def newest(columns: tuple[str, ...], dialect: str, *, of_state: bool, extra: tuple[Label[str], ...] = ()) -> Prepared:
+    """Build the query for a dialect. It returns `columns`, followed by `extra`.
 
     SQLite stops scanning each body early by itself. PostgreSQL needs a lateral join, or it sorts every decision.
     """
@@ -31,5 +31,5 @@ def newest(columns: tuple[str, ...], dialect: str, *, of_state: bool) -> Prepare
     else:
         ids = ids.where(among(candidate.body))
     row = table.c
-    chosen = select(*(row[name] for name in columns)).where(row.team == bindparam("team"), row.id.in_(ids))
+    chosen = select(*(row[name] for name in columns), *extra).where(row.team == bindparam("team"), row.id.in_(ids))
     return Prepared(chosen.order_by(row.opened_at.desc(), row.id.desc()))

@@ -9,6 +9,7 @@ from enum import StrEnum
 
 from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import EDITION, Capacity, Channel, Choice
+from bot.rules.parsing.motion_titles import MotionTitle, get_stored_title
 from storage.facts.acting import OfferState
 from storage.facts.record_corrections import Hold
 
@@ -90,6 +91,7 @@ class Decision:
     """The human-readable reference, such as `cluster-2026-3`."""
     body: str
     title: str
+    """What it is shown by. For a motion with no title of its own, queries give its wording: see `stored_title`."""
     text: str
     decision_class: str
     channel: Channel
@@ -185,7 +187,17 @@ class Decision:
     @property
     def titles(self) -> tuple[str, ...]:
         """The title that was frozen when it opened, followed by each correction."""
-        return tuple(self.title_history.split("\n")) if self.title_history else (self.title,)
+        return tuple(self.title_history.split("\n")) if self.title_history else (self.stored_title,)
+
+    @property
+    def stored_title(self) -> str:
+        """The same as `title`, except that a motion with no title of its own has the name of its agenda item."""
+        return get_stored_title(self.title)
+
+    @property
+    def own_title(self) -> str:
+        """The title that someone gave it, or "" if it is shown by its wording."""
+        return "" if isinstance(self.title, MotionTitle) else self.title
 
     def discussed_at(self, now: datetime) -> bool:
         """Return whether the decision is still in its discussion period, so that no one can vote yet."""

@@ -129,10 +129,12 @@ def _match_start(first: str) -> str:
 
 
 def _match_cut_short(text: str) -> list[str]:
-    """Match a beginning of the text that is followed by an ellipsis."""
+    """Match a beginning of the text that is followed by an ellipsis, and any later words that a motion's title kept."""
     lengths = range(min(len(text) - 1, MAX_CUT), MIN_FRAGMENT - 1, -1)
     beginnings = "|".join(re.escape(text[:length].rstrip()) for length in lengths)
-    return [f"{_match_start(text[0])}(?i:{beginnings}) ?{ELLIPSIS}"] if beginnings else []
+    later = {re.escape(form) for word in text.split() for form in (word, word.removesuffix(".")) if form}
+    kept = f"(?: (?:{'|'.join(sorted(later, key=len, reverse=True))}|{ELLIPSIS}){_END})*"
+    return [f"{_match_start(text[0])}(?i:{beginnings})(?:{ELLIPSIS}| {ELLIPSIS}{kept})"] if beginnings else []
 
 
 def _match_words(text: str) -> str:

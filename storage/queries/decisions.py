@@ -7,8 +7,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from sqlalchemy import bindparam, func, insert, select, text, update
+from sqlalchemy import Select, Text, bindparam, func, insert, literal_column, select, text, update
 
+from bot.rules.parsing.motion_titles import MotionTitle
 from bot.rules.terms.bands import at_cost
 from bot.rules.terms.by_class import as_for
 from bot.rules.terms.parts import Terms
@@ -21,16 +22,46 @@ from storage.facts import Decision, DecisionState, Elector
 from storage.queries.people import PeopleQueries
 from storage.queries.row_mapper import RowMapper
 
+_MIN_CUT_LENGTH = 140
+_table, _electors, _counters = map(t.table_of, (t.Decisions, t.Electors, t.Counters))
+_tabled, _item = t.table_of(t.TabledDecisions).alias().c, t.table_of(t.AgendaItems).alias().c
+_ITEM_TITLES = (
+    select(_item.title + literal_column("'\n'", Text) + func.coalesce(_item.former_titles, literal_column("''", Text)))
+    .where(_tabled.team == _table.c.team, _tabled.decision == _table.c.id)
+    .where(_item.team == _tabled.team, _item.id == _tabled.item)
+    .correlate(_table)
+    .label("item_titles")
+)
+"""Every title that a motion's agenda item has had, one per line. It is null for any other decision."""
+
 
 class _DecisionMapper(RowMapper[Decision]):
+    def select(self) -> Select[Any]:
+        return super().select().add_columns(_ITEM_TITLES)
+
     def read(self, row: Sequence[Any]) -> Decision:
-        """Give a decision its latest title, so that everything that names it agrees."""
-        decision = super().read(row)
-        return replace(decision, title=decision.titles[-1]) if decision.title_history else decision
+        """Give a decision the title by which it is shown, so that everything that names it agrees.
+
+        That is its latest title. A motion that is stored under its item's name has none, and is shown by its wording.
+        """
+        size = len(self.names)
+        decision = super().read(row[:size])
+        if decision.title_history:
+            return replace(decision, title=decision.titles[-1])
+        if len(row) > size and row[size] and _is_named_after_item(decision, row[size]):
+            return replace(decision, title=MotionTitle(decision.text, decision.title))
+        return decision
+
+
+def _is_named_after_item(motion: Decision, item_titles: str) -> bool:
+    """An item's title can be longer than a decision's, and is then cut short."""
+    start = motion.title.removesuffix("…").rstrip()
+    is_cut = len(motion.title) >= _MIN_CUT_LENGTH
+    is_same = any(title == motion.title or (is_cut and title.startswith(start)) for title in item_titles.split("\n"))
+    return is_same and bool(motion.text.strip()) and not motion.translated
 
 
 DECISIONS = _DecisionMapper(Decision, t.Decisions)
-_table, _electors, _counters = map(t.table_of, (t.Decisions, t.Electors, t.Counters))
 
 _SELECT_BY_REF = Prepared(DECISIONS.select().where(_table.c.ref == bindparam("ref")))
 _SELECT_REOPENINGS = Prepared(
@@ -184,7 +215,7 @@ class DecisionQueries(PeopleQueries):
 
     def latest(self, bodies: Iterable[str], state: DecisionState | None = None, *, limit: int) -> tuple[Decision, ...]:
         """List the newest decisions across several bodies, newest first."""
-        query = newest(DECISIONS.names, self._link.dialect.name, of_state=state is not None)
+        query = newest(DECISIONS.names, self._link.dialect.name, of_state=state is not None, extra=(_ITEM_TITLES,))
         decisions = self._all(DECISIONS, query, alike=listed(bodies), state=state, most=limit)
         return self._in_languages(decisions)
 

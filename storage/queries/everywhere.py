@@ -10,7 +10,7 @@ from storage.queries import people
 from storage.queries.decisions import DECISIONS
 
 _decision = DECISIONS.table.c
-_open = select(*DECISIONS.columns).where(text("state = 'open'"))
+_open = select(*DECISIONS.select().selected_columns).where(text("state = 'open'"))
 DUE = Prepared(
     _open.where(_decision.closes_at <= bindparam("now")).order_by(_decision.closes_at, _decision.team, _decision.id)
 )

@@ -401,7 +401,7 @@ def _plan_put(
     command = PutDecision(
         act=act,
         item=entry.item.id,
-        title=values.get("title", entry.item.title),
+        title=values.get("title", ""),
         text=values.get("text", entry.item.motion_text or ""),
         amount=amount,
         decision_class=decision_class,

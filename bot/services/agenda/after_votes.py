@@ -82,7 +82,7 @@ def put_on_agenda(tx: Transaction, house: MeetingFacts, decision: Decision) -> A
         tx,
         house,
         now,
-        title=decision.title,
+        title=decision.stored_title,
         words=decision.text,
         papers=decision.papers or "",
         late=is_late(house, now),

@@ -196,7 +196,7 @@ def _add_item(tx: Transaction, meeting: MeetingFacts, move: Move) -> AgendaItem 
     if (about := move.about) is None:
         return None
     words, papers = (about.text, about.papers or "") if move.kind is ItemKind.MATTER else ("", "")
-    enter = partial(enter_item, tx, meeting, tx.now(), title=about.title, words=words, papers=papers)
+    enter = partial(enter_item, tx, meeting, tx.now(), title=about.stored_title, words=words, papers=papers)
     return enter(kind=move.kind, standing=move.standing, decision=about.id, automatic=True)
 
 

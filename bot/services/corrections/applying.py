@@ -282,7 +282,7 @@ def _needs_second_person(tx: Transaction, effect: Effect, authors: set[str]) -> 
     is_unsigned = (
         outcome is not None and outcome.result is Result.CARRIED and Waiting.SIGNATURE not in outcome.waiting_for
     )
-    is_about_money = is_spending(tx, decision) or bool(money_named(f"{decision.title}\n{decision.text}"))
+    is_about_money = is_spending(tx, decision) or bool(money_named(f"{decision.stored_title}\n{decision.text}"))
     return effect.earlier_text is not None and is_unsigned and is_about_money
 
 

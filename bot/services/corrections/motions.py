@@ -115,9 +115,8 @@ def _apply_edits(motion: Decision, edits: Edits, before: Poll) -> Decision:
         motion = replace(motion, agreed=not was_agreed)
     if (new := edits.wording) is not None:
         # Unchanged words keep their translations.
-        title, text = (
-            old if old == typed else typed for old, typed in ((motion.title, new.title), (motion.text, new.text))
-        )
+        title = motion.title if motion.stored_title == new.title else new.title
+        text = motion.text if motion.text == new.text else new.text
         motion = replace(
             motion, title=title, text=text, decision_class=new.decision_class, amount_pence=new.amount_pence
         )
@@ -207,7 +206,7 @@ def _store_result(tx: Transaction, stored: Decision, facts: DecisionFacts, edits
         data |= {"record": tx.text(serialize_record(record))}
     if is_reworded(stored, motion):
         changes |= _reword(tx, motion)
-        words = {"title": tx.text(motion.title), "text": tx.text(motion.text), "text_sha": changes["text_sha"]}
+        words = {"title": tx.text(motion.stored_title), "text": tx.text(motion.text), "text_sha": changes["text_sha"]}
         data |= {**words, "class": motion.decision_class, "amount_pence": motion.amount_pence, **describe_cost(motion)}
     tx.update_decision(motion.id, **changes)
     tx.log(motion.body, RECOUNTED, {**data, "correction": motion.correction}, decision=motion.id)
@@ -218,7 +217,8 @@ def _store_result(tx: Transaction, stored: Decision, facts: DecisionFacts, edits
 def is_reworded(before: Decision, after: Decision) -> bool:
     """Return whether the words, type or cost differ, so that a signature would no longer be for this motion."""
     return any(
-        getattr(before, name) != getattr(after, name) for name in ("title", "text", "decision_class", "amount_pence")
+        getattr(before, name) != getattr(after, name)
+        for name in ("stored_title", "text", "decision_class", "amount_pence")
     )
 
 
@@ -228,7 +228,7 @@ def _reword(tx: Transaction, motion: Decision) -> dict[str, Any]:
         tx.add_signature(replace(signature, signed=False, reason="", at=tx.now(), voided_by=motion.correction))
     kept = {name: ids for name, ids in (motion.translated or {}).items() if hasattr(getattr(motion, name), "elsewhere")}
     return {
-        "title": str(motion.title),
+        "title": str(motion.stored_title),
         "text": str(motion.text),
         "translated": kept or None,
         "decision_class": motion.decision_class,

@@ -16,7 +16,7 @@ from bot.services.decisions.amounts import MONEY, NONE, SOME, Before, class_and_
 from bot.services.decisions.cost_rule import choose_class
 from bot.services.decisions.funding import budget_named
 from bot.services.decisions.proposal import OpenDecision
-from bot.services.meetings.tabling import out_of_order
+from bot.services.meetings.tabling import name_after_item, out_of_order
 from bot.services.people.meeting_dates import date_decision
 from storage.facts import Decision
 from storage.facts.record_corrections import HowDecided, WordingChange
@@ -57,7 +57,7 @@ def draft_wording(tx: Transaction, command: DraftWording) -> Drafted | Refusal |
     change = _read_form(tx, meeting, business, command, errors)
     motion = business.decision
     typed = (change.title, change.text, change.decision_class, change.amount_pence)
-    if not errors and typed == (motion.title, motion.text, motion.decision_class, motion.amount_pence):
+    if not errors and typed == (motion.stored_title, motion.text, motion.decision_class, motion.amount_pence):
         errors["text"] = Finding(code=UNCHANGED, met=False, reading="entry")
     return store_draft(tx, meeting, change, errors)
 
@@ -65,7 +65,8 @@ def draft_wording(tx: Transaction, command: DraftWording) -> Drafted | Refusal |
 def _read_form(
     tx: Transaction, meeting: MeetingFacts, business: Business, command: DraftWording, errors: dict[str, Finding]
 ) -> WordingChange:
-    motion, title, text = business.decision, clean_text(command.title), clean_text(command.text, lines=True)
+    motion, text = business.decision, clean_text(command.text, lines=True)
+    title = _choose_title(tx, motion, clean_text(command.title))
     for name, words, limit in (("title", title, TITLE_LIMIT), ("text", text, TEXT_LIMIT)):
         if (error := check_words(words, name=name, limit=limit)) is not None:
             errors[name] = error
@@ -106,6 +107,15 @@ def _read_form(
         cost_confirmed_by=confirmed_by,
         named_pence=named,
     )
+
+
+def _choose_title(tx: Transaction, motion: Decision, typed: str) -> str:
+    """Return the title to store. Without one of its own, a motion is stored under its item's name."""
+    if not motion.own_title and typed in ("", motion.title):
+        return motion.stored_title
+    tabled = tx.tabled(motion.id)
+    item = tx.item(tabled.item) if tabled else None
+    return typed or (name_after_item(item) if item else "")
 
 
 def _recall_answer(motion: Decision, text: str, amount: str) -> str:

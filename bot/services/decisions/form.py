@@ -196,7 +196,7 @@ def _collect_earlier_text(tx: Transaction, body: Body, form: OpenDecision) -> Be
     if earlier is None:
         return Before(words=form.under, said_of=ref)
     earlier_sum = sum_written(earlier.amount_pence)
-    return Before(words=f"{form.under}\n{earlier_sum}\n{earlier.title}\n{earlier.text}", said_of=ref)
+    return Before(words=f"{form.under}\n{earlier_sum}\n{earlier.stored_title}\n{earlier.text}", said_of=ref)
 
 
 def has_doubtful_cost(tx: Transaction, body: Body, motion: Decision, item: AgendaItem) -> bool:
@@ -208,7 +208,7 @@ def has_doubtful_cost(tx: Transaction, body: Body, motion: Decision, item: Agend
     form = OpenDecision(
         act=tx.act,
         body=motion.body,
-        title=motion.title,
+        title=motion.stored_title,
         text=motion.text,
         decision_class=motion.judged_as,
         channel=Channel.MEETING,

@@ -201,7 +201,9 @@ def may_rule(tx: Transaction, decision: Decision) -> bool:
         history.append(earlier)
     if not decision.said_money or not any(past.said_money for past in history[1:]):
         return False
-    named = any(past.amount_pence or money_named(f"{past.title}\n{past.text}\n{past.reason}") for past in history)
+    named = any(
+        past.amount_pence or money_named(f"{past.stored_title}\n{past.text}\n{past.reason}") for past in history
+    )
     return not named and len(frozenset().union(*(_list_flaggers(tx, past) for past in history))) == 1
 
 

@@ -50,7 +50,7 @@ def bearing(interests: Iterable[Interest], tx: Transaction, decision: Decision, 
     """Return the current interests whose organisation the decision names."""
     terms = tx.terms_on(decision)
     today = day_in(terms, now)
-    texts = (decision.title, decision.text, decision.plan_line, decision.reason)
+    texts = (decision.stored_title, decision.text, decision.plan_line, decision.reason)
     return tuple(
         interest
         for interest in interests

@@ -268,7 +268,13 @@ def _defer(tx: Transaction, decision: Decision, command: RecordOutcomes) -> None
         asked = find_as_reported(tx, load_facts(tx, decision), facts.meeting, _build_with_attendance(command, decision))
         record_reported_attendance(tx, asked, asked.vote, everyone=False, reported=command.present)
     item = find_ratification_item(tx, decision, facts.meeting) or enter_item(
-        tx, facts, tx.now(), title=decision.title, kind=ItemKind.RATIFICATION, decision=decision.id, automatic=True
+        tx,
+        facts,
+        tx.now(),
+        title=decision.stored_title,
+        kind=ItemKind.RATIFICATION,
+        decision=decision.id,
+        automatic=True,
     )
     note_outcome(tx, facts, item, ItemState.DEFERRED, "")
     update_agendas(tx, decision.body)

@@ -11,6 +11,7 @@ from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
+from bot.rules.parsing.letters import beginning
 from bot.rules.terms.by_class import as_for
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.declarations import note_asked, unasked
@@ -150,8 +151,13 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     roll = take_roll(tx, meeting, item)
     if (finding := finding or check_chair_is_free(roll)) is not None:
         return refuse_at(tx, "decision", finding, meeting)
-    read = _read_rescinding(tx, item, command)
+    read = _read_rescinding(tx, item, replace(command, title=clean_text(command.title) or name_after_item(item)))
     return read if isinstance(read, FieldErrors) else _check_and_put(tx, meeting, roll, item, read)
+
+
+def name_after_item(item: AgendaItem) -> str:
+    """Return the title to store for a motion that has none of its own. Queries then show it by its wording."""
+    return beginning(item.title, TITLE_LIMIT).rstrip()
 
 
 def _read_rescinding(tx: Transaction, item: AgendaItem, command: PutDecision) -> PutDecision | FieldErrors:
@@ -391,7 +397,9 @@ def _put(
         post_card(tx, decision)
     refresh_card(tx, decision)
     result = close_now(tx, house, decision, item, tx.now()).result.value if agreed else ""
-    return DecisionPut(decision=decision.id, ref=decision.ref, title=decision.title, result=result)
+    return DecisionPut(
+        decision=decision.id, ref=decision.ref, title=(tx.decision(decision.id) or decision).title, result=result
+    )
 
 
 def out_of_order(

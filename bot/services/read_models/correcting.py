@@ -95,7 +95,7 @@ def _list_decisions(tx: Transaction, meeting: str) -> list[Decision]:
 
 
 def _name_decisions(decisions: Sequence[Decision], hidden: frozenset[str]) -> dict[str, tuple[str, str]]:
-    """Motions under one item can share a title, and are then known by their wording."""
+    """Decisions that were given the same title are known by their wording."""
     shown = [row for row in decisions if row.id not in hidden]
     titles = Counter(row.title for row in shown)
     names = {row.id: row.title if titles[row.title] == 1 else row.text or row.title for row in shown}

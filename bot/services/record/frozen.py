@@ -62,7 +62,7 @@ def build_opening_log_entry(tx: Transaction, decision: Decision) -> dict[str, ob
         **({"votes_from": decision.votes_from.isoformat()} if decision.votes_from else {}),
         **(_describe_rescission(decision) if decision.rescinds else {}),
         **describe_cost(decision),
-        "title": tx.text(decision.title),
+        "title": tx.text(decision.stored_title),
         "text": tx.text(decision.text),
     }
 

@@ -8,6 +8,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
+from bot.rules.parsing.motion_titles import get_stored_title
 from bot.services.matters.interests import list_interests
 from bot.services.matters.resemblance import Wording
 from bot.services.people.confidence import decision_told, item_told
@@ -147,7 +148,9 @@ def find_occasion(tx: Transaction, occasion_id: str) -> Occasion | None:
 
 
 def get_wording(occasion: Occasion) -> Wording:
-    return Wording(occasion.title, occasion.text if isinstance(occasion, Decision) else occasion.words)
+    return Wording(
+        get_stored_title(occasion.title), occasion.text if isinstance(occasion, Decision) else occasion.words
+    )
 
 
 def _list_wordings(occasion: Occasion) -> list[Wording]:

@@ -10,6 +10,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import THIRD_EDITION, Channel, Ruling
+from bot.rules.parsing.motion_titles import get_stored_title
 from bot.services.conflicts.standing_rulings import get_occasion
 from bot.services.matters.interests import get_interest_id
 from bot.services.record.lost_before import bare
@@ -63,7 +64,7 @@ def list_overlooked_rulings(tx: Transaction, query: OverlookedRulingsQuery) -> t
 
 def _is_same_matter(decision: Decision, occasion: Decision | AgendaItem) -> bool:
     return occasion.id != decision.id and (
-        occasion.matter == decision.matter or bare(occasion.title) == bare(decision.title)
+        occasion.matter == decision.matter or bare(get_stored_title(occasion.title)) == bare(decision.stored_title)
     )
 
 

@@ -1,3 +1,8 @@
+## A motion's title
+
+motion-title = Teitl
+    .hint = Heb deitl, dangosir y penderfyniad yn ôl ei eiriad.
+
 ## Correcting a decision's title
 
 title-edit-title = Golygu’r teitl

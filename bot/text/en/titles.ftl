@@ -1,3 +1,8 @@
+## A motion's title
+
+motion-title = Title
+    .hint = Without a title, the decision is shown by its wording.
+
 ## Correcting a decision's title
 
 title-edit-title = Edit title

@@ -135,10 +135,10 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
 
 
 def ask_details(item: ItemBrief, terms: Terms, words: Words) -> list[Block]:
-    """Render the fields that a motion rarely needs. Without them, it takes its item's title and papers."""
+    """Render the fields that a motion rarely needs. Its item supplies the papers, and its wording the title."""
     papers = question(DETAILS, "open-papers", words, optional=True)
     return [
-        form.typed(question("title", "open-title", words), entered=item.item.title, most=TITLE),
+        form.typed(question("title", "motion-title", words, optional=True), most=TITLE),
         form.typed(papers, entered=item.item.papers, lines=True, most=PAPERS_LIMIT),
         form.typed(question("plan_line", "open-falls-under", words, optional=True), most=TITLE),
         funding.project(words, {}),

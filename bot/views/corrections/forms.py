@@ -229,7 +229,9 @@ class ChangeForm:
         motion, words, terms = business.decision, self.words, self.brief.terms
         fields = [
             which_one,
-            form.typed(self._field("title", "correct-title"), entered=motion.title, most=TITLE_LIMIT),
+            form.typed(
+                self._field("title", "correct-title", optional=True), entered=motion.own_title, most=TITLE_LIMIT
+            ),
             form.typed(self._field("text", "correct-text"), entered=motion.text, lines=True, most=TEXT_LIMIT),
             form.typed(
                 self._field("amount", "correct-cost", optional=True), entered=sum_written(motion.amount_pence), most=30

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.motion_titles import repeats_title
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.text import own_lines
 from bot.text.marks import own, strong
@@ -58,5 +59,5 @@ def describe_unconfirmed(brief: MeetingBrief, motion: Decision, words: Words) ->
 
 def _describe_motion(motion: Decision, figures: str, words: Words) -> list[str]:
     cost = words.money(motion.amount_pence) if motion.amount_pence else ""
-    title = strong(own(motion.title, MAX_TITLE) or motion.ref)
-    return [title, own_lines(motion.text, MAX_QUOTED), join_facts(cost, figures, motion.ref)]
+    title, text = own(motion.title, MAX_TITLE) or motion.ref, own_lines(motion.text, MAX_QUOTED)
+    return [strong(title), *([] if repeats_title(text, title) else [text]), join_facts(cost, figures, motion.ref)]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.motion_titles import repeats_title
 from bot.text import own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, paragraph, primary, rich, section
 from bot.views.components.message_data import Data, text_of
@@ -124,7 +125,8 @@ def describe_own_proxy(proxy: OwnProxy | None, words: Words) -> list[Block]:
 
 
 def _quote(entry: WaitingEntry, words: Words) -> Quote:
-    return Quote(own_lines(entry.decision.text, MAX_TEXT, words.say("cut-here-closed")))
+    text = own_lines(entry.decision.text, MAX_TEXT, words.say("cut-here-closed"))
+    return Quote("" if repeats_title(text, own(entry.decision.title, MAX_TITLE)) else text)
 
 
 def _describe(entry: WaitingEntry, words: Words) -> str:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.motion_titles import repeats_title
 from bot.text import own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, header, message, quote, rich, section
 
@@ -47,6 +48,7 @@ def compose(
         opening = f"{lead.text} {title}" if lead.text.endswith("?") else f"{lead.text}: {title}"
     else:
         top, opening = section(strong(lead)), f"{lead} {title}"
+    parts = tuple(part for part in parts if not (isinstance(part, Quote) and repeats_title(part.text, title)))
     subject = [section(strong(title), join_facts(*facts))] if title else []
     lines = [", ".join(filter(None, (opening.strip(), *facts))), *(_to_text(part) for part in parts)]
     return message(lines, [top, *subject, *_to_blocks(parts)], footer=join_facts(*footer))

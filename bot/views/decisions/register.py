@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.motion_titles import MotionTitle
 from bot.services.common.redaction import redact
 from bot.text import HOME_ZONE, Words, own, stress, strong
 from bot.views.components.blocks import (
@@ -102,7 +103,8 @@ def _render_closing(
 
 
 def _render_row(line: RegisterLine, words: Words) -> Block:
-    facts = join_facts(words.money(line.amount_pence) if line.amount_pence else "", line.ref)
+    item = own(line.title.stored, 80) if isinstance(line.title, MotionTitle) else ""
+    facts = join_facts(item, words.money(line.amount_pence) if line.amount_pence else "", line.ref)
     (details,) = explain(line, words, "explain")["elements"]
     return section(strong(words.called(own(line.title, 150))), state(line, words), facts, accessory=details)
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.motion_titles import repeats_title
 from bot.text import Words, own, own_lines, strong
 from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, section
 from bot.views.decisions.buttons import offer_papers
@@ -40,6 +41,7 @@ def render_vote(brief: DecisionBrief, words: Words, *notes: str, live: bool = Fa
 def render_proposal(brief: DecisionBrief, words: Words, ending: str = "card-cut") -> list[Block]:
     """Quote the start of the proposal, with links to its papers. `ending` is the key that says where the rest is."""
     text = own_lines(words.called(brief.text), MAX_PROPOSAL_LENGTH, words.say(ending))
+    text = "" if repeats_title(text, format_title(brief, words)) else text
     papers = to_read(brief, words)
     blocks = [rich(quote(text) if text else None, paragraph(papers) if papers else None)] if text or papers else []
     return [*blocks, *offer_papers(brief, words)]
@@ -78,7 +80,8 @@ def summarise_proposal(brief: DecisionBrief, words: Words) -> list[str]:
     if brief.confidential is not None:
         return [kept(brief, words)]
     uploaded = words.say("uploads-count", count=brief.upload_count) if brief.upload_count else ""
-    return [own(brief.text, MAX_PROPOSAL_LENGTH), to_read(brief, words), uploaded]
+    text = own(brief.text, MAX_PROPOSAL_LENGTH)
+    return ["" if repeats_title(text, format_title(brief, words)) else text, to_read(brief, words), uploaded]
 
 
 def format_title(brief: DecisionBrief, words: Words) -> str:

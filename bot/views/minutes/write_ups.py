@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.motion_titles import repeats_title
 from bot.services.common.visibility import WITHHELD
 from bot.text import holder_of, own, person, strong
 from bot.views.components.blocks import TEXT_IN_MESSAGE, Block, Message, button, section, weight
@@ -127,7 +128,7 @@ def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, i
     lines = [_describe(brief, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
     if row.has_cost_answer:
         lines.insert(0, describe_cost_answer(decision, _name(brief, decision.cost_confirmed_by or ""), words))
-    if row.has_wording and wording >= SHORT_TITLE:
+    if row.has_wording and wording >= SHORT_TITLE and not repeats_title(decision.text, title):
         lines.insert(0, own(decision.text, wording - 2))
     lines += [words.say(OBJECTIONS[entry.objection]) for entry in entries if entry.objection]
     own_entries = (entry for entry in entries if entry.how != "deputy")

@@ -98,7 +98,16 @@ def days(asked: Asked, words: Words) -> str:
 
 def title_of_line(line: DecisionLine, words: Words) -> str:
     """Return a decision's title, with the reason for confidentiality if it is confidential."""
-    title = own(words.called(line.decision.title), TITLE)
+    return _add_reason(line.decision.title, line, words)
+
+
+def title_for_export(line: DecisionLine, words: Words) -> str:
+    """Do as `title_of_line` does, but name a motion after its item, because programs read this value."""
+    return _add_reason(line.decision.stored_title, line, words)
+
+
+def _add_reason(name: str, line: DecisionLine, words: Words) -> str:
+    title = own(words.called(name), TITLE)
     reason = line.decision.confidential
     return title if reason is None else words.say("item-confidential", title=title, reason=own(reason, REASON))
 

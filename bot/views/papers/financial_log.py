@@ -13,7 +13,17 @@ from bot.text import own, own_lines
 from bot.views.components.earlier import marked
 from bot.views.decisions.funding import add_status, describe_coverage, describe_disputed, describe_unbudgeted, facts_of
 from bot.views.papers import codes
-from bot.views.papers.books import NAME, add_casting_vote, add_set_aside, book, days, how, sheet, status, title_of_line
+from bot.views.papers.books import (
+    NAME,
+    add_casting_vote,
+    add_set_aside,
+    book,
+    days,
+    how,
+    sheet,
+    status,
+    title_for_export,
+)
 from bot.views.papers.log_changes import describe_changes
 
 if TYPE_CHECKING:
@@ -89,7 +99,7 @@ def _list_moves(log: FinancialLog, words: Words) -> list[Sheet]:
     rows = [
         (
             move.decision.ref,
-            own(words.called(move.decision.title), PLAN),
+            own(words.called(move.decision.stored_title), PLAN),
             *(own(budget.name, NAME) if budget else words.say("log-no-budget") for budget in (move.was, move.budget)),
             own(log.names.get(move.moved_by, ""), NAME) or words.say("log-officer"),
             move.on,
@@ -123,7 +133,7 @@ def _make_row(entry: LogLine, total: int, log: FinancialLog, words: Words) -> tu
     return (
         decision.ref,
         query.day(line.at),
-        title_of_line(line, words),
+        title_for_export(line, words),
         entry.pence if decision.amount_pence or entry.pence else None,
         total,
         entry.left,

@@ -294,7 +294,7 @@ def ratified_parts(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Pa
 
 def _build_decision(result: str, decision: Decision, lines: list[str], words: Words) -> list[Part]:
     """Return a paragraph with a decision's result, title, details and reference, followed by its text."""
-    title = own(words.called(decision.title), TITLE)
+    title = own(words.called(decision.stored_title), TITLE)
     sentences = [
         f"{title}.",
         *lines,
@@ -422,5 +422,5 @@ def _describe_prior_result(entry: ItemBrief, words: Words) -> str:
 def _make_money_row(about: Decision, how: str, words: Words) -> tuple[Runs, ...]:
     pence = about.amount_pence
     amount = words.money(pence) if pence else words.say("paper-money-unnamed")
-    title = own(words.called(about.title), TITLE)
+    title = own(words.called(about.stored_title), TITLE)
     return (runs(about.ref, words), runs(title, words), runs(amount, words), runs(how, words))

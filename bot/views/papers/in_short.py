@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Para
@@ -136,9 +137,9 @@ def _list_original_entries(item: ItemBrief, words: Words, unanswered: Container[
     entries = []
     for put in item.put:
         if put.outcome is not None:
-            title = _format_title(put.decision, words, is_declined=_was_declined(put.spending))
+            title = _format_stored_title(put.decision, words, is_declined=_was_declined(put.spending))
             entries.append((choose_motion_label(put.outcome, put.dispute), title))
-    subject = _format_title(item.about, words, is_declined=_was_declined(item.spending)) if item.about else ""
+    subject = _format_stored_title(item.about, words, is_declined=_was_declined(item.spending)) if item.about else ""
     if item.answer is not None and subject:
         entries.append((choose_ratification_label(item, item.answer), subject))
     if not item.put and item.item.state.value in ("deferred", "referred"):
@@ -150,7 +151,14 @@ def _was_declined(status: SpendingStatus | None) -> bool:
     return status is not None and status.declined
 
 
+def _format_stored_title(decision: Decision, words: Words, *, is_declined: bool) -> str:
+    """Minutes in the original layout never change, and they named a motion after its item."""
+    return _format_title(replace(decision, title=decision.stored_title), words, is_declined=is_declined)
+
+
 def _format_title(decision: Decision, words: Words, *, is_declined: bool = False) -> str:
     title = own(words.called(decision.title), TITLE)
-    title = f"{title}, {words.money(decision.amount_pence)}" if decision.amount_pence else title
+    cost = words.money(decision.amount_pence) if decision.amount_pence else ""
+    if cost and (decision.own_title or not title.endswith(cost)):
+        title = f"{title}, {cost}"
     return words.say("paper-short-declined", title=title) if is_declined else title

@@ -10,11 +10,12 @@ from bot.compatibility import Compatibility
 from bot.exports import for_export
 from bot.papers import Column
 from bot.rules.facts.record import Channel
+from bot.rules.parsing.motion_titles import get_stored_title
 from bot.rules.terms.bands import get_class_title
 from bot.services.common.visibility import Readers
 from bot.services.people.came import Came
 from bot.services.registers.taking_part import PartLine
-from bot.text import body_words, own, title_of
+from bot.text import body_words, own, own_lines, title_of
 from bot.views.components.earlier import marked
 from bot.views.papers import codes
 from bot.views.papers.books import (
@@ -30,7 +31,7 @@ from bot.views.papers.books import (
     how,
     sheet,
     status,
-    title_of_line,
+    title_for_export,
 )
 from bot.views.papers.minute_results import describe_urgency
 from storage.facts import InError
@@ -99,7 +100,7 @@ def registers(found: Registers, words: Words) -> Book:
 def _build_decisions(data: Registers, words: Words) -> Sheet:
     """Build the register of decisions. It lists every decision with a reference, so no number is missing."""
     lines, imported = data.decisions or (), len(data.earlier)
-    return sheet(
+    table = sheet(
         "decisions",
         (
             ("reference", 17, "plain"), ("decided-on", 14, "date"), ("decision", 40, "text"), ("class", 20, "text"),
@@ -123,6 +124,13 @@ def _build_decisions(data: Registers, words: Words) -> Sheet:
             "set_aside_codes": (*map(codes.list_set_aside, lines), *[()] * imported),
         },
     )  # fmt: skip
+    if for_export(words).release is Compatibility.V0_1:
+        return table
+    # It comes last, so that every column that programs already read keeps its place.
+    column = Column(key="wording", heading=for_export(words).say("column-wording"), width=50, kind="text")
+    wordings = (*(own_lines(words.called(line.decision.text)) or None for line in lines), *[None] * imported)
+    rows = tuple((*row, wording) for row, wording in zip(table.rows, wordings, strict=True))
+    return replace(table, columns=(*table.columns, column), rows=rows)
 
 
 def _make_decision_row(line: DecisionLine, data: Registers, words: Words) -> tuple[Value, ...]:
@@ -132,7 +140,7 @@ def _make_decision_row(line: DecisionLine, data: Registers, words: Words) -> tup
     return (
         decision.ref,
         data.asked.day(line.at) if decision.closed_at is not None else None,
-        title_of_line(line, words),
+        title_for_export(line, words),
         own(words.called(get_class_title(line.terms, decision.judged_as)), NAME),
         _describe_method(line, words),
         decision.amount_pence or None,
@@ -181,7 +189,7 @@ def _make_pending_row(entry: ToRatify, data: Registers, words: Words) -> tuple[V
     return (
         line.decision.ref,
         data.asked.day(line.at),
-        title_of_line(line, words),
+        title_for_export(line, words),
         how(line, words),
         line.decision.amount_pence or None,
         entry.due,
@@ -279,7 +287,7 @@ def _describe_kind(line: InterestLine, words: Words) -> str | None:
 
 def _make_conflict_row(line: InterestLine, matter: DeclaredOn, data: Registers, words: Words) -> tuple[Value, ...]:
     entry = matter.made
-    title = own(words.called(matter.title), TITLE)
+    title = own(words.called(get_stored_title(matter.title)), TITLE)
     return (
         _get_name(line.person, data, words),
         _join_seats(line.seats, data, words),

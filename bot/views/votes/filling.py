@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.record import Channel
+from bot.rules.parsing.motion_titles import get_stored_title
 from bot.services.decisions.decision_types import find_listed_type, is_type_settled
 from bot.views.components import pages
 from bot.views.components.blocks import Block, actions
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
 def to_open_again(about: DecisionBrief) -> dict[str, str]:
     """Return the form values for reopening a decision. A confidential one stays so unless the field is cleared."""
     kind = "" if is_type_settled(about.terms, Channel.REMOTE) else find_listed_type(about.terms, about.decision_class)
-    entered = {"title": about.title, "text": about.text, "class": kind, "plan_line": about.plan_line}
+    entered = {"title": get_stored_title(about.title), "text": about.text, "class": kind, "plan_line": about.plan_line}
     entered |= {"papers": about.papers or "", "confidential": about.confidential or ""}
     entered |= translation.entered(about)
     if about.amount_pence:
