@@ -26,6 +26,8 @@ Place = tuple[str, ...]
 PURGE: Place = ("purge",)
 """Noted by a transaction that erases text, so that SQLite's files are cleared of it after the commit."""
 _MANY_ROWS = 16
+_DECISIONS, _READ_WITH_DECISIONS = "decisions", frozenset({"agendaitems", "tableddecisions"})
+"""A decision is read with its agenda item's titles. It is cached all the same, until any of these tables is written."""
 
 
 class Cursor(Protocol):
@@ -123,11 +125,18 @@ class Prepared:
             binds=_index_converters(bind.type.dialect_impl(dialect).bind_processor(dialect) for bind in bound),
             results=_index_converters(_result_converter(column.type, dialect) for column in columns),
             positional=bool(compiled.positional),
-            reads=None if writes or len(tables) != 1 else tables[0],
+            reads=None if writes else _choose_cache(tables),
             changes=_table_names(statement.table)[0] if isinstance(statement, UpdateBase) else None,
             asks=bool(tables) and not writes,
             pick=_make_picker(names),
         )
+
+
+def _choose_cache(tables: tuple[str, ...]) -> str | None:
+    """Return the table under which a query's results can be cached, if there is one."""
+    if {*tables} == {_DECISIONS, *_READ_WITH_DECISIONS}:
+        return _DECISIONS
+    return tables[0] if len(tables) == 1 else None
 
 
 def _result_converter(column_type: TypeEngine[Any], dialect: Dialect) -> Converter | None:
@@ -225,6 +234,8 @@ class DbConnection:
         """Execute a compiled statement without tracking it. Only `run` and the tracker call this."""
         if ready.changes in self.found:
             del self.found[ready.changes]
+        if ready.changes in _READ_WITH_DECISIONS:
+            self.found.pop(_DECISIONS, None)
         params = list(ready.pick({**ready.given, **values} if ready.given else values))
         for index, convert in ready.binds:
             if params[index] is not None:
