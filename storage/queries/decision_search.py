@@ -6,6 +6,7 @@ import json
 import re
 from datetime import UTC, datetime
 from functools import cache
+from itertools import starmap
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import (
@@ -34,12 +35,15 @@ from storage.facts.decision_search import LogOutcome, Meanings
 from storage.queries.decisions import DecisionQueries
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
+    from collections.abc import Collection, Iterator, Sequence
 
     from sqlalchemy import Column, ColumnElement
 
 BATCHES = (100, 1_000, 2**30)
 """How many candidates to read at a time. A batch is read only if the earlier ones did not fill the page."""
+MAX_TERMS = 4
+"""How many terms the database checks. Each one costs a pass over the text of every decision."""
+_SHORTEST_MONTH = 28
 _PLAIN_RUN = re.compile(r"[ -\[\]-~]+")
 _decisions, _tabled, _meetings = map(t.table_of, (t.Decisions, t.TabledDecisions, t.Meetings))
 _row = _decisions.c
@@ -82,6 +86,14 @@ class Candidate(NamedTuple):
     """A moment on the day of the decision, if it was asked for. A motion has its meeting's day."""
 
 
+class Rank(NamedTuple):
+    """How well a decision matches. The higher rank has the higher score, or else is the newer."""
+
+    score: int
+    opened_at: datetime
+    id: str
+
+
 class _CountBytes(FunctionElement[int]):
     inherit_cache = True
     type = Integer()
@@ -114,43 +126,76 @@ def _may_have_accent(text: ColumnElement[str]) -> ColumnElement[bool]:
     return and_(_CountBytes(text) > func.length(text), _CountBytes(rest) > func.length(rest))
 
 
+_IS_OPAQUE = or_(_row.translated.is_not(None), _may_have_accent(_titles), _may_have_accent(_row.text))
+"""SQL cannot ignore accents, so any text that may have one could match anything, as could any with a translation."""
+
+
 class _Shape(NamedTuple):
     """The parts of some `Meanings` that affect the SQL."""
 
     spellings: int
     has_amount: bool
+    has_day: bool
     has_month: bool
     has_year: bool
     outcome: LogOutcome | None
 
 
-def _may_mean(shape: _Shape) -> ColumnElement[bool]:
-    """Build a condition that holds for every decision that matches a term.
-
-    SQL cannot ignore accents, so any text that may have one is passed on, as is any that has a translation.
-    """
-    conditions: list[ColumnElement[bool]] = [_row.translated.is_not(None)]
+def _may_mean(number: int, shape: _Shape) -> ColumnElement[bool]:
+    """Build a condition that holds for every decision that matches a term, unless its text is opaque."""
+    conditions: list[ColumnElement[bool]] = []
     if shape.has_amount:
-        conditions += [_row.amount_pence == bindparam("amount", type_=BigInteger), _row.money_class.is_not(None)]
-    patterns = [bindparam(f"spelling{index}", type_=Text) for index in range(shape.spellings)]
+        amount = bindparam(f"amount_{number}", type_=BigInteger)
+        conditions += [_row.amount_pence == amount, _row.money_class.is_not(None)]
+    patterns = [bindparam(f"spelling{index}_{number}", type_=Text) for index in range(shape.spellings)]
     conditions += [_IgnoreCase(text).like(pattern) for text in (_titles, _row.text, _row.ref) for pattern in patterns]
-    conditions += map(_may_have_accent, (_titles, _row.text))
-    if shape.has_month:  # The time zone can move a decision into the month before or after.
-        months = (bindparam(f"month{index}", type_=Integer) for index in range(3))
-        conditions.append(extract("month", _dated_at).in_(list(months)))
-    if shape.has_year:
-        conditions.append(func.abs(extract("year", _dated_at) - bindparam("year", type_=Integer)) <= 1)
+    dates = _may_be_dated(number, shape)
+    conditions += [and_(*dates)] if shape.has_day else dates
     return or_(*conditions, *([_may_have(shape.outcome)] if shape.outcome else []))
 
 
-def _bind_meanings(term: Meanings) -> tuple[_Shape, dict[str, object]]:
-    """A spelling is reduced to its longest plain run. Its wildcards, if any, only let more decisions through."""
-    runs = (_PLAIN_RUN.findall(spelling.replace("'", "%")) for spelling in term.spellings)
-    patterns = sorted({f"%{max(run, key=len, default='')}%" for run in runs})
-    values: dict[str, object] = {f"spelling{index}": pattern for index, pattern in enumerate(patterns)}
-    values |= {f"month{index}": ((term.month or 0) + index - 2) % 12 + 1 for index in range(3)}
-    values |= {"amount": term.amount_pence, "year": term.year}
-    return _Shape(len(patterns), bool(term.amount_pence), bool(term.month), bool(term.year), term.outcome), values
+def _may_be_dated(number: int, shape: _Shape) -> list[ColumnElement[bool]]:
+    """The time zone can move a decision into the day, month or year before or after."""
+    conditions: list[ColumnElement[bool]] = []
+    if shape.has_day:
+        apart = func.abs(extract("day", _dated_at) - bindparam(f"day_{number}", type_=Integer))
+        conditions.append(~apart.between(2, _SHORTEST_MONTH - 2))
+    if shape.has_month:
+        months = (bindparam(f"month{index}_{number}", type_=Integer) for index in range(3))
+        conditions.append(extract("month", _dated_at).in_(list(months)))
+    if shape.has_year:
+        conditions.append(func.abs(extract("year", _dated_at) - bindparam(f"year_{number}", type_=Integer)) <= 1)
+    return conditions
+
+
+def _bind_meanings(terms: Sequence[Meanings]) -> tuple[tuple[_Shape, ...], dict[str, object]]:
+    """Bind the first few terms. The rest are taken to match.
+
+    A spelling is reduced to its longest plain run. Its wildcards, if any, only let more decisions through.
+    """
+    shapes = []
+    values: dict[str, object] = {"unchecked": sum(term.weight for term in terms[MAX_TERMS:])}
+    values["best"] = sum(term.weight for term in terms)
+    for number, term in enumerate(terms[:MAX_TERMS]):
+        runs = (_PLAIN_RUN.findall(spelling.replace("'", "%")) for spelling in term.spellings)
+        longest = {max(run, key=len, default="") for run in runs}
+        patterns = sorted(f"%{run}%" for run in longest if not any(other in run for other in longest - {run}))
+        own: dict[str, object] = {f"spelling{index}": pattern for index, pattern in enumerate(patterns)}
+        own |= {f"month{index}": ((term.month or 0) + index - 2) % 12 + 1 for index in range(3)}
+        own |= {"amount": term.amount_pence, "day": term.day, "year": term.year, "weight": term.weight}
+        values |= {f"{name}_{number}": value for name, value in own.items()}
+        parts = (term.amount_pence, term.day, term.month, term.year)
+        has_amount, has_day, has_month, has_year = map(bool, parts)
+        shapes.append(_Shape(len(patterns), has_amount, has_day, has_month, has_year, term.outcome))
+    return tuple(shapes), values
+
+
+def _score_at_most(shapes: Sequence[_Shape]) -> ColumnElement[int]:
+    """Build the highest total weight of the terms that a decision could match."""
+    total: ColumnElement[int] = bindparam("unchecked", type_=Integer)
+    for number, shape in enumerate(shapes):
+        total += case((_may_mean(number, shape), bindparam(f"weight_{number}", type_=Integer)), else_=0)
+    return case((_IS_OPAQUE, bindparam("best", type_=Integer)), else_=total)
 
 
 def _may_be_in_period() -> ColumnElement[bool]:
@@ -201,13 +246,18 @@ def _may_have(outcome: LogOutcome) -> ColumnElement[bool]:
 
 @cache
 def _select_candidates(
-    outcome: LogOutcome | None, shape: _Shape | None, *, is_dated: bool, has_period: bool
+    outcome: LogOutcome | None, shapes: tuple[_Shape, ...], *, is_dated: bool, has_period: bool, is_ranked: bool
 ) -> Prepared:
     columns = (_row.id, _row.body, _row.ref, _titles, _row.text, type_coerce(_row.translated, Text))
     query = select(*columns, _row.amount_pence, _row.money_class, *([_dated_at] if is_dated else []))
-    query = query.where(*_in_bodies, *([_may_have(outcome)] if outcome else []), *([_may_mean(shape)] if shape else []))
+    query = query.where(*_in_bodies, *([_may_have(outcome)] if outcome else []))
     if has_period:
         query = query.where(_may_be_in_period())
+    if is_ranked:
+        score = _score_at_most(shapes).label("score")
+        query = query.add_columns(score, _row.opened_at).order_by(score.desc())
+    elif shapes:
+        query = query.where(or_(and_(*starmap(_may_mean, enumerate(shapes))), _IS_OPAQUE))
     query = query.order_by(_row.opened_at.desc(), _row.id.desc())
     return Prepared(query.limit(bindparam("most", type_=Integer)).offset(bindparam("skip", type_=Integer)))
 
@@ -230,10 +280,40 @@ class DecisionSearchQueries(DecisionQueries):
         term: Meanings | None,
         *,
         is_dated: bool,
+        others: Sequence[Meanings] = (),
     ) -> Iterator[Candidate]:
-        """Yield the decisions that may have this outcome, be of this year and match this term, newest first."""
-        shape, values = _bind_meanings(term) if term else (None, {})
-        query = _select_candidates(outcome, shape, is_dated=is_dated, has_period=year is not None)
+        """Yield the decisions that may have this outcome, be of this year and match every term, newest first."""
+        terms = (term, *others) if term else others
+        return (
+            found
+            for found, _ in self._read_candidates(bodies, outcome, year, terms, is_dated=is_dated, is_ranked=False)
+        )
+
+    def rank_decisions(
+        self,
+        bodies: Collection[str],
+        outcome: LogOutcome | None,
+        year: int | None,
+        terms: Sequence[Meanings],
+        *,
+        is_dated: bool,
+    ) -> Iterator[tuple[Rank, Candidate]]:
+        """Yield the decisions that may have this outcome and be of this year, by the highest rank they could have."""
+        for found, row in self._read_candidates(bodies, outcome, year, terms, is_dated=is_dated, is_ranked=True):
+            yield Rank(row[-2], row[-1], found.id), found
+
+    def _read_candidates(
+        self,
+        bodies: Collection[str],
+        outcome: LogOutcome | None,
+        year: int | None,
+        terms: Sequence[Meanings],
+        *,
+        is_dated: bool,
+        is_ranked: bool,
+    ) -> Iterator[tuple[Candidate, Sequence[Any]]]:
+        shapes, values = _bind_meanings(terms)
+        query = _select_candidates(outcome, shapes, is_dated=is_dated, has_period=year is not None, is_ranked=is_ranked)
         values |= {"team": self.team, "alike": listed(bodies)}
         if year is not None:
             values |= {"since": datetime(year - 1, 12, 31, tzinfo=UTC), "until": datetime(year + 1, 1, 2, tzinfo=UTC)}
@@ -246,7 +326,7 @@ class DecisionSearchQueries(DecisionQueries):
                 if ident in translated:
                     text = " ".join((text, *(texts[name] for name in translated[ident])))
                 dated_at = row[8] if is_dated else None
-                yield Candidate(ident, body, ref, f"{titles} {text}", amount, money_class is not None, dated_at)
+                yield Candidate(ident, body, ref, f"{titles} {text}", amount, money_class is not None, dated_at), row
             if len(rows) < most:
                 return
 

@@ -52,6 +52,13 @@ SEARCHES = {
     "no match": Search(words="zebra"),
     "an amount": Search(words="£12,500"),
     "a reference": Search(words="cluster-2026-2"),
+    "a date": Search(words="3 December 2026"),
+    "a date without a match": Search(words="17 Dec"),
+    "ordinary words": Search(words="the clinics agreed"),
+    "lost": Search(words="lost"),
+    "closest": Search(words="matter zebra agreed"),
+    "closest of many words": Search(words="when did we repair the hall roof, third boiler and flu clinics, 17 Dec?"),
+    "none of several words": Search(words="zebra crossing lost"),
     "outcome and year": Search(outcome=LogOutcome.NOT_RATIFIED, year=2020),
 }
 

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from bisect import insort
 from dataclasses import dataclass
-from itertools import dropwhile, islice
-from typing import TYPE_CHECKING
+from functools import cache, partial
+from itertools import compress, dropwhile, islice, takewhile
+from operator import itemgetter
+from typing import TYPE_CHECKING, TypeVar
 from zoneinfo import ZoneInfo
 
 from bot.services.common.batch_reads import read_bodies
@@ -13,21 +16,22 @@ from bot.services.common.visibility import Shown
 from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.read_models.register_lines import build_lines
-from bot.services.read_models.search_terms import Term, fold, parse_search, read_imported_result
+from bot.services.read_models.search_terms import fold, parse_search, read_imported_result
 from bot.services.record.decision_status import IN_FORCE, SUPERSEDED, State
 from storage.facts import Act
-from storage.facts.decision_search import LogOutcome
+from storage.facts.decision_search import SUBJECT_WEIGHT, LogOutcome
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
+    from collections.abc import Collection, Container, Iterable, Iterator, Mapping
     from datetime import date
 
     from bot.services.read_models.decision import RegisterLine
     from storage.facts import Body
     from storage.facts.earlier import EarlierDecision
-    from storage.queries.decision_search import Candidate
+    from storage.queries.decision_search import Candidate, Rank
     from storage.transaction import Transaction
 
+T = TypeVar("T")
 PAGE = 10
 MAX_BATCH = 200
 _UNSETTLED = (
@@ -86,6 +90,8 @@ class DecisionLog:
     has_more: bool = False
     years: tuple[int, ...] = ()
     """Every year since the bodies' first business, latest first. They do not depend on the search."""
+    is_partial: bool = False
+    """Nothing matches every word, so this is one page of what matches most."""
 
 
 def search_log(tx: Transaction, query: LogQuery) -> DecisionLog:
@@ -96,6 +102,9 @@ def search_log(tx: Transaction, query: LogQuery) -> DecisionLog:
     lines = () if is_past_lines else find_lines(tx, bodies, search, PAGE + 1)
     earlier = _skip_to(imported, search.after) if is_past_lines else imported
     earlier = list(islice(find_imported(earlier, search), PAGE + 1 - len(lines)))
+    is_partial = not (lines or earlier or search.after)
+    if is_partial:
+        lines, earlier = _find_closest(tx, bodies, imported, search)
     first = tx.first_business_at([body.id for body in bodies])
     zone = ZoneInfo(tx.terms(bodies[0].terms).time_zone) if bodies else None
     years = [moment.astimezone(zone).year for moment in (first, tx.now()) if moment]
@@ -107,6 +116,7 @@ def search_log(tx: Transaction, query: LogQuery) -> DecisionLog:
         earlier=tuple(earlier[: max(PAGE - len(lines), 0)]),
         has_more=len(lines) + len(earlier) > PAGE,
         years=tuple(range(tx.now().astimezone(zone).year, min(years) - 1, -1)),
+        is_partial=is_partial and bool(lines or earlier),
     )
 
 
@@ -130,68 +140,117 @@ def list_imported(tx: Transaction, bodies: Iterable[Body]) -> list[EarlierDecisi
 
 
 def find_imported(rows: Iterable[EarlierDecision], search: Search) -> Iterator[EarlierDecision]:
-    terms = parse_search(search.words)
-    for row in rows:
-        text, outcomes = f"{row.ref} {row.title} {row.result}", read_imported_result(row.result)
-        if _matches(search, terms, text, row.amount_pence, day=row.decided_on, outcomes=outcomes):
-            yield row
+    scorer = _Scorer(search)
+    return (row for row in rows if scorer.score_imported(row) == scorer.best)
 
 
 def find_lines(tx: Transaction, bodies: Collection[Body], search: Search, limit: int) -> tuple[RegisterLine, ...]:
     """Return the newest matches. Someone who may not read a decision finds it only by reference, date or outcome."""
-    terms, size = parse_search(search.words), limit
-    lines: list[RegisterLine] = []
-    candidates = _list_candidates(tx, bodies, search, terms)
-    while len(lines) < limit and (batch := list(islice(candidates, size))):
-        tx.together("decisions", [candidate.id for candidate, _ in batch])
-        decisions = [decision for candidate, _ in batch if (decision := tx.decision(candidate.id))]
-        for (candidate, day), decision, line in zip(batch, decisions, build_lines(tx, bodies, decisions), strict=True):
-            text = f"{line.ref} {candidate.text}" if decision_told(tx, decision) is decision else line.ref
-            if _matches(search, terms, text, line.amount_pence, day=day, outcomes=list_outcomes(line)):
-                lines.append(line)
-        size = max(min(size * 2, MAX_BATCH), limit)
-    return tuple(lines[:limit])
-
-
-def _list_candidates(
-    tx: Transaction, bodies: Collection[Body], search: Search, terms: Sequence[Term]
-) -> Iterator[tuple[Candidate, date | None]]:
-    """Yield each decision that could match, with its local date if that matters, even if it is confidential."""
-    zones = {body.id: ZoneInfo(tx.terms(body.terms).time_zone) for body in bodies}
-    is_dated = bool(search.year) or any(term.month or term.year for term in terms)
-    checks = [(term, tx.decisions_that_may_be(zones, term.outcome) if term.outcome else frozenset()) for term in terms]
-    longest = max(terms, key=lambda term: len(term.spellings[0]), default=None)
-    rows = tx.scan_decisions(zones, search.outcome, search.year, longest, is_dated=is_dated)
+    scorer = _DecisionScorer(search, tx, bodies)
+    term, *others = scorer.terms or (None,)
+    rows = tx.scan_decisions(
+        scorer.zones, search.outcome, search.year, term, is_dated=scorer.is_dated, others=[*filter(None, others)]
+    )
     if search.after:
         rows = islice(dropwhile(lambda row: row.id != search.after, rows), 1, None)
-    for row in rows:
-        text = fold(f"{row.ref} {row.text}")
-        day = row.dated_at.astimezone(zones[row.body]).date() if row.dated_at else None
-        for term, possible in checks:
+    scored = scorer.score_as_shown(((None, row) for row in rows if scorer.may_match_all(row)), limit)
+    return tuple(islice((line for _, score, line in scored if score == scorer.best), limit))
+
+
+def _find_closest(
+    tx: Transaction, bodies: Collection[Body], imported: Iterable[EarlierDecision], search: Search
+) -> tuple[tuple[RegisterLine, ...], list[EarlierDecision]]:
+    """Return a page of the decisions with the highest score. An outcome, month or year alone is no match."""
+    scorer = _DecisionScorer(search, tx, bodies)
+    if len(scorer.terms) < 2 or scorer.best < SUBJECT_WEIGHT:  # noqa: PLR2004 - one term matches wholly or not at all
+        return (), []
+    rows = tx.rank_decisions(scorer.zones, search.outcome, search.year, scorer.terms, is_dated=scorer.is_dated)
+    candidates = _sort_again((rank, scorer.score_at_most(row), row) for rank, row in rows)
+    ranked = list(islice(_sort_again(scorer.score_as_shown(candidates, PAGE + 1)), PAGE))
+    scores = [(scorer.score_imported(row), row) for row in imported]
+    top = max([SUBJECT_WEIGHT, *(rank.score for rank, _ in ranked), *(score for score, _ in scores)])
+    lines = tuple(line for rank, line in ranked if rank.score == top)
+    return lines, [row for score, row in scores if score == top][: PAGE - len(lines)]
+
+
+def _sort_again(rows: Iterable[tuple[Rank, int, T]]) -> Iterator[tuple[Rank, T]]:
+    """Put rows in the order of their new scores, reading only as far as is needed, and drop those that don't match.
+
+    They arrive in descending order of an earlier rank, whose score is never lower than the new one.
+    """
+    waiting: list[tuple[Rank, T]] = []
+    for rank, score, row in takewhile(lambda entry: entry[0].score >= SUBJECT_WEIGHT, rows):
+        if score >= SUBJECT_WEIGHT:
+            insort(waiting, (rank._replace(score=score), row), key=itemgetter(0))
+        while waiting and waiting[-1][0] >= rank:
+            yield waiting.pop()
+    yield from reversed(waiting)
+
+
+class _Scorer:
+    """Adds up the weights of the terms that a decision matches."""
+
+    def __init__(self, search: Search) -> None:
+        self.search = search
+        # The database checks only the first few, so those that are likely to rule out most come first.
+        self.terms = sorted(parse_search(search.words), key=lambda term: (-term.weight, -len(term.spellings[0])))
+        self.best = sum(term.weight for term in self.terms)
+
+    def score(self, text: str, amount_pence: int | None, day: date | None, outcomes: Container[LogOutcome]) -> int:
+        """Return -1 for a decision that is not of the chosen outcome or year."""
+        outcome, year = self.search.outcome, self.search.year
+        if (outcome and outcome not in outcomes) or (year and (not day or day.year != year)):
+            return -1
+        folded = fold(text)
+        return sum(term.weight for term in self.terms if term.matches(folded, amount_pence, day, outcomes))
+
+    def score_imported(self, row: EarlierDecision) -> int:
+        text = f"{row.ref} {row.title} {row.result}"
+        return self.score(text, row.amount_pence, row.decided_on, read_imported_result(row.result))
+
+
+class _DecisionScorer(_Scorer):
+    """Scores a decision first from its unredacted row, which is quick, and then as the reader sees it."""
+
+    def __init__(self, search: Search, tx: Transaction, bodies: Collection[Body]) -> None:
+        super().__init__(search)
+        self.tx, self.bodies = tx, bodies
+        self.zones = {body.id: ZoneInfo(tx.terms(body.terms).time_zone) for body in bodies}
+        self.is_dated = bool(search.year) or any(term.month or term.year for term in self.terms)
+        self._list_possible = cache(partial(tx.decisions_that_may_be, self.zones))
+
+    def may_match_all(self, row: Candidate) -> bool:
+        return all(self._check_terms(row))
+
+    def score_at_most(self, row: Candidate) -> int:
+        return sum(term.weight for term in compress(self.terms, self._check_terms(row)))
+
+    def score_as_shown(self, rows: Iterable[tuple[T, Candidate]], size: int) -> Iterator[tuple[T, int, RegisterLine]]:
+        """Yield each row's key, with its score and line. Rows are read in batches that grow from `size`."""
+        tx, unread = self.tx, iter(rows)
+        while batch := list(islice(unread, size)):
+            tx.together("decisions", [row.id for _, row in batch])
+            decisions = [decision for _, row in batch if (decision := tx.decision(row.id))]
+            lines = build_lines(tx, self.bodies, decisions)
+            for (key, row), decision, line in zip(batch, decisions, lines, strict=True):
+                text = f"{line.ref} {row.text}" if decision_told(tx, decision) is decision else line.ref
+                yield key, self.score(text, line.amount_pence, self._get_day(row), list_outcomes(line)), line
+            size = max(min(size * 2, MAX_BATCH), size)
+
+    def _check_terms(self, row: Candidate) -> Iterator[bool]:
+        """Yield whether each term could match, even if the decision is confidential."""
+        text, day = fold(f"{row.ref} {row.text}"), self._get_day(row)
+        for term in self.terms:
             amount = term.amount_pence if row.has_stated_cost else row.amount_pence
-            if row.id not in possible and not term.matches(text, amount, day, ()):
-                break
-        else:
-            yield row, day
+            is_match = term.matches(text, amount, day, ())
+            yield is_match or (term.outcome is not None and row.id in self._list_possible(term.outcome))
+
+    def _get_day(self, row: Candidate) -> date | None:
+        return row.dated_at.astimezone(self.zones[row.body]).date() if row.dated_at else None
 
 
 def _skip_to(rows: Iterable[EarlierDecision], after: str) -> list[EarlierDecision]:
     return list(dropwhile(lambda row: row.id != after, rows))[1:]
-
-
-def _matches(
-    search: Search,
-    terms: Iterable[Term],
-    text: str,
-    amount_pence: int | None,
-    *,
-    day: date | None,
-    outcomes: Container[LogOutcome],
-) -> bool:
-    if (search.outcome and search.outcome not in outcomes) or (search.year and (not day or day.year != search.year)):
-        return False
-    folded = fold(text)
-    return all(term.matches(folded, amount_pence, day, outcomes) for term in terms)
 
 
 def list_outcomes(line: RegisterLine) -> set[LogOutcome]:

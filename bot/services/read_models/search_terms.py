@@ -1,37 +1,61 @@
-"""Read what someone typed in a search: words, amounts, references, months and outcomes, in English or Welsh."""
+"""Read what someone typed in a search: words, amounts, references, dates and outcomes, in English or Welsh."""
 
 from __future__ import annotations
 
 import re
 import unicodedata
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.parsing.days import month_typed
+from bot.rules.parsing.days import WEEKDAY, day_typed, month_typed
 from bot.rules.parsing.references import decision_typed
 from bot.rules.parsing.sums import sum_typed
 from storage.facts.decision_search import LogOutcome, Meanings
 
 if TYPE_CHECKING:
-    from collections.abc import Container
+    from collections.abc import Container, Iterator, Sequence
     from datetime import date
 
 _ACCENTS = re.compile("[\u0300-\u036f]")
-_PUNCTUATION = ".,;:!?'\"“”()[]#"
-_OUTCOME_BY_PHRASE = {
-    **dict.fromkeys(("not ratified", "heb ei gadarnhau"), LogOutcome.NOT_RATIFIED),
-    **dict.fromkeys(("not carried", "ni dderbyniwyd"), LogOutcome.NOT_CARRIED),
-    **dict.fromkeys(("not yet final", "not final", "ddim yn derfynol eto"), LogOutcome.NOT_FINAL),
-    **dict.fromkeys(("carried", "derbyniwyd"), LogOutcome.CARRIED),
-    **dict.fromkeys(("replaced", "rescinded", "disodlwyd", "diddymwyd"), LogOutcome.REPLACED),
-    **dict.fromkeys(("withdrawn", "tynnwyd yn ol"), LogOutcome.WITHDRAWN),
+_PUNCTUATION = ".,;:!?'\"“”‘()[]{}<>#*_~`/-–—…"
+_PHRASES = {
+    LogOutcome.NOT_RATIFIED: ("not ratified", "heb ei gadarnhau"),
+    LogOutcome.NOT_CARRIED: (
+        *("not carried", "not agreed", "not approved", "not passed", "lost", "defeated", "rejected"),
+        *("ni dderbyniwyd", "gwrthodwyd"),
+    ),
+    LogOutcome.NOT_FINAL: ("not yet final", "not final", "ddim yn derfynol eto"),
+    LogOutcome.CARRIED: (
+        *("carried", "agreed", "approved", "passed", "ratified"),
+        *("derbyniwyd", "cytunwyd", "cymeradwywyd"),
+    ),
+    LogOutcome.REPLACED: ("replaced", "rescinded", "disodlwyd", "diddymwyd"),
+    LogOutcome.WITHDRAWN: ("withdrawn", "tynnwyd yn ol"),
 }
-_OUTCOME_BY_RESULT = {
-    **_OUTCOME_BY_PHRASE,
-    **dict.fromkeys(("agreed", "approved", "passed", "ratified", "cytunwyd", "cymeradwywyd"), LogOutcome.CARRIED),
-    **dict.fromkeys(("not agreed", "not approved", "lost", "rejected", "gwrthodwyd"), LogOutcome.NOT_CARRIED),
-}
-_TOKEN = re.compile(rf"\b(?:{'|'.join(_OUTCOME_BY_PHRASE)})(?![\w-])[.,]?|(?:£ ?)?\S+")
+_OUTCOME_BY_PHRASE = {phrase: outcome for outcome, phrases in _PHRASES.items() for phrase in phrases}
+_FILLER = """
+    a about an and are at be by decide decided decision decisions did do for from in is it motion of on our that the
+    this to was we were what when which with
+    am ar beth ein gyda i o penderfyniad pryd y yn yr
+"""
+_FILLER_WORDS = frozenset(_FILLER.split())
+_ENDINGS = (
+    (re.compile(r"(\w{4,}?)(?:y|ies)"), "y|ies"),
+    (re.compile(r"(\w{4,})(?:ing|ed)"), "|e|e?s|ed|ing"),
+    (re.compile(r"(\w{2,}(?:[sxz]|[cs]h))es"), "|e"),
+    (re.compile(r"(\w{2,}[^s])s"), ""),
+    (re.compile(r"(\w{3,}?)(?:i?au|oedd|ydd)"), ""),
+)
+"""How to find the stem of an English or Welsh word, with the endings that the same word can have instead."""
+_SHORT_WORD = 3
+"""A word of this length is matched only at the start of another, so that "van" does not find "relevant"."""
+_WORD = re.compile(rf"\b(?:{'|'.join(phrase for phrase in _OUTCOME_BY_PHRASE if ' ' in phrase)})\b|[^\W_]+")
+_CLITIC = re.compile(r"(?<=\w)'[srn]\b")
+_TOKEN = re.compile(r"(?:£ ?)?\S+")
+_DAY_AND_MONTH = re.compile(r"\d\d?/\d\d?")
+_LONGEST_DATE = 6
+"""In words, as in "dydd Iau 17 o Ragfyr 2026"."""
+_LEAP_YEAR = 2024
 _YEAR = re.compile(r"(?:19|20)\d\d")
 _PENCE = 100
 _TOO_MUCH = 2**63
@@ -49,10 +73,10 @@ def fold(text: str) -> str:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Term(Meanings):
-    """One part of a search. A decision must match one meaning of every term."""
+    """One part of a search. A decision matches it if it matches any of its meanings."""
 
     pattern: re.Pattern[str] | None = None
-    """Set if the term has a number, which must not match part of a longer one."""
+    """What the text must match, if having one of the spellings is not enough."""
 
     def matches(self, text: str, amount_pence: int | None, day: date | None, outcomes: Container[LogOutcome]) -> bool:
         """Return whether a decision matches. `text` must be folded."""
@@ -61,28 +85,80 @@ class Term(Meanings):
                 return True
         return (
             (amount_pence is not None and amount_pence == self.amount_pence)
-            or (day is not None and (day.month == self.month or day.year == self.year))
+            or (day is not None and self._is_dated(day))
             or (self.outcome is not None and self.outcome in outcomes)
         )
 
+    def _is_dated(self, day: date) -> bool:
+        if self.day is None:
+            return day.month == self.month or day.year == self.year
+        return (day.day, day.month) == (self.day, self.month) and self.year in (None, day.year)
+
 
 def parse_search(typed: str) -> tuple[Term, ...]:
+    """Return the terms of a search. Punctuation and filler words are left out, unless there is nothing else."""
     text = " ".join(fold(typed).split())
-    is_one_amount = any(map(str.isdigit, text)) and isinstance(sum_typed(text), int)
-    tokens = [text] if is_one_amount else [token.strip(_PUNCTUATION) or token for token in _TOKEN.findall(text)]
-    return tuple(map(_parse_term, dict.fromkeys(tokens)))
+    if _has_digit(text) and _parse_date(text.split()) is None and isinstance(sum_typed(text), int):
+        return (_parse_number(text),)
+    terms = tuple(dict.fromkeys(_parse_tokens(_TOKEN.findall(text))))
+    telling = tuple(term for term in terms if term.spellings[0] not in _FILLER_WORDS or term.spellings[1:])
+    return telling or terms or ((Term(spellings=(text,)),) if text else ())
 
 
-def _parse_term(token: str) -> Term:
-    term = Term(spellings=(token,), month=month_typed(token), outcome=_OUTCOME_BY_PHRASE.get(token))
-    if not any(map(str.isdigit, token)):
-        return term
+def _parse_tokens(tokens: Sequence[str]) -> Iterator[Term]:
+    bare, words, place = [token.strip(_PUNCTUATION) for token in tokens], [], 0
+    while place < len(bare):
+        lengths = range(min(_LONGEST_DATE, len(bare) - place), 0, -1)
+        dates = ((length, term) for length in lengths if (term := _parse_date(bare[place : place + length])))
+        length, term = next(dates, (1, None))
+        if term is not None or _has_digit(bare[place]):
+            yield term or _parse_number(bare[place])
+        else:
+            words.append(bare[place])
+        place += length
+    yield from map(_parse_word, _WORD.findall(_CLITIC.sub("", " ".join(words)).replace("-", " ")))
+
+
+def _parse_date(tokens: Sequence[str]) -> Term | None:
+    """Read a date, with or without its year. The day of the week is ignored, because people misremember it."""
+    start = next((place + 1 for place, token in enumerate(tokens[:2]) if token in WEEKDAY), 0)
+    if start and (tokens[0] in WEEKDAY or tokens[0] == "dydd") and not month_typed(tokens[0]):
+        tokens = tokens[start:]
+    text = " ".join(tokens)
+    if not _has_digit(text) or (len(tokens) > 1 and not any(map(month_typed, tokens))):
+        return None
+    in_full = day_typed(text)
+    day = in_full or day_typed(f"{text}{'/' if _DAY_AND_MONTH.fullmatch(text) else ' '}{_LEAP_YEAR}")
+    if day is None:
+        return None
+    year = in_full.year if in_full else None
+    return Term(spellings=(text,), pattern=_match_whole_numbers((text,)), day=day.day, month=day.month, year=year)
+
+
+def _parse_word(word: str) -> Term:
+    month, outcome = month_typed(word), _OUTCOME_BY_PHRASE.get(word)
+    as_typed = rf"\b{word}" if len(word) <= _SHORT_WORD or outcome else word
+    if not (month or outcome or word in _FILLER_WORDS):
+        for stemming, endings in _ENDINGS:
+            if stem := stemming.fullmatch(word):
+                return Term(spellings=(stem[1], word), pattern=re.compile(rf"{as_typed}|\b{stem[1]}(?:{endings})\b"))
+    return Term(spellings=(word,), pattern=re.compile(as_typed), month=month, outcome=outcome)
+
+
+def _parse_number(token: str) -> Term:
     pence = sum_typed(token)
     pence = pence if isinstance(pence, int) and 0 < pence < _TOO_MUCH else None
     spellings = tuple(dict.fromkeys((token, *decision_typed(token).refs, *_spell_amount(pence))))
-    pattern = re.compile(rf"(?<!\d)(?<!\d[,.])(?:{'|'.join(map(re.escape, spellings))})(?!\d|,\d\d\d|\.(?!00)\d)")
     year = int(token) if _YEAR.fullmatch(token) else None
-    return replace(term, spellings=spellings, pattern=pattern, amount_pence=pence, year=year)
+    return Term(spellings=spellings, pattern=_match_whole_numbers(spellings), amount_pence=pence, year=year)
+
+
+def _match_whole_numbers(spellings: Sequence[str]) -> re.Pattern[str]:
+    return re.compile(rf"(?<!\d)(?<!\d[,.])(?:{'|'.join(map(re.escape, spellings))})(?!\d|,\d\d\d|\.(?!00)\d)")
+
+
+def _has_digit(text: str) -> bool:
+    return any(map(str.isdigit, text))
 
 
 def _spell_amount(pence: int | None) -> tuple[str, ...]:
@@ -97,4 +173,4 @@ def _spell_amount(pence: int | None) -> tuple[str, ...]:
 def read_imported_result(result: str) -> set[LogOutcome]:
     """Return the outcome that an imported decision's own wording starts with, if it is one of the usual ones."""
     text = fold(result).strip()
-    return {outcome for phrase, outcome in _OUTCOME_BY_RESULT.items() if text.startswith(phrase)}
+    return {outcome for phrase, outcome in _OUTCOME_BY_PHRASE.items() if text.startswith(phrase)}

@@ -286,7 +286,7 @@ meeting-deadline = pan fydd y bleidlais yn cau yn y cyfarfod
 ## The decision log
 
 log-words = Chwilio
-    .hint = Geiriau, swm neu gyfeirnod.
+    .hint = Geiriau, dyddiad, swm neu gyfeirnod.
 log-outcome = Canlyniad
 log-outcome-any = Unrhyw ganlyniad
 log-outcome-open = Pleidlais ar agor
@@ -303,7 +303,8 @@ button-log-older = Dangos rhai hŷn
 button-log-newest = Dangos y diweddaraf
 register-empty = Nid oes penderfyniadau eto.
 register-found = Penderfyniadau sy’n cyfateb i “{ $sought }”
-register-none-found = Nid oes penderfyniad yn cyfateb. Rhowch gynnig ar lai o eiriau neu hidlyddion, neu ddechrau gair.
+register-none-found = Nid oes penderfyniad yn cyfateb. Rhowch gynnig ar eiriau eraill neu lai o hidlyddion, neu ddechrau gair.
+register-closest = Nid oes penderfyniad yn cyfateb i bob gair. Y rhain sy’n cyfateb orau.
 register-line = { $ref }, “{ $title }”: { $class }. { $state }
 register-line-money = { $ref }, “{ $title }”: { $class }, { $amount }. { $state }
 register-open = Bydd y bleidlais yn cau { MEDDAL($moment) }.

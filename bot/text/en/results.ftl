@@ -314,7 +314,7 @@ meeting-deadline = the close of the vote at the meeting
 ## The decision log
 
 log-words = Search
-    .hint = Words, an amount or a reference.
+    .hint = Words, a date, an amount or a reference.
 log-outcome = Outcome
 log-outcome-any = Any outcome
 log-outcome-open = Voting open
@@ -331,7 +331,8 @@ button-log-older = Show older
 button-log-newest = Show newest
 register-empty = There are no decisions yet.
 register-found = Decisions matching “{ $sought }”
-register-none-found = No decisions match. Try fewer words or filters, or the start of a word.
+register-none-found = No decisions match. Try other words or fewer filters, or the start of a word.
+register-closest = No decision matches every word. These match the most.
 register-line = { $ref }, “{ $title }”: { $class }. { $state }
 register-line-money = { $ref }, “{ $title }”: { $class }, { $amount }. { $state }
 register-open = Voting closes { $moment }.

@@ -37,14 +37,22 @@ def decode_search(value: str) -> Search:
 def render_message(log: DecisionLog, budgets: Sequence[BudgetBrief], words: Words) -> Message:
     """Render the answer to the command. Its buttons open the log as a modal."""
     controls = [actions("search", _render_search_button(log, words), *_list_page_buttons(log, words))]
-    return register(log.lines, words, log.search.words.strip(), budgets, log.earlier, controls=controls)
+    sought = log.search.words.strip()
+    return register(log.lines, words, sought, budgets, log.earlier, controls=controls, is_partial=log.is_partial)
 
 
 def render_modal(log: DecisionLog, words: Words) -> Block:
     """Render a page of the log. In Slack the fields are above it, and on the web page they are behind a button."""
     paging = _list_page_buttons(log, words)
     controls = [actions("paging", *paging)] if paging else []
-    found = register(log.lines, words, earlier=log.earlier, controls=controls, is_filtered=log.search.is_filtered)
+    found = register(
+        log.lines,
+        words,
+        earlier=log.earlier,
+        controls=controls,
+        is_filtered=log.search.is_filtered,
+        is_partial=log.is_partial,
+    )
     _, *rows = found.blocks
     if not words.is_away:
         return render_form(log, words, rows)

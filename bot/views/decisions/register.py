@@ -49,24 +49,26 @@ def register(
     *,
     controls: Sequence[Block] = (),
     is_filtered: bool = False,
+    is_partial: bool = False,
 ) -> Message:
     """Render the decision log, with a details button for each entry and the budget balances at the end.
 
     `sought` is the search text. `earlier` holds decisions from before the committee used Quorate. `controls` go
-    below the entries.
+    below the entries. `is_partial` means that the entries match only some of the words.
     """
     title = words.say("register-found", sought=own(sought, 60)) if sought else words.say("title-page-decisions")
     if not lines and not earlier:
         nothing = words.say("register-none-found" if sought or is_filtered else "register-empty")
         return message([title, nothing], [header(title), section(nothing), *controls])
     closing_lines, closing = _render_closing(lines, budgets, earlier, controls, words)
-    reserved = [header(title), context(words.say("register-more", count=len(lines))), *closing]
+    caveat = [words.say("register-closest")] if is_partial else []
+    reserved = [header(title), *map(section, caveat), context(words.say("register-more", count=len(lines))), *closing]
     rows = [_render_row(line, words) for line in lines[:MAX_DECISIONS]]
     rows = fitted(rows, MAX_DECISIONS, TEXT_IN_MESSAGE - sum(map(weight, reserved)), "")
     overflow = [words.say("register-more", count=len(lines) - len(rows))] if len(lines) > len(rows) else []
     entries = [_summarise(line, words) for line in lines[: len(rows)]]
-    blocks = [header(title), *rows, *map(context, overflow), *closing]
-    return Message(top_text([title, *entries, *overflow, *closing_lines]), blocks)
+    blocks = [header(title), *map(section, caveat), *rows, *map(context, overflow), *closing]
+    return Message(top_text([title, *caveat, *entries, *overflow, *closing_lines]), blocks)
 
 
 def _summarise(line: RegisterLine, words: Words) -> str:
