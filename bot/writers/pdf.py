@@ -17,7 +17,7 @@ from bot.papers.awkward import MISSING, legible, mended, spelt
 from bot.papers.kept import said_in
 from bot.writers.font import FOLDER, known
 from bot.writers.letterhead_content import find_logo
-from bot.writers.room import TALL, columns, contents_at, in_pieces, leads_to, said, titles
+from bot.writers.room import TALL, columns, contents_at, fit_to_page, in_pieces, leads_to, said, titles
 
 LOOK = FOLDER.with_name("paper.typ")
 WIDTH = 481.8
@@ -89,7 +89,8 @@ def _load_fonts(*, with_system: bool = False) -> typst.Fonts:
 
 def _convert_paper(paper: Paper) -> dict[str, Any]:
     lang, _, region = paper.lang.partition("-")
-    parts = [_convert_part(part, after) for part, after in zip_longest(paper.parts, paper.parts[1:])]
+    fitted = [fit_to_page(part, WIDTH, INSET) for part in paper.parts]
+    parts = [_convert_part(part, after) for part, after in zip_longest(fitted, fitted[1:])]
     if titles(paper):
         parts.insert(contents_at(paper.parts), {"kind": "contents", "title": paper.contents})
     name = ": ".join(text for text in (paper.title, paper.subtitle) if text)

@@ -8,6 +8,7 @@ from functools import lru_cache
 
 from bot.papers import Bullets, Heading, Paper, Para, Part, Table
 from bot.papers.paper import Runs
+from bot.papers.pasted import list_rows_as_lines
 from bot.writers.font import breadth
 
 BREAKS = re.compile(r"[ \t\n]+|(?<=-)(?=[^\W\d_])")
@@ -35,11 +36,7 @@ def needs(words: str, *, bold: bool = False) -> float:
 def columns(table: Table, width: float, inset: float = 10) -> tuple[float, ...]:
     """Return a table's column widths in points, adjusted where possible so that each fits its longest word."""
     wanted = [width * share / sum(table.widths) for share in table.widths]
-    least = [needs(head, bold=True) for head in table.columns]
-    for row in table.rows[:MAX_ROWS]:
-        for place, cell in enumerate(row):
-            least[place] = max(least[place], *(needs(run.words, bold=run.bold) for run in cell), 0)
-    least = [min(low + inset + 1, width * 0.6) for low in least]
+    least = _measure_columns(table, width, inset)
     if sum(least) >= width:
         return tuple(width * low / sum(least) for low in least)
     missing = sum(max(0, low - wide) for low, wide in zip(least, wanted, strict=True))
@@ -47,6 +44,22 @@ def columns(table: Table, width: float, inset: float = 10) -> tuple[float, ...]:
     return tuple(
         low if wide <= low else wide - (wide - low) * missing / spare for low, wide in zip(least, wanted, strict=True)
     )
+
+
+def _measure_columns(table: Table, width: float, inset: float) -> list[float]:
+    """Return the width that each column needs for its longest word."""
+    least = [needs(head, bold=True) for head in table.columns]
+    for row in table.rows[:MAX_ROWS]:
+        for place, cell in enumerate(row):
+            least[place] = max(least[place], *(needs(run.words, bold=run.bold) for run in cell), 0)
+    return [min(low + inset + 1, width * 0.6) for low in least]
+
+
+def fit_to_page(part: Part, width: float, inset: float = 10) -> Part:
+    """Turn a pasted table into a list of its rows if its columns would be so narrow that they split a figure."""
+    if isinstance(part, Table) and part.is_pasted and sum(_measure_columns(part, width, inset)) > width:
+        return Bullets(items=tuple(list_rows_as_lines(part)))
+    return part
 
 
 def in_pieces(words: str, width: float, *, bold: bool = False) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import cache
+from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -100,13 +101,14 @@ class Lists:
     def __init__(self, doc: Document) -> None:
         self.root = _ensure_numbering(doc)
         self.kinds: dict[str, int] = {}
+        self.numbers = count(self._find_next_id("num"))
 
     def begun(self, *, numbered: bool) -> int:
         """Start a new list and return its numbering ID."""
         kind = "decimal" if numbered else "bullet"
         if kind not in self.kinds:
             self.kinds[kind] = self._define_list(kind)
-        number = self._find_next_id("num")
+        number = next(self.numbers)
         again = '<w:lvlOverride w:ilvl="0"><w:startOverride w:val="1"/></w:lvlOverride>'
         self.root.append(
             parse_xml(

@@ -9,7 +9,7 @@ from html import escape
 from itertools import zip_longest
 
 from bot.papers import Bullets, Heading, Para, Part, Run, Table
-from bot.writers.room import columns, leads_to, said
+from bot.writers.room import columns, fit_to_page, leads_to, said
 
 EDGE, TINT = "B1B4B6", "EAF1F0"
 STYLE = {"lead": "lead", "decision": "decision", "quiet": "quiet", "signature": "signature line"}
@@ -33,10 +33,10 @@ class Parts:
 
     def written(self, parts: tuple[Part, ...]) -> str:
         """Render parts as XML. Adjacent tables get a paragraph between them, or Word would merge them."""
-        out = []
+        out, parts = [], tuple(fit_to_page(part, self.width) for part in parts)
         before: Part | None = None
         for part, after in zip_longest(parts, parts[1:]):
-            if isinstance(before, Table) and isinstance(part, Table):
+            if isinstance(before, Table) and isinstance(part, Table | Bullets if before.is_pasted else Table):
                 out.append(self.line("cell", ""))
             out.append(self._render_part(part, before, after))
             before = part

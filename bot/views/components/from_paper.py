@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from itertools import zip_longest
+from itertools import groupby, zip_longest
 from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Para, Run, Table
@@ -87,7 +87,7 @@ def _render_part(part: Part) -> list[Block]:
                 return _render_long_list(part)
             return _render_list(part.items, "ordered" if part.numbered else "bullet")
         case Table(is_pasted=True):
-            return [_render_section(runs) for line in list_rows_as_lines(part) for runs in _split_runs(line)]
+            return [_render_section(runs) for runs in _split_runs(_join_lines(list_rows_as_lines(part)))]
         case _:
             return _render_list((_join_cells(row) for row in part.rows), "bullet")
 
@@ -109,6 +109,16 @@ def _split_runs(runs: Runs) -> list[Runs]:
 
 def _render_list(items: Iterable[Runs], style: str) -> list[Block]:
     return [{"type": "rich_text_list", "style": style, "elements": [_render_section(item) for item in items]}]
+
+
+def _join_lines(lines: Iterable[Runs]) -> Runs:
+    """Join lines with as few runs as possible. With an element for each cell, a long table would not fit in a modal."""
+    runs = [run for line in lines for run in (*line, Run(words="\n"))][:-1]
+    joined: list[Run] = []
+    for is_plain, group in groupby(runs, key=lambda run: not (run.bold or run.link or run.person)):
+        stretch = list(group)
+        joined += [Run(words="".join(run.words for run in stretch))] if is_plain else stretch
+    return tuple(joined)
 
 
 def _render_long_list(part: Bullets) -> list[Block]:

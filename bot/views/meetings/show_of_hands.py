@@ -46,10 +46,9 @@ def render_show_of_hands(listed: ShowOfHands, entered: HandsEntered, words: Word
         if hand.is_proxy:
             field = _build_field(listed, f"proxy.{hand.key}", labels[hand.key])
             blocks.append(form.chosen(field, choices, entered=entered.proxies.get(hand.key, ""), at_once=True))
-    blocks += _render_sides(listed, entered, labels, words)
     if listed.can_be_recorded and (entered.most or not people):
         blocks.append(_render_recorded_mark(listed, entered, words))
-    return blocks
+    return [*blocks, *_render_sides(listed, entered, labels, words)]
 
 
 def _render_recorded_mark(listed: ShowOfHands, entered: HandsEntered, words: Words) -> Block:

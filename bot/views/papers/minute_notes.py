@@ -46,6 +46,6 @@ def _build_table(table: PastedTable, convert: Callable[[str], Runs]) -> Table:
         columns=tuple(clean(cell) if table.has_headings else "" for cell in first),
         widths=tuple(round(100 * width / sum(widths)) for width in widths),
         rows=tuple(tuple(map(convert, row)) for row in (rest if table.has_headings else table.rows)),
-        figures=table.figures,
+        figures=tuple(place for place in table.figures if place),  # Numbers in the first column label their rows.
         is_pasted=True,
     )

@@ -13,6 +13,7 @@ from pypdf import PdfReader
 
 from bot.papers import Table
 from bot.papers.kept import packed, unpacked
+from bot.services.agenda.notes import NOTE_LIMIT
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.common.fields import clean_text
 from bot.services.minutes.corrections import AmendNotes, amend_notes
@@ -21,6 +22,7 @@ from bot.text import words
 from bot.views.components.boxes import join_boxes, read_boxes, render_boxes
 from bot.views.components.form import Field
 from bot.views.components.from_paper import blocks_of
+from bot.views.components.shortened import fit_in_modal
 from bot.views.papers.minute_notes import lay_out_notes
 from bot.writers import plain, written
 from tests.services.minutes import stored_world as stored
@@ -49,13 +51,22 @@ def list_slack_lines(document):
 
 def test_slack_and_plain_email_show_where_a_cell_is_empty():
     rows = ["Payee | Net | VAT", "Oak <Ltd> | 90 | 18", "Bryn | – | 35", "2156 | Huw | Rees"]
-    assert list_slack_lines(lay_out()) == ["The gate sticks", "Fence is down\nPosts too", *rows]
+    assert list_slack_lines(lay_out()) == ["The gate sticks", "Fence is down\nPosts too", "\n".join(rows[:3]), rows[3]]
     assert "\n".join(rows[:3]) in plain.write(lay_out())
 
 
 def test_slack_shows_the_end_of_a_long_item_or_cell():
     shown = " ".join(list_slack_lines(lay_out(f"- {'gate ' * 1000}latch\n\nOak\t{'bough ' * 1000}acorn")))
     assert (shown.count("gate"), shown.count("bough"), "latch" in shown, "acorn" in shown) == (1000, 1000, True, True)
+
+
+def test_the_longest_table_fits_in_a_modal():
+    row = "Lights Ltd\tBulbs\t\t3.82\n"
+    count = NOTE_LIMIT // len(row)
+    shown = json.dumps(
+        fit_in_modal(blocks_of(lay_out(row * (count - 1) + "Oak\t\t1\t2")), 99, "More"), ensure_ascii=False
+    )
+    assert (shown.count("Lights Ltd | Bulbs | – | 3.82"), "Oak | – | 1 | 2" in shown) == (count - 1, True)
 
 
 def test_word_has_real_lists_and_tables_with_headings_only_where_they_were_pasted():
@@ -66,6 +77,14 @@ def test_word_has_real_lists_and_tables_with_headings_only_where_they_were_paste
     ]
     bullets = [line.text for line in document.paragraphs if line.style.name.lower() == "list bullet"]
     assert bullets == ["The gate sticks", "Fence is down\nPosts too"]
+
+
+@pytest.mark.parametrize(("columns", "tables"), [(6, 1), (7, 1), (8, 0)])
+def test_a_table_becomes_lines_in_word_before_a_figure_would_be_split(columns, tables):
+    """The figure and its margins take 64 points, and a page has 482."""
+    document = docx.Document(io.BytesIO(written(lay_out("\t".join(["£1,000.00"] * columns)), "word")))
+    as_lines = [line.text for line in document.paragraphs if "£" in line.text]
+    assert (len(document.tables), as_lines) == (tables, [] if tables else [" | ".join(["£1,000.00"] * columns)])
 
 
 def test_a_web_page_has_every_cell_and_escapes_it():
