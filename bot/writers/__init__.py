@@ -9,6 +9,7 @@ from importlib import import_module
 from typing import Literal, get_args
 
 from bot.papers import Book, Paper
+from bot.writers.other_papers import OPEN_DOCUMENT_TYPES
 
 Form = Literal["word", "pdf", "page", "workbook", "csv", "json"]
 ENDINGS: dict[Form, str] = {
@@ -23,6 +24,11 @@ MEDIA = {
     "csv": "text/csv; charset=utf-8",
     "json": "application/json",
     "zip": "application/zip",
+    **OPEN_DOCUMENT_TYPES,
+    "jpg": "image/jpeg",
+    "jpeg": "image/jpeg",
+    "png": "image/png",
+    "heic": "image/heic",
 }
 """Media types by file extension."""
 OF_PAPER: tuple[Form, ...] = ("word", "pdf", "page")

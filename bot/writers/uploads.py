@@ -11,16 +11,18 @@ import sys
 from pathlib import Path
 from zipfile import ZipFile
 
+from bot.writers.other_papers import CHECKS, OPEN_DOCUMENT_TYPES, check_open_document
+
 MAX_MEGABYTES = 10
 MAX_BYTES = MAX_MEGABYTES * 1024 * 1024
 CHECK_SECONDS, JOIN_SECONDS = 30, 90
 _MAIN_PARTS = {"docx": b"wordprocessingml.document", "xlsx": b"spreadsheetml.sheet", "pptx": b"ml.presentation"}
-ENDINGS = ("pdf", *_MAIN_PARTS)
+ENDINGS = ("pdf", *_MAIN_PARTS, *OPEN_DOCUMENT_TYPES, *CHECKS)
 _OLE, _OLE_ENCRYPTED = b"\xd0\xcf\x11\xe0", "EncryptedPackage".encode("utf-16-le")
 
 
 class UnfitPaperError(Exception):
-    """`why` is `type`, `size`, `content`, `macros`, `password` or `damaged`."""
+    """`why` is the end of the key of an `upload-unfit-` message, such as `size` or `macros`."""
 
     def __init__(self, why: str) -> None:
         super().__init__(why)
@@ -34,7 +36,8 @@ def check_paper(ending: str, data: bytes) -> int:
     if len(data) > MAX_BYTES:
         raise UnfitPaperError("size")
     if ending != "pdf":
-        _check_office_file(ending, data)
+        if why := CHECKS[ending](data) if ending in CHECKS else _check_office_file(ending, data):
+            raise UnfitPaperError(why)
         return 0
     if b"%PDF-" not in data[:1024]:
         raise UnfitPaperError("content")
@@ -48,22 +51,26 @@ def join_pdfs(pack: bytes, papers: list[bytes]) -> bytes:
     return _run(JOIN_SECONDS, pack, *papers)
 
 
-def _check_office_file(ending: str, data: bytes) -> None:
+def _check_office_file(ending: str, data: bytes) -> str | None:
+    """Return what is wrong with a Microsoft Office or OpenDocument file, or None."""
     if not data.startswith(b"PK"):
-        raise UnfitPaperError("password" if data.startswith(_OLE) and _OLE_ENCRYPTED in data else "content")
+        return "password" if data.startswith(_OLE) and _OLE_ENCRYPTED in data else "content"
+    check = check_open_document if ending in OPEN_DOCUMENT_TYPES else _check_open_xml
     try:
         with ZipFile(io.BytesIO(data)) as archive:
-            names = [name.lower() for name in archive.namelist()]
-            with archive.open("[Content_Types].xml") as part:
-                types = part.read(MAX_BYTES)
+            return check(ending, archive)
     except KeyError:
-        raise UnfitPaperError("content") from None
-    except Exception as error:  # A damaged zip raises errors of many unrelated types.
-        raise UnfitPaperError("damaged") from error
-    if b"macroEnabled.main" in types or any(name.endswith("vbaproject.bin") for name in names):
-        raise UnfitPaperError("macros")
-    if _MAIN_PARTS[ending] + b".main+xml" not in types:
-        raise UnfitPaperError("content")
+        return "content"
+    except Exception:  # noqa: BLE001 - a damaged zip raises errors of many unrelated types
+        return "damaged"
+
+
+def _check_open_xml(ending: str, archive: ZipFile) -> str | None:
+    with archive.open("[Content_Types].xml") as part:
+        types = part.read(MAX_BYTES)
+    if b"macroEnabled.main" in types or any(name.lower().endswith("vbaproject.bin") for name in archive.namelist()):
+        return "macros"
+    return None if _MAIN_PARTS[ending] + b".main+xml" in types else "content"
 
 
 def _run(seconds: float, *files: bytes) -> bytes:

@@ -5,9 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass
 from enum import StrEnum
 
-SUBJECT_WEIGHT = 100
-"""More than the number of parts that a search can have."""
-
 
 class LogOutcome(StrEnum):
     """A decision can have two of these, such as carried and not yet final."""
@@ -34,6 +31,6 @@ class Meanings:
     """The day of the month. With it, `month` and any `year` are parts of one date, and not separate meanings."""
 
     @property
-    def weight(self) -> int:
-        """How much a match counts when nothing matches in full. An outcome, month or year only breaks a tie."""
-        return 1 if self.day is None and (self.outcome or self.month or self.year) else SUBJECT_WEIGHT
+    def is_subject(self) -> bool:
+        """Whether it could pick out a decision by itself. An outcome, month or year is shared by too many."""
+        return self.day is not None or not (self.outcome or self.month or self.year)

@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 import re
 from datetime import UTC, datetime
-from functools import cache
-from itertools import starmap
+from functools import cache, reduce
+from operator import add
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import (
@@ -41,7 +41,7 @@ if TYPE_CHECKING:
 
 BATCHES = (100, 1_000, 2**30)
 """How many candidates to read at a time. A batch is read only if the earlier ones did not fill the page."""
-MAX_TERMS = 4
+MAX_TERMS = 8
 """How many terms the database checks. Each one costs a pass over the text of every decision."""
 _SHORTEST_MONTH = 28
 _PLAIN_RUN = re.compile(r"[ -\[\]-~]+")
@@ -85,9 +85,14 @@ class Candidate(NamedTuple):
     dated_at: datetime | None
     """A moment on the day of the decision, if it was asked for. A motion has its meeting's day."""
 
+    @property
+    def is_opaque(self) -> bool:
+        """Whether its text may have an accent, in which case the database did not check it against the terms."""
+        return not self.text.replace("£", "").replace("’", "").isascii()
+
 
 class Rank(NamedTuple):
-    """How well a decision matches. The higher rank has the higher score, or else is the newer."""
+    """How well a decision matches. `score` is a number of terms, and the newer of two equals ranks higher."""
 
     score: int
     opened_at: datetime
@@ -169,33 +174,21 @@ def _may_be_dated(number: int, shape: _Shape) -> list[ColumnElement[bool]]:
 
 
 def _bind_meanings(terms: Sequence[Meanings]) -> tuple[tuple[_Shape, ...], dict[str, object]]:
-    """Bind the first few terms. The rest are taken to match.
-
-    A spelling is reduced to its longest plain run. Its wildcards, if any, only let more decisions through.
-    """
+    """A spelling is reduced to its longest plain run. Its wildcards, if any, only let more decisions through."""
     shapes = []
-    values: dict[str, object] = {"unchecked": sum(term.weight for term in terms[MAX_TERMS:])}
-    values["best"] = sum(term.weight for term in terms)
+    values: dict[str, object] = {}
     for number, term in enumerate(terms[:MAX_TERMS]):
         runs = (_PLAIN_RUN.findall(spelling.replace("'", "%")) for spelling in term.spellings)
         longest = {max(run, key=len, default="") for run in runs}
         patterns = sorted(f"%{run}%" for run in longest if not any(other in run for other in longest - {run}))
         own: dict[str, object] = {f"spelling{index}": pattern for index, pattern in enumerate(patterns)}
         own |= {f"month{index}": ((term.month or 0) + index - 2) % 12 + 1 for index in range(3)}
-        own |= {"amount": term.amount_pence, "day": term.day, "year": term.year, "weight": term.weight}
+        own |= {"amount": term.amount_pence, "day": term.day, "year": term.year}
         values |= {f"{name}_{number}": value for name, value in own.items()}
         parts = (term.amount_pence, term.day, term.month, term.year)
         has_amount, has_day, has_month, has_year = map(bool, parts)
         shapes.append(_Shape(len(patterns), has_amount, has_day, has_month, has_year, term.outcome))
     return tuple(shapes), values
-
-
-def _score_at_most(shapes: Sequence[_Shape]) -> ColumnElement[int]:
-    """Build the highest total weight of the terms that a decision could match."""
-    total: ColumnElement[int] = bindparam("unchecked", type_=Integer)
-    for number, shape in enumerate(shapes):
-        total += case((_may_mean(number, shape), bindparam(f"weight_{number}", type_=Integer)), else_=0)
-    return case((_IS_OPAQUE, bindparam("best", type_=Integer)), else_=total)
 
 
 def _may_be_in_period() -> ColumnElement[bool]:
@@ -253,11 +246,13 @@ def _select_candidates(
     query = query.where(*_in_bodies, *([_may_have(outcome)] if outcome else []))
     if has_period:
         query = query.where(_may_be_in_period())
+    matches = [_may_mean(number, shape) for number, shape in enumerate(shapes)]
     if is_ranked:
-        score = _score_at_most(shapes).label("score")
+        count = reduce(add, (case((match, 1), else_=0) for match in matches))
+        score = case((_IS_OPAQUE, len(matches)), else_=count).label("score")
         query = query.add_columns(score, _row.opened_at).order_by(score.desc())
-    elif shapes:
-        query = query.where(or_(and_(*starmap(_may_mean, enumerate(shapes))), _IS_OPAQUE))
+    elif matches:
+        query = query.where(or_(and_(*matches), _IS_OPAQUE))
     query = query.order_by(_row.opened_at.desc(), _row.id.desc())
     return Prepared(query.limit(bindparam("most", type_=Integer)).offset(bindparam("skip", type_=Integer)))
 
@@ -298,7 +293,10 @@ class DecisionSearchQueries(DecisionQueries):
         *,
         is_dated: bool,
     ) -> Iterator[tuple[Rank, Candidate]]:
-        """Yield the decisions that may have this outcome and be of this year, by the highest rank they could have."""
+        """Yield the decisions that may have this outcome and be of this year, by the highest rank they could have.
+
+        There must be between one and `MAX_TERMS` terms.
+        """
         for found, row in self._read_candidates(bodies, outcome, year, terms, is_dated=is_dated, is_ranked=True):
             yield Rank(row[-2], row[-1], found.id), found
 

@@ -19,6 +19,7 @@ SAME = {
     "document-agenda",
     "form-word",
     *("upload-type-docx", "upload-type-xlsx", "upload-type-pptx"),
+    *(f"upload-type-{ending}" for ending in ("odt", "ods", "odp", "csv", "jpg", "jpeg", "png", "heic")),
     "proposal-amount",
 }
 """Agenda, cost and person are Welsh words too."""

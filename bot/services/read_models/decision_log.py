@@ -5,7 +5,7 @@ from __future__ import annotations
 from bisect import insort
 from dataclasses import dataclass
 from functools import cache, partial
-from itertools import compress, dropwhile, islice, takewhile
+from itertools import dropwhile, islice, takewhile
 from operator import itemgetter
 from typing import TYPE_CHECKING, TypeVar
 from zoneinfo import ZoneInfo
@@ -16,13 +16,14 @@ from bot.services.common.visibility import Shown
 from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.read_models.register_lines import build_lines
-from bot.services.read_models.search_terms import fold, parse_search, read_imported_result
+from bot.services.read_models.search_terms import Term, fold, parse_search, read_imported_result
 from bot.services.record.decision_status import IN_FORCE, SUPERSEDED, State
 from storage.facts import Act
-from storage.facts.decision_search import SUBJECT_WEIGHT, LogOutcome
+from storage.facts.decision_search import LogOutcome
+from storage.queries.decision_search import MAX_TERMS
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Container, Iterable, Iterator, Mapping
+    from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
     from datetime import date
 
     from bot.services.read_models.decision import RegisterLine
@@ -140,13 +141,13 @@ def list_imported(tx: Transaction, bodies: Iterable[Body]) -> list[EarlierDecisi
 
 
 def find_imported(rows: Iterable[EarlierDecision], search: Search) -> Iterator[EarlierDecision]:
-    scorer = _Scorer(search)
-    return (row for row in rows if scorer.score_imported(row) == scorer.best)
+    scorer = _Scorer(search, _list_terms(search))
+    return (row for row in rows if scorer.score_imported(row) == len(scorer.terms))
 
 
 def find_lines(tx: Transaction, bodies: Collection[Body], search: Search, limit: int) -> tuple[RegisterLine, ...]:
     """Return the newest matches. Someone who may not read a decision finds it only by reference, date or outcome."""
-    scorer = _DecisionScorer(search, tx, bodies)
+    scorer = _DecisionScorer(search, _list_terms(search), tx, bodies)
     term, *others = scorer.terms or (None,)
     rows = tx.scan_decisions(
         scorer.zones, search.outcome, search.year, term, is_dated=scorer.is_dated, others=[*filter(None, others)]
@@ -154,21 +155,23 @@ def find_lines(tx: Transaction, bodies: Collection[Body], search: Search, limit:
     if search.after:
         rows = islice(dropwhile(lambda row: row.id != search.after, rows), 1, None)
     scored = scorer.score_as_shown(((None, row) for row in rows if scorer.may_match_all(row)), limit)
-    return tuple(islice((line for _, score, line in scored if score == scorer.best), limit))
+    return tuple(islice((line for _, score, line in scored if score == len(scorer.terms)), limit))
 
 
 def _find_closest(
     tx: Transaction, bodies: Collection[Body], imported: Iterable[EarlierDecision], search: Search
 ) -> tuple[tuple[RegisterLine, ...], list[EarlierDecision]]:
-    """Return a page of the decisions with the highest score. An outcome, month or year alone is no match."""
-    scorer = _DecisionScorer(search, tx, bodies)
-    if len(scorer.terms) < 2 or scorer.best < SUBJECT_WEIGHT:  # noqa: PLR2004 - one term matches wholly or not at all
+    """Return a page of the decisions that match the most terms. Outcomes, months and years are not counted."""
+    terms = _list_terms(search)
+    subjects = [term for term in terms if term.is_subject][:MAX_TERMS]
+    if len(terms) == 1 or not subjects:
         return (), []
+    scorer = _DecisionScorer(search, subjects, tx, bodies)
     rows = tx.rank_decisions(scorer.zones, search.outcome, search.year, scorer.terms, is_dated=scorer.is_dated)
     candidates = _sort_again((rank, scorer.score_at_most(row), row) for rank, row in rows)
     ranked = list(islice(_sort_again(scorer.score_as_shown(candidates, PAGE + 1)), PAGE))
     scores = [(scorer.score_imported(row), row) for row in imported]
-    top = max([SUBJECT_WEIGHT, *(rank.score for rank, _ in ranked), *(score for score, _ in scores)])
+    top = max([1, *(rank.score for rank, _ in ranked), *(score for score, _ in scores)])
     lines = tuple(line for rank, line in ranked if rank.score == top)
     return lines, [row for score, row in scores if score == top][: PAGE - len(lines)]
 
@@ -179,22 +182,24 @@ def _sort_again(rows: Iterable[tuple[Rank, int, T]]) -> Iterator[tuple[Rank, T]]
     They arrive in descending order of an earlier rank, whose score is never lower than the new one.
     """
     waiting: list[tuple[Rank, T]] = []
-    for rank, score, row in takewhile(lambda entry: entry[0].score >= SUBJECT_WEIGHT, rows):
-        if score >= SUBJECT_WEIGHT:
+    for rank, score, row in takewhile(lambda entry: entry[0].score > 0, rows):
+        if score > 0:
             insort(waiting, (rank._replace(score=score), row), key=itemgetter(0))
         while waiting and waiting[-1][0] >= rank:
             yield waiting.pop()
     yield from reversed(waiting)
 
 
-class _Scorer:
-    """Adds up the weights of the terms that a decision matches."""
+def _list_terms(search: Search) -> list[Term]:
+    """The database checks the terms in this order, so those that are likely to rule out most come first."""
+    return sorted(parse_search(search.words), key=lambda term: (not term.is_subject, -len(term.spellings[0])))
 
-    def __init__(self, search: Search) -> None:
-        self.search = search
-        # The database checks only the first few, so those that are likely to rule out most come first.
-        self.terms = sorted(parse_search(search.words), key=lambda term: (-term.weight, -len(term.spellings[0])))
-        self.best = sum(term.weight for term in self.terms)
+
+class _Scorer:
+    """Counts the terms that a decision matches."""
+
+    def __init__(self, search: Search, terms: Sequence[Term]) -> None:
+        self.search, self.terms = search, terms
 
     def score(self, text: str, amount_pence: int | None, day: date | None, outcomes: Container[LogOutcome]) -> int:
         """Return -1 for a decision that is not of the chosen outcome or year."""
@@ -202,7 +207,7 @@ class _Scorer:
         if (outcome and outcome not in outcomes) or (year and (not day or day.year != year)):
             return -1
         folded = fold(text)
-        return sum(term.weight for term in self.terms if term.matches(folded, amount_pence, day, outcomes))
+        return sum(term.matches(folded, amount_pence, day, outcomes) for term in self.terms)
 
     def score_imported(self, row: EarlierDecision) -> int:
         text = f"{row.ref} {row.title} {row.result}"
@@ -212,8 +217,8 @@ class _Scorer:
 class _DecisionScorer(_Scorer):
     """Scores a decision first from its unredacted row, which is quick, and then as the reader sees it."""
 
-    def __init__(self, search: Search, tx: Transaction, bodies: Collection[Body]) -> None:
-        super().__init__(search)
+    def __init__(self, search: Search, terms: Sequence[Term], tx: Transaction, bodies: Collection[Body]) -> None:
+        super().__init__(search, terms)
         self.tx, self.bodies = tx, bodies
         self.zones = {body.id: ZoneInfo(tx.terms(body.terms).time_zone) for body in bodies}
         self.is_dated = bool(search.year) or any(term.month or term.year for term in self.terms)
@@ -223,7 +228,7 @@ class _DecisionScorer(_Scorer):
         return all(self._check_terms(row))
 
     def score_at_most(self, row: Candidate) -> int:
-        return sum(term.weight for term in compress(self.terms, self._check_terms(row)))
+        return sum(self._check_terms(row))
 
     def score_as_shown(self, rows: Iterable[tuple[T, Candidate]], size: int) -> Iterator[tuple[T, int, RegisterLine]]:
         """Yield each row's key, with its score and line. Rows are read in batches that grow from `size`."""
@@ -242,8 +247,10 @@ class _DecisionScorer(_Scorer):
         text, day = fold(f"{row.ref} {row.text}"), self._get_day(row)
         for term in self.terms:
             amount = term.amount_pence if row.has_stated_cost else row.amount_pence
-            is_match = term.matches(text, amount, day, ())
-            yield is_match or (term.outcome is not None and row.id in self._list_possible(term.outcome))
+            if term.matches(text, amount, day, ()):
+                yield True
+            else:
+                yield term.outcome is not None and (not row.is_opaque or row.id in self._list_possible(term.outcome))
 
     def _get_day(self, row: Candidate) -> date | None:
         return row.dated_at.astimezone(self.zones[row.body]).date() if row.dated_at else None

@@ -1,11 +1,14 @@
 ## Uploading a paper
 
 upload-file = Ffeil
-    .hint = PDF, Word (.docx), Excel (.xlsx) neu PowerPoint (.pptx), hyd at { $most } MB. Mae pob PDF yn mynd i’r pecyn.
+    .hint = PDF, dogfen, taenlen, cyflwyniad neu lun, hyd at { $most } MB. Mae pob PDF yn mynd i’r pecyn.
 upload-or-link = Neu ddolen
 upload-missing = Dewiswch ffeil, neu rhowch ddolen.
 upload-both = Dewiswch ffeil neu rhowch ddolen, nid y ddwy.
-upload-unfit-type = Dewiswch ffeil PDF, Word (.docx), Excel (.xlsx) neu PowerPoint (.pptx). Cadwch fathau eraill fel PDF yn gyntaf.
+upload-unfit-type = Dewiswch ffeil PDF, Word (.docx), Excel (.xlsx), PowerPoint (.pptx), OpenDocument neu CSV, neu lun (JPEG, PNG neu HEIC). Cadwch fathau eraill fel PDF yn gyntaf.
+upload-unfit-not-csv = Cadwch y tabl eto fel CSV neu Excel (.xlsx). Mae’r ffeil hon yn wag, neu nid CSV yw hi.
+upload-unfit-not-photo = Cadwch y llun eto fel JPEG neu PNG. Mae’r ffeil hon yn wag, neu nid yw ei math yn cyfateb i’w henw.
+upload-unfit-damaged-photo = Cadwch y llun eto, neu dewiswch gopi arall. Mae’r ffeil hon wedi’i difrodi neu’n anghyflawn.
 upload-unfit-size = Dewiswch ffeil hyd at { $most } MB. Rhannwch bapur mwy, neu rhowch ddolen iddo.
 upload-unfit-content = Cadwch y papur eto fel PDF. Mae’r ffeil hon yn wag, neu nid yw ei math yn cyfateb i’w henw.
 upload-unfit-macros = Cadwch y papur fel PDF, neu heb facros.
@@ -40,6 +43,14 @@ upload-type-pdf = PDF
 upload-type-docx = Word
 upload-type-xlsx = Excel
 upload-type-pptx = PowerPoint
+upload-type-odt = OpenDocument
+upload-type-ods = OpenDocument
+upload-type-odp = OpenDocument
+upload-type-csv = CSV
+upload-type-jpg = JPEG
+upload-type-jpeg = JPEG
+upload-type-png = PNG
+upload-type-heic = HEIC
 upload-remove-sure = Bydd y papur yn cael ei dynnu o’r agenda hon a’i phecyn. Bydd yn aros yn y cofnod, a bydd pobl yn cadw eu copïau.
 upload-removed = Mae’r papur wedi’i dynnu.
 upload-not-sendable = Nid yw Slack yn derbyn y ffeil. Gofynnwch i’r ysgrifennydd am gopi.

@@ -1,11 +1,14 @@
 ## Uploading a paper
 
 upload-file = File
-    .hint = PDF, Word (.docx), Excel (.xlsx) or PowerPoint (.pptx), up to { $most } MB. PDFs go into the pack.
+    .hint = A PDF, document, spreadsheet, presentation or photo, up to { $most } MB. PDFs go into the pack.
 upload-or-link = Or a link
 upload-missing = Choose a file, or enter a link.
 upload-both = Choose a file or enter a link, not both.
-upload-unfit-type = Choose a PDF, Word (.docx), Excel (.xlsx) or PowerPoint (.pptx) file. Save other types as PDF first.
+upload-unfit-type = Choose a PDF, Word (.docx), Excel (.xlsx), PowerPoint (.pptx), OpenDocument or CSV file, or a photo (JPEG, PNG or HEIC). Save other types as PDF first.
+upload-unfit-not-csv = Save the table again as CSV or Excel (.xlsx). This file is empty, or is not CSV.
+upload-unfit-not-photo = Save the photo again as JPEG or PNG. This file is empty, or is not the type that its name says.
+upload-unfit-damaged-photo = Save the photo again, or choose another copy. This file is damaged or incomplete.
 upload-unfit-size = Choose a file of up to { $most } MB. Split a larger paper, or link to it.
 upload-unfit-content = Save the paper again as a PDF. This file is empty, or is not the type that its name says.
 upload-unfit-macros = Save the paper as a PDF, or without macros.
@@ -43,6 +46,14 @@ upload-type-pdf = PDF
 upload-type-docx = Word
 upload-type-xlsx = Excel
 upload-type-pptx = PowerPoint
+upload-type-odt = OpenDocument
+upload-type-ods = OpenDocument
+upload-type-odp = OpenDocument
+upload-type-csv = CSV
+upload-type-jpg = JPEG
+upload-type-jpeg = JPEG
+upload-type-png = PNG
+upload-type-heic = HEIC
 upload-remove-sure = The paper leaves this agenda and its pack. It stays in the record, and people keep any copy that they have.
 upload-removed = Paper removed.
 upload-not-sendable = Slack won’t accept the file. Ask the secretary for a copy.

@@ -66,7 +66,7 @@ async def test_a_decision_is_found_by_words_amount_reference_month_or_outcome(ei
         **{typed: [clinic, "12/26"] for typed in ("12500", "£12,500", "12.5k", "£ 12,500.00", "hub 12.5k")},
         **{typed: [cafe, clinic] for typed in ("December", "rhagfyr 2026")},
         **{typed: [parking] for typed in ("500", "carried forward", "January")},
-        **{typed: [] for typed in ("not ratified", "café parking", "%", "a\\", "9" * 30, "cluster-2026-10")},
+        **{typed: [] for typed in ("not ratified", "zebra carried", "%", "\\", "9" * 30, "cluster-2026-10")},
         "saturdays": ["12/26"],
     }
     assert {typed: await find(either, typed) for typed in expected} == expected
@@ -74,6 +74,75 @@ async def test_a_decision_is_found_by_words_amount_reference_month_or_outcome(ei
     assert await find(either, "hub", outcome=LogOutcome.CARRIED, year=2026) == [clinic, "12/26"]
     assert await find(either, outcome=LogOutcome.NOT_FINAL) == [clinic]
     assert (await search(either)).years == (2027, 2026)
+
+
+VAN = {"title": "Transport", "text": "That we buy a van for £8,000.", "amount": "8000"}
+ROOF = {
+    "title": "St Mary’s hall",
+    "text": "That we repair the relevant roofs, and up-date both policies.",
+    "amount": "90",
+}
+
+
+async def decide_van_and_roof(world):
+    """The van is carried on 17 December 2026, and the roof is lost on the next day."""
+    for facts, choice, day in ((VAN, Choice.FOR, 17), (ROOF, Choice.AGAINST, 18)):
+        decision = await world.opened(**facts, date=f"2026-12-{day}")
+        await world.votes(decision, SEATS[:-1], choice)
+    for day in (17, 18):
+        world.now = datetime(2026, 12, day, 23, tzinfo=UTC)
+        await sweep(world.store)
+    return "cluster-2026-1", "cluster-2026-2"
+
+
+async def test_a_decision_is_found_by_its_date_and_by_ordinary_words(either):
+    van, roof = await decide_van_and_roof(either)
+    dates = ("17 December 2026", "17 Dec", "Dec 17th", "Thursday 17 Dec.", "17/12", "17/12/26", "2026-12-17")
+    ordinary = ("van agreed", "van approved", "the van", "vans", "Van?", "van - agreed!", "van/buying", "17 Rhagfyr")
+    expected = {
+        **{typed: [van] for typed in (*dates, *ordinary, "when did we buy the van", "van, 17 Dec, £8,000")},
+        **{typed: [roof] for typed in ("lost", "defeated", "not agreed", "18 Dec", "St. Marys", "roof's", "policy")},
+        **{typed: [roof] for typed in ("repaired", "up date", "the")},
+        **{typed: [] for typed in ("16 Dec", "19 Dec", "17 December 2025", "17 Nov", "vanilla")},
+    }
+    logs = {typed: await search(either, words=typed) for typed in expected}
+    assert {typed: [line.ref for line in log.lines] for typed, log in logs.items()} == expected
+    assert not any(log.is_partial for log in logs.values())
+
+
+async def test_if_nothing_matches_every_word_the_closest_are_shown_and_it_says_so(either, monkeypatch):
+    van, roof = await decide_van_and_roof(either)
+    await either.opened(**CAFE, date="2026-12-28")
+    await take(either)
+    cafe = "cluster-2026-3"
+    expected = {
+        "van lost": [van],
+        "van zebra": [van],
+        "van hall": [roof, van],
+        "buy van hall": [van],
+        "van hall roof cafe": [roof],
+        "hire cafe van": [cafe],
+        "zebra 18 Dec": [roof],
+        "zebra saturdays": ["12/26"],
+        "van saturdays": [van, "12/26"],
+    }
+    monkeypatch.setattr(decision_search, "BATCHES", (1, 1, 100))
+    assert {typed: await find(either, typed) for typed in expected} == expected
+    assert await find(either, "van hall", outcome=LogOutcome.CARRIED) == [van]
+    for typed, is_partial in (("van hall", True), ("van", False), ("zebra okapi", False)):
+        log = await search(either, words=typed)
+        for blocks in (render_modal(log, words())["blocks"], render_message(log, (), words()).blocks):
+            assert ("No decision matches every word. These match the most." in read(blocks)) is is_partial
+    monkeypatch.setattr(decision_log, "PAGE", 1)
+    assert await find(either, "van hall saturdays") == [roof]
+
+
+@pytest.mark.parametrize(("at", "typed"), [("2027-06-30T23:30", "1 July"), ("2027-02-28T23:30", "28 Feb")])
+async def test_a_date_is_the_committees_local_one(world, at, typed):
+    world.now = datetime.fromisoformat(at).replace(tzinfo=UTC)
+    await world.opened(date=(world.now + timedelta(days=9)).date().isoformat())
+    assert await find(world, typed) == ["cluster-2027-1"]
+    assert await find(world, "30 June") == await find(world, "1 March") == []
 
 
 async def test_each_outcome_finds_what_happened_after_the_result_was_announced(either):
@@ -143,6 +212,7 @@ SECRETS = (
     {"title": "Buy the café lease", "text": "That we bid for the hub in December.", "amount": "12500"},
 )
 PROBES = ("", "caretaker", "7000", "café", "hub", "12500", "confidential", "cluster-2026-4", "December", "carried")
+PROBES += ("caretaker zebra", "hub lease bid", "settle caretaker roof", "café lease")
 
 
 async def look_at_secret(folder, secret):
