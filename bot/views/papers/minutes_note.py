@@ -1,0 +1,63 @@
+"""Build the note of attendance and decisions that goes with a secretary's own file of minutes."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from itertools import dropwhile, takewhile
+from typing import TYPE_CHECKING
+
+from bot.papers import Heading, Para
+from bot.papers.kept import said_in
+from bot.services.common.visibility import Readers
+from bot.views.papers import minutes
+from bot.views.papers.head import paper_of
+from bot.views.papers.runs import runs
+
+if TYPE_CHECKING:
+    from bot.papers.paper import Paper, Part
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+_CLOSING_SECTIONS = frozenset({"money", "corrections", "next", "approval"})
+_RECORD_SECTIONS = frozenset({"present", "items"})
+
+
+def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
+    """Return the note of decisions, followed by the end of Quorate's minutes: their approval and any Part II.
+
+    The members' edition gives the file's hash, so signing the note identifies the file.
+    """
+    whole = minutes.minutes(brief, words)
+    opening = takewhile(lambda part: _has_look(part, "lead"), whole.parts)
+    decisions = takewhile(lambda part: not _has_look(part, "quiet"), minutes.note(brief, words).parts)
+    closing = dropwhile(lambda part: _get_section(part) not in _CLOSING_SECTIONS, whole.parts)
+    sentences = [words.say("minutes-note-explained")]
+    if brief.readers is Readers.MEMBERS:
+        sentences.append(words.say("minutes-note-hash", hash=sha256))
+    parts = (
+        *opening,
+        *(Para(runs=runs(sentence, words)) for sentence in sentences),
+        *(part for part in decisions if not _has_look(part, "lead")),
+        *closing,
+    )
+    named = paper_of(brief, "minutes-note", "", [], words)
+    return replace(whole, title=named.title, foot=named.foot, parts=parts)
+
+
+def quote_record(note: Paper) -> list[str]:
+    """Return what a note says about attendance and decisions, for comparing it with another."""
+    section, lines = "", []
+    for part in note.parts:
+        if isinstance(part, Heading) and part.level == 1:
+            section = part.section
+        if section in _RECORD_SECTIONS:
+            lines.append(said_in(part))
+    return lines
+
+
+def _has_look(part: Part, look: str) -> bool:
+    return isinstance(part, Para) and part.look == look
+
+
+def _get_section(part: Part) -> str:
+    return part.section if isinstance(part, Heading) else ""
