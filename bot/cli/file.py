@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING, TextIO
 from bot.cli.database import find_bodies, run_with_store
 from bot.cli.options import CommandError
 from bot.cli.output import stage_files
-from bot.delivery.files import issue, make_file
+from bot.delivery.files import AlteredFileError, issue, make_file
 from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.rules.facts.findings import Refusal
+from bot.services.common.files import ORIGINAL
 from bot.services.read_models.documents import OF_A_MEETING, OF_REGISTERS, Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import DOCUMENTS
@@ -102,14 +103,20 @@ async def write_for(store: Store, team: str, wanted: Wanted, several: bool, to: 
     if isinstance(brief, Refusal):
         print(words().finding(brief.finding, None), file=to[1])
         return NOT_THERE
-    file = await make_file(store, query.act, brief, wanted.language, wanted.form or DOCUMENTS[kind].forms[0])
+    forms = (*((ORIGINAL,) if brief.minutes_file else ()), wanted.form or DOCUMENTS[kind].forms[0])
+    try:
+        files = [await make_file(store, query.act, brief, wanted.language, form) for form in forms]
+    except AlteredFileError as error:
+        print(error, file=to[1])
+        return NOT_THERE
     folder = wanted.out / team if several else wanted.out
     with stage_files(folder) as staging:  # The file appears only once the audit log has recorded it.
-        if kind is Document.EVIDENCE:
-            (staging / file.name).touch(mode=0o600)
-        (staging / file.name).write_bytes(file.data)
-        await issue(store, query.act, brief, file)
-    print(folder / file.name, file=to[0])
-    if file.has_missing_letters:
+        for file in files:
+            if kind is Document.EVIDENCE:
+                (staging / file.name).touch(mode=0o600)
+            (staging / file.name).write_bytes(file.data)
+            await issue(store, query.act, brief, file)
+    print(*(folder / file.name for file in files), sep="\n", file=to[0])
+    if any(file.has_missing_letters for file in files):
         print(words().say("pdf-missing-letters"), file=to[1])
     return DONE

@@ -9,15 +9,17 @@ from typing import TYPE_CHECKING, TextIO
 
 from bot.cli.database import find_body, run_with_store
 from bot.cli.site_folder import SiteFolder
+from bot.delivery.files import AlteredFileError, read_minutes_file
 from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.papers.kept import packed
 from bot.rules.facts.findings import Refusal
+from bot.services.common.files import ORIGINAL
 from bot.services.read_models.documents import document
 from bot.services.read_models.issuing import HoldQuery, IssueFile, IssueFiles, issue_files, require_no_hold, was_issued
 from bot.services.read_models.letterheads import LetterheadQuery, letterhead_file
 from bot.services.registers.published import Site, SiteQuery, site
 from bot.text import own, words
-from bot.views.papers.site_pages import list_documents, render_document, render_lists
+from bot.views.papers.site_pages import list_documents, name_public_copy, render_document, render_lists
 from bot.writers import page, plot, written
 from bot.writers.letterhead_content import find_logo
 from storage.database.failures import FrozenError
@@ -29,6 +31,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from bot.papers import Paper
+    from bot.services.read_models.minutes_file import FileBrief
     from bot.services.registers.decisions import DecisionLine
     from bot.text import Words
 
@@ -61,6 +64,9 @@ def publish(body: str, folder: Path, *, database: str, out: TextIO, err: TextIO,
         except FrozenError:
             print(words().say("publish-frozen", body=body), file=err)
             return NOT_ALLOWED
+        except AlteredFileError as error:
+            print(error, file=err)
+            return COULD_NOT
         print(f"{folder}: {len(site_folder)} files", file=out)
         return DONE
 
@@ -74,13 +80,15 @@ async def _write_site(store: Store, act: Act, about: Site, folder: SiteFolder) -
     letterhead = await store.read(letterhead_file, LetterheadQuery(act=act, body=about.asked.body.id))
     logo = find_logo(letterhead)
     logo_name = f"logo.{logo.ext}" if logo else ""
-    async for name, paper, wording in _render_pages(store, act, about):
+    async for name, paper, wording, public_copy in _render_pages(store, act, about):
         path = f"{LANGUAGES[wording.language]}{name}"
         figure = _render_vote_chart(lines[name], wording) if name in lines else ""
         files = {"page": (f"{path}.html", _render_page(paper, f"{path}.html", wording, figure, logo_name).encode())}
         if name.startswith("meetings/"):
             files["word"] = (f"{path}.docx", await asyncio.to_thread(written, paper, "word"))
             files["pdf"] = (f"{path}.pdf", await asyncio.to_thread(written, paper, "pdf", letterhead))
+        if public_copy is not None:
+            files[ORIGINAL] = (name_public_copy(path), await read_minutes_file(store, act, public_copy))
         if logo and path == "index":
             files["logo"] = (logo_name, logo.blob)
         for form, (file_name, data) in files.items():
@@ -96,16 +104,18 @@ async def _write_site(store: Store, act: Act, about: Site, folder: SiteFolder) -
         await store.run(issue_files, IssueFiles(act=replace(act, via="site"), files=tuple(unlogged)))
 
 
-async def _render_pages(store: Store, act: Act, about: Site) -> AsyncIterator[tuple[str, Paper, Words]]:
+async def _render_pages(
+    store: Store, act: Act, about: Site
+) -> AsyncIterator[tuple[str, Paper, Words, FileBrief | None]]:
     wordings = [words(language) for language in LANGUAGES]
     for wording in wordings:
         for name, paper in render_lists(about, wording).items():
-            yield name, paper, wording
+            yield name, paper, wording, None
     for name, query in list_documents(about, act).items():
         brief = await store.read(document, query)
         if not isinstance(brief, Refusal):
             for wording in wordings:
-                yield name, render_document(about, name, brief, wording), wording
+                yield name, render_document(about, name, brief, wording), wording, brief.minutes_file
 
 
 def _render_page(paper: Paper, name: str, wording: Words, figure: str, logo: str) -> str:

@@ -12,8 +12,10 @@ from typing import TYPE_CHECKING, cast
 from bot.page_links import can_serve_pages, get_home_path
 from bot.papers import Paper
 from bot.papers.kept import alike, packed, unpacked
+from bot.rules.facts.findings import Finding
 from bot.services.agenda.pack_contents import NotePackGaps, note_pack_gaps
 from bot.services.common.files import ORIGINAL
+from bot.services.common.visibility import Readers
 from bot.services.read_models.documents import Document
 from bot.services.read_models.issuing import (
     HoldQuery,
@@ -25,8 +27,10 @@ from bot.services.read_models.issuing import (
 )
 from bot.services.read_models.letterheads import LetterheadQuery, letterhead_file
 from bot.services.read_models.meeting import MeetingBrief
+from bot.services.read_models.minutes_file import FileBrief, FileQuery, read_file_data
 from bot.services.read_models.outside import NoticeBrief
 from bot.services.read_models.report import ReportBrief
+from bot.services.read_models.stored_minutes import ALTERED
 from bot.services.read_models.uploads import UploadQuery, upload_data
 from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import FinancialLog
@@ -43,6 +47,10 @@ if TYPE_CHECKING:
     from bot.writers import Form
     from storage.facts import Act
     from storage.store import Store
+
+
+class AlteredFileError(LookupError):
+    """A file of minutes is missing, or doesn't match its logged hash."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -77,6 +85,8 @@ async def make_file(
     await store.read(require_no_hold, HoldQuery(act=act, body=brief.body.id))
     if brief.document is Document.PAPER:
         return await _read_upload(store, act, brief, language)
+    if form == ORIGINAL:
+        return await _make_minutes_file(store, act, brief, language)
     if brief.document is Document.EVIDENCE:
         return await _make_evidence_file(store, act, brief, language)
     query = IssuedQuery(act=act, body=brief.body.id, document=brief.document.value, about=brief.day, language=language)
@@ -107,6 +117,32 @@ async def _read_upload(store: Store, act: Act, brief: DocumentBrief, language: s
         raise LookupError("the paper has just been erased")
     name = file_name(brief, wording, upload.ending)
     return MadeFile(name=name, form=ORIGINAL, language=language, document=drawn(brief, wording), data=data)
+
+
+def can_make(brief: DocumentBrief, form: str) -> bool:
+    """Return False for a file of minutes that was erased, suspended or dropped after it was requested."""
+    return form != ORIGINAL or brief.document is Document.PAPER or brief.minutes_file is not None
+
+
+async def _make_minutes_file(store: Store, act: Act, brief: DocumentBrief, language: str) -> MadeFile:
+    """Return the secretary's own file, or its public copy. The text that is stored with its issue is the note."""
+    file, wording = brief.minutes_file, words(language)
+    if file is None or file.upload is None:
+        raise LookupError("the reader may not have the file")
+    if act.via == "mail" and brief.readers is Readers.MEMBERS:
+        raise ValueError("the committee's file of minutes is never emailed")
+    name, data = (
+        file_name(brief, wording, file.upload.ending, is_original=True),
+        await read_minutes_file(store, act, file),
+    )
+    return MadeFile(name=name, form=ORIGINAL, language=language, document=drawn(brief, wording), data=data)
+
+
+async def read_minutes_file(store: Store, act: Act, file: FileBrief) -> bytes:
+    """Return a file of minutes, or raise `AlteredFileError`."""
+    if (data := await store.read(read_file_data, FileQuery(act=act, file=file))) is None:
+        raise AlteredFileError(words().finding(Finding(code=ALTERED, met=False, reading="state"), None))
+    return data
 
 
 async def _read_pdfs(store: Store, act: Act, brief: DocumentBrief) -> dict[str, bytes]:

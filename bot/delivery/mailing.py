@@ -13,6 +13,7 @@ from bot.delivery.mail_server import read_failure
 from bot.delivery.sending import TooLateError
 from bot.delivery.trouble import in_plain_words
 from bot.rules.parsing.addresses import to_sendable
+from bot.services.common.files import ORIGINAL
 from bot.services.minutes.letters import LetterRefused, LetterTaken, letter_refused, letter_taken
 from bot.services.read_models.letters import LetterQuery, letter_owed
 from bot.views.minutes import letters as views
@@ -81,7 +82,9 @@ class Mail:
         """Render and send the email, and return its attachments."""
         server.check_pause(to_sendable(brief.email))
         languages = views.languages(brief)
-        files = tuple([await make_file(self.store, act, brief.enclosed, language, "pdf") for language in languages])
+        variants = [(languages[0], ORIGINAL)] if brief.enclosed.minutes_file else []
+        variants += [(language, "pdf") for language in languages]
+        files = tuple([await make_file(self.store, act, brief.enclosed, *variant) for variant in variants])
         letter = _build_email(parcel, brief, files, server.sender, self.clock.now())
         await lease.ensure_held()
         await server.send(letter)

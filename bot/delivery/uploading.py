@@ -11,14 +11,14 @@ import aiohttp
 import structlog
 from slack_sdk.errors import SlackApiError
 
-from bot.delivery.files import command_for, issue, make_file
+from bot.delivery.files import can_make, command_for, issue, make_file
 from bot.delivery.sending import TooLateError, is_from_parcel
 from bot.delivery.slack_answers import code_of, is_retryable
 from bot.handlers.personal.feed_addresses import digest_of, new_secret
 from bot.papers.kept import packed
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.known_people import LanguageQuery, language_of
-from bot.services.common.files import forms_of, languages_of
+from bot.services.common.files import ORIGINAL, list_variants
 from bot.services.read_models.asking import FilesBarred, files_barred, owed_file
 from bot.services.read_models.documents import Document, document
 from bot.services.read_models.issuing import KeepWith, keep_with
@@ -150,14 +150,14 @@ class Uploads:
 
     async def _make_files(self, attempt: UploadAttempt, brief: DocumentBrief) -> tuple[MadeFile, ...]:
         """Render one file at a time across all messages, so that incoming votes are not slowed down."""
-        languages, forms = languages_of(attempt.parcel.data, attempt.language), forms_of(attempt.parcel.data)
+        variants = list_variants(attempt.parcel.data, attempt.language)
         try:
             async with self._render_lock:
                 return tuple(
                     [
                         await make_file(self.store, attempt.act, brief, language, form, site=self.site)
-                        for language in languages
-                        for form in forms
+                        for language, form in variants
+                        if can_make(brief, form)
                     ]
                 )
         except Exception as error:
@@ -209,8 +209,9 @@ class Uploads:
     ) -> tuple[str, str]:
         """Upload and share the files. Before sharing, log their issue and save their IDs on the outbox message."""
         files = [{"id": await self._upload(attempt, file), "title": views.title_of(file.document)} for file in rendered]
-        if brief.document is Document.PAPER:  # Slack shows the file's name instead, and the outbox keeps no title.
-            files = [{"id": file["id"]} for file in files]
+        for entry, file in zip(files, rendered, strict=True):
+            if file.form == ORIGINAL:  # Slack shows the file's name instead, and the outbox keeps no title.
+                del entry["title"]
         await attempt.lease.ensure_held()
         for file in rendered:
             act = replace(attempt.act, request=f"{attempt.parcel.id}:{file.sha256}")
@@ -278,7 +279,7 @@ class Uploads:
             opens = {"digest": digest_of(secret), "since": (await self.store.now()).isoformat()}
             await self._save_progress(attempt, opens=opens)
             data["links"] = [[file.name, self.site + address(attempt.parcel, secret, file)] for file in files]
-        elif brief.document is Document.PAPER:
+        elif any(file.form == ORIGINAL for file in files):
             data = {"reason": words(attempt.language).say("upload-not-sendable")}
         else:
             # Text can't hold uploaded papers, so it must not say that they follow.

@@ -11,7 +11,7 @@ from bot.delivery.facts import KINDS_WITH_OWN_READER, load_message_data
 from bot.portal.blocks import REFUSED
 from bot.portal.page import Page, list_controls
 from bot.rules.facts.record import Choice
-from bot.services.common.files import FILE, forms_of, languages_of
+from bot.services.common.files import FILE, ORIGINAL, forms_of, languages_of, list_variants
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
@@ -208,12 +208,16 @@ class Reader:
         if "forms" not in message.data:
             return []
         languages = languages_of(message.data, self.words.language)
+        has_own_minutes = message.data.get("document") == "minutes" and ORIGINAL in forms_of(message.data)
         buttons = []
-        for language, form in ((language, form) for language in languages for form in forms_of(message.data)):
+        for language, form in list_variants(message.data, self.words.language):
             key = f"form-{form}"
             label = self.words.say("web-download-as", form=self.words.say(key)) if self.words.has(key) else ""
             label = label or self.words.say("web-download")
-            label += f" ({self.words.say(f'channel-language-{language}')})" if len(languages) > 1 else ""
+            if has_own_minutes:
+                label = self.words.say("button-download-minutes" if form == ORIGINAL else "web-download-minutes-note")
+            if len(languages) > 1 and form != ORIGINAL:
+                label += f" ({self.words.say(f'channel-language-{language}')})"
             buttons.append(button(DOWNLOAD, label, f"{message.id} {language} {form}"))
         return [section(self.words.say("web-file-ready")), actions("files", *buttons)]
 

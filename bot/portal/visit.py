@@ -7,7 +7,6 @@ import re
 from collections import defaultdict
 from copy import deepcopy
 from dataclasses import dataclass, replace
-from itertools import product
 from typing import TYPE_CHECKING, cast
 
 from aiohttp import web
@@ -25,7 +24,7 @@ from bot.portal.screen import GuardedStore, Screen, WebContext
 from bot.portal.translating import copy_answers, rebuild_form
 from bot.services.bodies.known_people import LanguageQuery, language_of
 from bot.services.bodies.languages import ChooseLanguage, Language, choose_language
-from bot.services.common.files import FILE, forms_of, languages_of
+from bot.services.common.files import FILE, list_variants
 from bot.services.people.addresses import NamesQuery, read_names
 from bot.services.web.own_messages import OwnMessageQuery, find_own_message
 from bot.services.web.parts import OwnQuery, describe_roles
@@ -204,7 +203,7 @@ class Visit:
         """Lead to what Slack would show: the open form, any private note, and the message that the press has queued."""
         page, notes, queued = press.page, list(press.screen.notes), await self._find_queued(press.desk.queued)
         if files := [message for message in queued if message.kind == FILE]:
-            variants = list(product(languages_of(files[-1].data, self.words.language), forms_of(files[-1].data)))
+            variants = list_variants(files[-1].data, self.words.language)
             is_single = len(variants) == 1
             return (
                 await self._download(files[-1].id, *variants[0])

@@ -92,14 +92,12 @@ def use_own_minutes(
     summary, is_answer = clean_text(command.summary, lines=True), _is_open_request(tx, command)
     if error := check_words(summary, name="text", limit=WORDS_LIMIT, required=is_sent and not is_answer):
         return FieldErrors(errors={"summary": error})
-    file = None
-    if command.file is not None:
-        if command.file.ending not in ENDINGS:
-            return _reject("file", "minutes-file-type")
-        if errors := _check_confirmation(command.confirmed, contents, is_public=False):
-            return errors
-        file = _store_file(tx, meeting, command.file, contents)
+    if command.file is not None and command.file.ending not in ENDINGS:
+        return _reject("file", "minutes-file-type")
+    if command.file is not None and (errors := _check_confirmation(command.confirmed, contents, is_public=False)):
+        return errors
 
+    file = None if command.file is None else _store_file(tx, meeting, command.file, contents)
     store_copies = partial(store_new_draft, file=file, renderer=renderer)
     if is_answer:
         answer = AnswerCorrection(act=command.act, meeting=command.meeting, correction=command.correction, taken=True)

@@ -45,7 +45,7 @@ _KINDS_BY_TOPIC = {
     "restore": ("record-restored", "restore-notice", "restore-deadline"),
     "send-minutes": ("minutes-ready",),
     "new-draft": ("minutes-redrafted",),
-    "minutes": ("minutes-released",),
+    "minutes": ("minutes-released", "minutes-file-question"),
     "corrections": ("correction-request", "correction-settled", "record-corrected"),
     "declare": ("declare-asked",),
     "short-notice": ("short-notice",),

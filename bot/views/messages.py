@@ -40,6 +40,7 @@ from bot.views.meetings.confidences import redact_for_notification
 from bot.views.meetings.papers import render_not_in_pack, render_papers_changed
 from bot.views.minutes import actions as points
 from bot.views.minutes import copy_forms, corrections, drafted, letters, write_up_requests, write_ups
+from bot.views.minutes.own_file import render_question as render_file_question
 from bot.views.papers import files
 from bot.views.people import (
     absent_holders,
@@ -145,6 +146,7 @@ AT_MEETINGS: Mapping[str, Render] = {
     "minutes-draft": _require_meeting(drafted.draft),
     "minutes-correction": _require_meeting(corrections.correction),
     "minutes-corrected": _require_meeting(corrections.answered),
+    "minutes-file-question": _require_meeting(render_file_question),
     "minutes-redrafted": _require_meeting(corrections.redrafted),
     "correction-request": _require_meeting(correction_messages.render_request),
     "correction-settled": _require_meeting(correction_messages.render_answer),

@@ -43,6 +43,7 @@ PUBLIC_KINDS = frozenset({
     "invitation-ended", "invitation-recorded", "no-longer-invited", "guest-by-hand", "chair-handed", "close-request",
     "meeting-over", "meeting-reopened", "write-up-summary", "minutes-ready", "minutes-draft", "minutes-correction",
     "minutes-corrected", "minutes-redrafted", "minutes-approved", "minutes-released", "copies-refused", "action-given",
+    "minutes-file-question",
 })  # fmt: skip
 """The kinds that keep their headers, because they have no private words unless their subject is confidential."""
 HEADING = "heading"

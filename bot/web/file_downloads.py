@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from aiohttp import web
 
-from bot.delivery.files import issue, make_file
+from bot.delivery.files import can_make, issue, make_file
 from bot.delivery.uploading import PATH
 from bot.handlers.personal.feed_addresses import digest_of
 from bot.rules.facts.findings import Refusal
@@ -38,7 +38,7 @@ async def make_download(
     """Make and record one of the files in a file message. Return None if its recipient may no longer read it."""
     act = Act(team=parcel.team, person=parcel.to, via="site")
     brief = await store.read(document, owed_file(parcel.body, parcel.data, act))
-    if isinstance(brief, Refusal):
+    if isinstance(brief, Refusal) or not can_make(brief, form):
         return None
     file = await make_file(store, act, brief, language, form, site=site)
     once = Act(team=act.team, person=act.person, via="site", request=f"{parcel.id}:{file.sha256}")

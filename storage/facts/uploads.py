@@ -11,7 +11,7 @@ class Upload:
     """An uploaded paper. `item` and `meeting` say where it was first added; `AgendaItem.uploads` says where it is.
 
     `ending` is its file extension. `pages` is 0 unless it is a PDF that a pack can include. `mark` is the log's
-    commitment to its title. A paper for a vote has no `item` or `meeting`.
+    commitment to its title. A paper for a vote has no `item` or `meeting`, and a file of minutes has only a `meeting`.
     """
 
     team: str

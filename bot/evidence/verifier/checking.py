@@ -12,6 +12,7 @@ from bot.evidence.verifier.log import Log, phrase
 from bot.evidence.verifier.texts import MissingTexts
 
 WITNESSED, BEFORE = "slack:checkpoint:witnessed", "setup:earlier:recorded"
+UPLOADS = ("slack:agenda:paper-uploaded", "slack:decision:paper-uploaded", "slack:minutes:file-uploaded")
 
 
 class Checked:
@@ -84,7 +85,7 @@ class Checked:
         elif ":paper:" in kind:
             self.papers.append((self.log.size, str(said.get("at")), line))
             self.logged_papers.append({"entry": said.get("seq"), "at": said.get("at"), **said["data"]})
-        elif kind in ("slack:agenda:paper-uploaded", "slack:decision:paper-uploaded"):
+        elif kind in UPLOADS:
             self.bundle.check_upload(said["data"])
         elif kind == BEFORE:
             self.before += 1

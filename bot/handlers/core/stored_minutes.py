@@ -15,6 +15,7 @@ from bot.services.corrections.waiting import answer_corrections, drop_correction
 from bot.services.minutes.corrections import amend_notes, answer_correction
 from bot.services.minutes.minutes import approve_minutes, send_minutes
 from bot.services.minutes.write_up_answers import answer_write_up
+from bot.services.own_minutes import use_own_minutes
 from bot.services.read_models.storing_minutes import (
     StoreEarlierMinutes,
     UnstoredQuery,
@@ -37,6 +38,7 @@ log = structlog.get_logger(__name__)
 _RENDERER = MinutesRenderer()
 _store_copies = partial(store_minutes, renderer=_RENDERER)
 send_and_store = partial(send_minutes, store_copies=_store_copies)
+use_own_and_store = partial(use_own_minutes, renderer=_RENDERER)
 amend_and_store = partial(amend_notes, store_copies=_store_copies)
 answer_and_store = partial(answer_correction, store_copies=_store_copies)
 confirm_and_store = partial(answer_write_up, store_copies=_store_copies)

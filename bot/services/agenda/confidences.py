@@ -20,6 +20,7 @@ from bot.services.people.at_meeting import (
     roles_at,
 )
 from bot.services.people.confidence import is_item_hidden
+from bot.services.record.minutes_file import report_confidential_item
 from storage.facts import Act, DecisionState, SittingState
 from storage.queries.inbox import service_result
 
@@ -86,6 +87,8 @@ def set_confidentiality(tx: Transaction, house: MeetingFacts, item: AgendaItem, 
     tx.log(house.body.id, "slack:agenda:item-confidential" if reason else "slack:agenda:item-open", data)
     _mark_decisions(tx, item, reason or None)
     _mark_later_items(tx, item, reason or None)
+    if reason and item.confidential is None:
+        report_confidential_item(tx, house, item.id)
 
     if house.sitting.state is SittingState.CALLED:
         note_edit(tx, house)

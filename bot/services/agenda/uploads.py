@@ -53,16 +53,24 @@ class RemovePaper:
     paper: str
 
 
-def store_upload(tx: Transaction, body: str, file: CheckedFile, item: AgendaItem | None = None) -> Upload:
-    """Store a paper for an agenda item, or else for a vote, and log its hash."""
+def save_upload(
+    tx: Transaction, body: str, file: CheckedFile, *, meeting: str = "", item: str = ""
+) -> tuple[Upload, dict[str, str]]:
+    """Store a file, and return it with the data that the caller must log."""
     upload = Upload(
-        team=tx.team, id=tx.new_id(), body=body, meeting=item.meeting if item else "", item=item.id if item else "",
+        team=tx.team, id=tx.new_id(), body=body, meeting=meeting, item=item,
         title=file.title, mark=tx.text(file.title), ending=file.ending, size=len(file.data), pages=file.pages,
         added_at=tx.now(),
     )  # fmt: skip
     tx.add_upload(upload, file.data)
     data = {"upload": upload.id, "title": upload.mark, "form": upload.ending}
     data["sha256"] = hashlib.sha256(file.data).hexdigest()
+    return upload, data
+
+
+def store_upload(tx: Transaction, body: str, file: CheckedFile, item: AgendaItem | None = None) -> Upload:
+    """Store a paper for an agenda item, or else for a vote, and log its hash."""
+    upload, data = save_upload(tx, body, file, meeting=item.meeting if item else "", item=item.id if item else "")
     if item is None:
         tx.log(body, "slack:decision:paper-uploaded", data)
     else:

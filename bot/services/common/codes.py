@@ -580,6 +580,11 @@ CODES: Mapping[str, str] = {
     "minutes-not-approved": "The minutes cannot be released until they have been approved.",
     "minutes-altered": "The stored copy of the minutes is missing or does not match its logged hash.",
     "minutes-now-confidential": "The approved minutes describe an item that has since been made confidential.",
+    "minutes-file-type": "A secretary's own minutes must be a Word or PDF file.",
+    "minutes-file-unconfirmed": "The user has not confirmed the current list of what the file must leave out.",
+    "minutes-file-not-for-you": "The file of the minutes is erased, suspended, or only for the committee.",
+    "no-minutes-file": "The minutes have no uploaded file to keep, drop or publish.",
+    "public-copy-type": "The public copy of a file of minutes must be a PDF.",
     "minutes-released-already": "The minutes were released to the members already.",
     # --- after the close -----------------------------------------------------------------------------
     "no-signature-wanted": "The decision is not waiting for a signature. Facts: ref, result.",

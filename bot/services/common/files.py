@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 FILE = "file"
 """The outbox kind of a message that delivers files."""
 ORIGINAL = "original"
-"""The format of an uploaded paper, which is delivered as it came."""
+"""The format of an uploaded paper or file of minutes, which is delivered as it came."""
 AFTERWARDS = timedelta(seconds=1)
 """The delay that makes an unrequested file arrive after the message that announces it."""
 
@@ -62,6 +62,13 @@ def send_file(tx: Transaction, body: str, person: str, wanted: Wanted, once: str
 def forms_of(data: Mapping[str, object]) -> tuple[str, ...]:
     """Return the file formats listed in a file message's data."""
     return tuple(str(data["forms"]).split())
+
+
+def list_variants(data: Mapping[str, object], mine: str) -> list[tuple[str, str]]:
+    """Return the language and format of each file in a file message. An uploaded file is listed only once."""
+    languages = languages_of(data, mine)
+    variants = ((language, form) for language in languages for form in forms_of(data))
+    return [(language, form) for language, form in variants if form != ORIGINAL or language == languages[0]]
 
 
 def languages_of(data: Mapping[str, object], mine: str) -> tuple[str, ...]:

@@ -10,11 +10,12 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.titles import elsewhere_of
 from bot.services.agenda.notes import check_notes, is_joined, merge_notes, store_note
 from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.files import Tongue, Wanted, send_file
+from bot.services.common.files import ORIGINAL, Tongue, Wanted, send_file
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.visibility import Shown, can_see
 from bot.services.minutes.minutes import approved_already, name_draft
+from bot.services.minutes.stored import find_stored
 from bot.services.people.at_meeting import load_meeting, members, refuse_at, retell_at, roles_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, amend_times, check_times
@@ -325,8 +326,10 @@ def send_redraft(tx: Transaction, house: MeetingFacts, asked: Correction, answer
         return
     changed = {"correction": asked.id, "items": " ".join(items)}
     files = _list_issued_files(tx, house)
+    stored = find_stored(tx, house.body.id, house.meeting.id)
+    original = (ORIGINAL,) if stored is not None and stored.file is not None else ()
     for person, issued in files.items():
-        forms = tuple(dict.fromkeys(file.form for file in issued))
+        forms = (*original, *(dict.fromkeys(file.form for file in issued if file.form != ORIGINAL) or ("pdf",)))
         tongue = _choose_languages(tx, person, {file.language for file in issued})
         wanted = Wanted(document="minutes", about=house.meeting.id, forms=forms, tongue=tongue, changed=changed)
         send_file(tx, house.body.id, person, wanted, once=answer)

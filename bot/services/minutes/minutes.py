@@ -48,6 +48,8 @@ if TYPE_CHECKING:
     from bot.services.minutes.stored import StoreCopies
     from storage.transaction import Transaction
 
+APPROVED_ALREADY = Finding(code="minutes-not-due", met=False, reading="state")
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SendMinutes:
@@ -125,9 +127,7 @@ def name_draft(meeting: MeetingFacts) -> str:
 
 def approved_already(house: MeetingFacts) -> Finding | None:
     """Return a finding if the minutes are approved and so can no longer change, or None."""
-    if house.sitting.has_approved_minutes:
-        return Finding(code="minutes-not-due", met=False, reading="state")
-    return None
+    return APPROVED_ALREADY if house.sitting.has_approved_minutes else None
 
 
 def approve_minutes(

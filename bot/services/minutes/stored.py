@@ -16,6 +16,7 @@ from typing import Any, TypeAlias
 from bot.papers import Paper
 from bot.papers.kept import unpacked
 from bot.services.common.visibility import Readers
+from bot.services.record.minutes_file import MinutesFile, find_stored_data, parse_file
 from storage.facts import Sitting
 from storage.tables.ledger import MINUTES_STORED
 from storage.transaction import Transaction
@@ -90,6 +91,10 @@ class StoredMinutes:
     """The decisions and other entries that the text gives as disputed or to be confirmed."""
     reopened: str = ""
     """When the meeting had last been reopened (ISO), if ever."""
+    file: MinutesFile | None = None
+    """The secretary's own file. If there is one, the editions are Quorate's note of attendance and decisions."""
+    public_copy: MinutesFile | None = None
+    """The PDF of that file for outsiders and the site."""
 
 
 def make_placeholder(number: int) -> str:
@@ -112,7 +117,7 @@ def load_copy(tx: Transaction, commitment: str) -> Copy | None:
 
 
 def log_stored(tx: Transaction, body: str, stored: StoredMinutes) -> None:
-    tx.log(body, MINUTES_STORED, asdict(stored))
+    tx.log(body, MINUTES_STORED, {name: value for name, value in asdict(stored).items() if value is not None})
 
 
 def list_stored(tx: Transaction, body: str) -> list[StoredMinutes]:
@@ -122,9 +127,8 @@ def list_stored(tx: Transaction, body: str) -> list[StoredMinutes]:
 
 def find_stored(tx: Transaction, body: str, meeting: str) -> StoredMinutes | None:
     """Return the latest version of a meeting's stored minutes."""
-    events = (event.bytes for event in reversed(tx.stored_minutes_events(body)) if meeting.encode() in event.bytes)
-    versions = (_parse(json.loads(event)["data"]) for event in events)
-    return next((stored for stored in versions if stored.meeting == meeting), None)
+    data = find_stored_data(tx, body, meeting)
+    return None if data is None else _parse(data)
 
 
 def describe_reopening(sitting: Sitting | None) -> str:
@@ -155,4 +159,6 @@ def _parse(data: Mapping[str, Any]) -> StoredMinutes:
         results=data["results"],
         in_doubt=tuple(data.get("in_doubt", ())),
         reopened=data.get("reopened", ""),
+        file=parse_file(data.get("file")),
+        public_copy=parse_file(data.get("public_copy")),
     )

@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Refusal
-from bot.services.common.files import FILE, Tongue, Wanted, send_file
+from bot.rules.facts.findings import Finding, Refusal
+from bot.services.common.files import FILE, ORIGINAL, Tongue, Wanted, send_file
 from bot.services.common.permissions import check_role
 from bot.services.common.visibility import Shown, can_see
 from bot.services.people.at_meeting import load_meeting
@@ -17,7 +17,9 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.read_models.documents import OF_REGISTERS, Document, DocumentQuery, document, unready
 from bot.services.read_models.meeting import meeting_brief
+from bot.services.read_models.minutes_file import FileQuery, read_file_data
 from bot.services.read_models.report import may_read
+from bot.services.read_models.stored_minutes import ALTERED
 from bot.services.registers.asked import Asked
 from bot.services.registers.financial_years import list_log_years
 from storage.facts import Act, Body, MinutesState
@@ -39,6 +41,8 @@ class AskFile:
     query: DocumentQuery
     forms: tuple[str, ...]
     tongue: Tongue = Tongue.MINE
+    needs_original: bool = False
+    """Refuse to send Quorate's note of minutes without the secretary's own file."""
 
 
 @service_result
@@ -199,6 +203,12 @@ def ask_file(tx: Transaction, command: AskFile) -> FileAsked | Refusal:
     brief = document(tx, command.query)
     if isinstance(brief, Refusal):
         return brief
+    if (file := brief.minutes_file) is not None:
+        if read_file_data(tx, FileQuery(act=command.act, file=file)) is None:
+            return Refusal(finding=Finding(code=ALTERED, met=False, reading="state"))
+        command = replace(command, forms=(ORIGINAL, *command.forms))
+    elif command.needs_original:
+        return Refusal(finding=Finding(code="minutes-file-not-for-you", met=False, reading="state"))
     return FileAsked(message=owe_file(tx, replace(command, query=replace(command.query, body=brief.body.id))))
 
 

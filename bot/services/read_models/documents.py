@@ -33,6 +33,7 @@ from storage.facts import Act, DecisionState, MinutesState, SittingState
 if TYPE_CHECKING:
     from datetime import date
 
+    from bot.services.read_models.minutes_file import FileBrief
     from storage.facts import Body, Checkpoint
     from storage.transaction import Transaction
 
@@ -117,6 +118,12 @@ class DocumentBrief:
     """The documents that a pack contains."""
     uploads: tuple[ItemPaper, ...] = ()
     """The uploaded papers that an agenda or pack lists, or the one that was requested."""
+
+    @property
+    def minutes_file(self) -> FileBrief | None:
+        """The secretary's own file, if the document is its note and the reader may have the file too."""
+        file = self.about.file if self.document is Document.MINUTES and isinstance(self.about, MeetingBrief) else None
+        return file if file is not None and file.upload is not None else None
 
 
 def document(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:

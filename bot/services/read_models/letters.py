@@ -10,6 +10,7 @@ from bot.services.common.visibility import Readers
 from bot.services.minutes.copies import copying_of
 from bot.services.people.at_meeting import load_meeting
 from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.read_models.meeting import MeetingBrief
 from storage.facts import Act, MinutesState
 
 if TYPE_CHECKING:
@@ -42,6 +43,11 @@ class LetterBrief:
     zone: str
     approved: bool
     enclosed: DocumentBrief
+
+    @property
+    def has_own_minutes(self) -> bool:
+        """Whether the approved minutes are the secretary's own file, so that `enclosed` is its note."""
+        return self.approved and isinstance(self.enclosed.about, MeetingBrief) and self.enclosed.about.file is not None
 
 
 def build_copy_query(act: Act, sitting: Sitting) -> DocumentQuery:

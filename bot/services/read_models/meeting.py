@@ -30,8 +30,9 @@ from bot.services.read_models.corrected_items import correct_items, list_applied
 from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
 from bot.services.read_models.minuted import Minuted, minuted, record_attendance
+from bot.services.read_models.minutes_file import FileBrief, describe_file
 from bot.services.read_models.readers import MeetingReader, reader_of
-from bot.services.read_models.stored_minutes import Reader, ReadersCopy, find_readers_copy
+from bot.services.read_models.stored_minutes import Reader, ReadersCopy, find_last_stored, find_readers_copy
 from bot.services.read_models.withheld import actions_shown, items_shown, redact_around
 from bot.services.record.budgets import budgets_of, offer_motion_budgets
 from bot.services.record.meeting_entries import list_entries
@@ -133,6 +134,8 @@ class MeetingBrief:
     """For anyone but members, `names` has only the names that they may know."""
     stored: ReadersCopy | None = None
     """The minutes as they were sent or approved, in the reader's edition. None if they are not stored."""
+    file: FileBrief | None = None
+    """The secretary's own file, if that is the minutes. `stored` is then Quorate's note."""
     short_notice: ShortNotice | None = None
     """Who consents, if the meeting was called at short notice."""
     is_corrected: bool = False
@@ -272,14 +275,16 @@ def with_stored_minutes(
         return brief
     sees_interests = readers is Readers.MEMBERS and Shown.INTERESTS in brief.shown
     reader = Reader(person=person, readers=readers, sees_interests=sees_interests)
-    return replace(brief, stored=find_readers_copy(tx, brief.sitting, reader))
+    stored = find_last_stored(tx, brief.sitting)
+    copy = stored and find_readers_copy(tx, brief.sitting, reader, stored)
+    return replace(brief, stored=copy, file=describe_file(tx, stored, reader))
 
 
 def told_to(tx: Transaction, brief: MeetingBrief, person: str) -> MeetingBrief:
     """Redact the confidential matters that `person` may not read. An empty `person` may read none of them."""
     is_partial = bool(person) and any(budget.left_out for budget in brief.budgets)
     return replace(
-        brief if brief.stored is None else with_stored_minutes(tx, brief, person),
+        brief if brief.stored is None and brief.file is None else with_stored_minutes(tx, brief, person),
         minuted=replace(brief.minuted, earlier=actions_shown(tx, brief.minuted.earlier, person)),
         around=redact_around(tx, brief.around, person),
         reader_budgets=budgets_of(tx, brief.body, brief.sitting.closed_at, person) if is_partial else (),

@@ -98,5 +98,6 @@ def told_outside(tx: Transaction, asked: Asked, brief: MeetingBrief) -> MeetingB
         corrections=(),
         around=around,
         reader=None,
+        file=None,
         readers=asked.readers,
     )

@@ -50,10 +50,18 @@ class Reader:
     sees_interests: bool = False
 
 
-def find_readers_copy(tx: Transaction, sitting: Sitting, reader: Reader) -> ReadersCopy | None:
+def find_last_stored(tx: Transaction, sitting: Sitting) -> StoredMinutes | None:
+    """Return the last minutes that were stored, even if the meeting has been reopened since."""
+    is_unsent = sitting.minutes is MinutesState.NONE and sitting.minutes_sent_at is None
+    return None if is_unsent else find_stored(tx, sitting.body, sitting.meeting)
+
+
+def find_readers_copy(
+    tx: Transaction, sitting: Sitting, reader: Reader, stored: StoredMinutes | None = None
+) -> ReadersCopy | None:
     """Return the fullest stored edition that the reader may have, or None if the minutes must be rendered."""
-    stored = None if sitting.minutes is MinutesState.NONE else find_stored(tx, sitting.body, sitting.meeting)
-    if stored is None or not is_current(tx, stored):
+    stored = stored or find_last_stored(tx, sitting)
+    if stored is None or sitting.minutes is MinutesState.NONE or not is_current(tx, stored):
         return None
     editions = [edition for edition in stored.editions if edition.readers is reader.readers]
     editions.sort(key=lambda edition: (len(edition.items) + len(edition.decisions), edition.part_two), reverse=True)

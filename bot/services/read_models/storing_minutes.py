@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import TYPE_CHECKING, Protocol, TypeVar
 
 from bot.papers.kept import packed
+from bot.services.common.visibility import Readers
 from bot.services.matters.interests import get_interest_id
 from bot.services.minutes.stored import (
     Copy,
@@ -28,6 +30,7 @@ from bot.services.read_models.meeting import unredacted_brief
 from bot.services.read_models.minutes_editions import list_editions, without_later_disputes
 from bot.services.read_models.stored_minutes import is_current, list_in_doubt, list_results
 from bot.services.record.checkpoints import latest_checkpoint
+from bot.services.record.minutes_file import MinutesFile, ask_about_file
 from storage.facts import Act, Conflict, ItemConflict, MinutesState
 
 if TYPE_CHECKING:
@@ -47,6 +50,10 @@ class Renderer(Protocol):
     """The rendering that storage needs. `bot.views.papers.minutes_renderer` provides it."""
 
     def render_draft(self, edition: EditionBrief, language: str) -> Paper: ...
+
+    def render_note(self, edition: EditionBrief, language: str, sha256: str) -> Paper: ...
+
+    def has_same_record(self, note: Paper, other: Paper) -> bool: ...
 
     def update_corrections(self, paper: Paper, edition: EditionBrief, language: str) -> Paper: ...
 
@@ -76,6 +83,13 @@ def store_minutes(tx: Transaction, meeting: str, *, renderer: Renderer) -> None:
     brief = _load_brief(tx, meeting)
     if brief is not None:
         _store(tx, brief, find_stored(tx, brief.body.id, meeting), renderer)
+
+
+def store_new_draft(tx: Transaction, meeting: str, *, file: MinutesFile | None, renderer: Renderer) -> None:
+    """Store a draft that is `file` with Quorate's note, or else Quorate's own text, whichever the last one was."""
+    brief = _load_brief(tx, meeting)
+    if brief is not None:
+        log_stored(tx, brief.body.id, _render_drafts(tx, brief, renderer, file))
 
 
 def list_unstored(tx: Transaction, query: UnstoredQuery) -> list[str]:
@@ -118,21 +132,43 @@ def _is_approved(brief: MeetingBrief) -> bool:
 
 
 def _store(tx: Transaction, brief: MeetingBrief, draft: StoredMinutes | None, renderer: Renderer) -> None:
+    file = draft.file if draft is not None else None
     if draft is not None and is_current(tx, draft):
         stored = _revise(tx, draft, brief, renderer)
     elif not _is_approved(brief):
-        stored = _render_drafts(tx, brief, renderer)
+        stored = _render_drafts(tx, brief, renderer, file)
+        if draft is not None and file is not None:
+            stored = replace(stored, file=_check_note(tx, file, draft, stored, renderer))
     else:
         # No stored draft applies, so members have been reading one that is rendered from the record.
         sitting = replace(brief.sitting, minutes=MinutesState.DRAFT, minutes_approved_at=None)
-        draft = _render_drafts(tx, replace(brief, sitting=sitting), renderer)
+        draft = _render_drafts(tx, replace(brief, sitting=sitting), renderer, file)
         stored = _revise(tx, draft, brief, renderer)
         for commitment in {commitment for edition in draft.editions for commitment in edition.hashes.values()}:
             tx.forget_text(commitment)  # These are never logged, so an erasure would not find them.
     log_stored(tx, brief.body.id, stored)
 
 
-def _render_drafts(tx: Transaction, brief: MeetingBrief, renderer: Renderer) -> StoredMinutes:
+def _check_note(
+    tx: Transaction, file: MinutesFile, before: StoredMinutes, after: StoredMinutes, renderer: Renderer
+) -> MinutesFile:
+    """Ask once whether to replace the file or keep it, if the note that goes with it has changed."""
+    old, new, meeting = _load_part_one(tx, before), _load_part_one(tx, after), load_meeting(tx, after.meeting)
+    if file.is_note_changed or meeting is None or tx.upload(file.upload) is None:
+        return file
+    if old is not None and new is not None and renderer.has_same_record(old.unpack(), new.unpack()):
+        return file
+    ask_about_file(tx, meeting, file)
+    return replace(file, is_note_changed=True)
+
+
+def _load_part_one(tx: Transaction, stored: StoredMinutes) -> Copy | None:
+    editions = (edition for edition in stored.editions if edition.readers is Readers.MEMBERS and not edition.part_two)
+    return load_copy(tx, next(editions).hashes[LANGUAGES[0]])
+
+
+def _render_drafts(tx: Transaction, brief: MeetingBrief, renderer: Renderer, file: MinutesFile | None) -> StoredMinutes:
+    render = renderer.render_draft if file is None else partial(renderer.render_note, sha256=file.sha256)
     editions = []
     for edition in list_editions(tx, brief):
         natures = _collect_natures(edition.source)
@@ -140,14 +176,14 @@ def _render_drafts(tx: Transaction, brief: MeetingBrief, renderer: Renderer) -> 
         marked = replace(edition, brief=_insert_placeholders(edition.brief, numbers))
         copies = {
             language: Copy(
-                tree=packed(renderer.render_draft(marked, language)),
+                tree=packed(render(marked, language)),
                 natures={str(number): nature for number, nature in enumerate(natures)},
                 withheld=renderer.describe_withheld(language),
             )
             for language in LANGUAGES
         }
         editions.append(_save_edition(tx, edition, copies))
-    return _describe(tx, brief, editions)
+    return replace(_describe(tx, brief, editions), file=file)
 
 
 def _revise(tx: Transaction, draft: StoredMinutes, brief: MeetingBrief, renderer: Renderer) -> StoredMinutes:
@@ -219,7 +255,7 @@ def _describe(tx: Transaction, brief: MeetingBrief, editions: list[Edition]) -> 
 
 
 def _collect_natures(brief: MeetingBrief) -> list[Nature]:
-    declarations = (entry for entry in _list_declarations(brief) if entry.nature)
+    declarations = (entry for entry in list_declarations(brief) if entry.nature)
     natures = {
         get_interest_id(entry): Nature(interest=get_interest_id(entry), person=entry.declared_by, words=entry.nature)
         for entry in declarations
@@ -227,7 +263,7 @@ def _collect_natures(brief: MeetingBrief) -> list[Nature]:
     return list(natures.values())
 
 
-def _list_declarations(brief: MeetingBrief) -> Iterator[Conflict | ItemConflict]:
+def list_declarations(brief: MeetingBrief) -> Iterator[Conflict | ItemConflict]:
     for item in brief.items:
         yield from item.declared
         yield from (conflict for put in item.put for conflict in put.conflicts)

@@ -308,6 +308,7 @@ TABLE: tuple[Told, ...] = (
         weight=Weight.ASKS,
         kinds=(
             *("minutes-draft", "minutes-redrafted", "minutes-ready", "minutes-released", "minutes-correction"),
+            "minutes-file-question",
             *("action-given", "correction-settled", "record-corrected"),
         ),
     ),

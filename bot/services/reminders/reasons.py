@@ -101,6 +101,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
             "meeting-over",
             "minutes-ready",
             "minutes-correction",
+            "minutes-file-question",
             "minutes-corrected",
             "minutes-redrafted",
         ),

@@ -57,7 +57,7 @@ agenda-upload-follows = Mae’r papur hwn yn dilyn. Tudalennau: { $count }.
 
 title-erase-paper = Dileu papur
 button-older-papers = Papurau hŷn
-erase-stays-papers = Nid yw Quorate yn chwilio y tu mewn i bapurau sydd wedi’u lanlwytho. Dilëwch bob un ar wahân.
+erase-stays-papers = Nid yw Quorate yn chwilio y tu mewn i bapurau na ffeiliau cofnodion sydd wedi’u lanlwytho. Dilëwch bob un ar wahân.
 upload-added = Ychwanegwyd: { $day }
 upload-erase-preview = Bydd hyn yn dileu’r ffeil, ei theitl, a chopïau Quorate o bob agenda a phecyn sy’n ei rhestru. Ni allwch ddadwneud hyn.
 upload-erase-stays = Mae’r papur yn aros mewn copïau wrth gefn, copïau pobl a ffeiliau yn Slack, gan gynnwys y ffeil wreiddiol.

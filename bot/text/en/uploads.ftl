@@ -66,7 +66,7 @@ agenda-upload-follows = { $count ->
 
 title-erase-paper = Erase a paper
 button-older-papers = Older papers
-erase-stays-papers = Quorate does not search inside uploaded papers. Erase each one separately.
+erase-stays-papers = Quorate does not search inside uploaded papers or files of minutes. Erase each one separately.
 upload-added = Added { $day }
 upload-erase-preview = This erases the file, its title, and Quorate’s copies of agendas and packs that list it. You can’t undo it.
 upload-erase-stays = Backups and downloaded copies keep the paper. So do files in Slack, including the one that was uploaded.

@@ -76,6 +76,7 @@ def preview_paper_erasure(upload: Upload, words: Words) -> Block:
     added = words.say("upload-added", day=_format_day(upload, words))
     blocks = [
         section(strong(own(upload.title, TITLE)), describe_file(upload, words), added),
+        *([section(words.say("upload-erase-minutes"))] if upload.meeting and not upload.item else []),
         form.typed(question("reason", "upload-erase-reason", words), most=REASON_LIMIT),
         section(words.say("upload-erase-preview"), words.say("upload-erase-stays")),
     ]

@@ -46,6 +46,8 @@ def copying(about: NamedMeeting, words: Words, *, mails: bool = False, text: str
     ways = [(SEND, words.say("copy-way-send"), ""), *ways] if mails else ways
     blocks.append(form.picked(question("way", f"copy-way{by_mail}", words), ways, entered=ways[0][0]))
     blocks += [rich(bullets(lines[1:]))] if lines[1:] else []
+    if brief.file is not None and brief.file.has_public_copy and not brief.file.is_public_copy_suspended:
+        blocks.append(rich(paragraph(words.say("copy-public-copy"))))
     blocks.append(rich(paragraph(words.say("copy-text"), bold=True)))
     blocks += [_render_preformatted(piece) for piece in cut[:MAX_PIECES]]
     if len(cut) > MAX_PIECES:

@@ -8,13 +8,14 @@ from typing import TYPE_CHECKING
 from bot.services.common.visibility import WITHHELD
 from bot.text import own, own_lines, person
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, Message, button, paragraph, primary, quote, rich
+from bot.views.components.blocks import Block, Message, button, paragraph, primary, quote, rich, section
 from bot.views.components.files import file_button
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
 from bot.views.meetings.meeting import render_message, which
 from bot.views.meetings.times import render_times
 from bot.views.minutes.notes import note_fields
+from bot.views.minutes.own_file import list_download_buttons, own_file_button
 from bot.views.papers.corrected import answer_to, became, redraft
 
 if TYPE_CHECKING:
@@ -49,6 +50,8 @@ def correction(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     if answer is None and brief.sitting.minutes != "approved" and (brief.reader is None or brief.reader.may_run):
         value = f"{brief.meeting.id} {request.id}"
         buttons.append(button("correct.open", words.say("button-correct-minutes"), brief.meeting.id))
+        if brief.file is not None:
+            buttons.insert(0, own_file_button(brief.meeting.id, words, has_file=True, correction=request.id))
         buttons.insert(0, primary(button("correction.answer", words.say("button-answer-correction"), value)))
     headline = words.say("headline-correction")
     return render_message(brief, words, headline, lines, buttons, quoted=_quote_correction(request))
@@ -76,7 +79,7 @@ def redrafted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
         return None
     number, changed = change
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
-    buttons = [show, file_button("minutes", brief.meeting.id, words)]
+    buttons = [show, *(list_download_buttons(brief, words) or [file_button("minutes", brief.meeting.id, words)])]
     return render_message(brief, words, words.say("draft-again", number=number), [changed], buttons)
 
 
@@ -90,7 +93,10 @@ def answering(brief: MeetingBrief, words: Words, *, asked: str) -> Block:
         form.picked(Field(name="became", label=words.say("correction-became")), choices),
         form.typed(question("words", "correction-words", words, optional=True), lines=True, most=NOTE),
     ]
-    if notes := note_fields(brief, words):
+    if brief.file is not None:
+        upload = own_file_button(brief.meeting.id, words, has_file=True, correction=asked)
+        fields.append(section(words.say("minutes-notes-in-file"), accessory=upload))
+    if (notes := note_fields(brief, words)) or brief.file is not None:
         fields += [rich(paragraph(words.say("correction-notes"), bold=True)), *render_times(brief, words), *notes]
     quoted = rich(
         paragraph(words.say("correction-said", who=person(request.person))), quote(own_lines(request.words, NOTE))

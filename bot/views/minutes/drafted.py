@@ -30,6 +30,7 @@ from bot.views.meetings.buttons import minutes_button
 from bot.views.meetings.meeting import heading, render_message
 from bot.views.minutes.copies import copy_button, copying_blocks, copying_lines
 from bot.views.minutes.notes import untranslated
+from bot.views.minutes.own_file import list_download_buttons, own_file_button, render_file_status
 from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_write_ups import describe_outside_approval
 from bot.views.papers.stored_minutes import current_minutes
@@ -64,6 +65,7 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
         if reader.may_run and state == "none":
             row.append(minutes_button("send", brief.meeting.id, words))
             blocks += [context(warning) for warning in untranslated(brief, words)]
+        row += [own_file_button(brief.meeting.id, words)] if reader.may_run and brief.file is None else []
         if reader.belongs:
             row.append(button("minutes.correct", words.say("title-correct"), brief.meeting.id))
     if closed:
@@ -77,7 +79,7 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     blocks += copying_blocks(brief, words)
     if row:
         blocks.append(actions("minutes", *row))
-    text = [*([context(said)] if said else []), *minutes_blocks(brief, words)]
+    text = [*([context(said)] if said else []), *render_file_status(brief, words), *minutes_blocks(brief, words)]
     bound = [*fit_in_modal(text, BLOCKS_IN_MODAL - len(blocks), words.say("minutes-cut")), *blocks]
     return modal(
         "page.minutes", words.say("title-minutes"), bound, close=words.say("close-page"), about=brief.meeting.id
@@ -105,11 +107,12 @@ def ready(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     if brief.reader is not None and not brief.reader.may_run:
         return render_message(brief, words, words.say("title-minutes"), [words.say("minutes-others")])
     lines, buttons = [], [button("minutes.show", words.say("title-minutes"), meeting)]
+    upload = own_file_button(meeting, words, has_file=brief.file is not None)
     if state == "none":
         lines += untranslated(brief, words)
-        buttons += [correct_button(brief, words), primary(minutes_button("send", meeting, words))]
+        buttons += [upload, primary(minutes_button("send", meeting, words)), correct_button(brief, words)]
     elif state == "draft":
-        buttons.append(correct_button(brief, words))
+        buttons += [correct_button(brief, words), *([upload] if brief.file is not None else [])]
     if brief.around.copying is not None and brief.around.copying.missing:
         lines += copying_lines(brief, words)[:1]
         buttons.append(copy_button(brief, words))
@@ -126,18 +129,19 @@ def draft(brief: MeetingBrief, data: Data, words: Words) -> Message:
         return approved(brief, data, words)
     if outside := describe_outside_approval(brief, words):
         return render_message(brief, words, words.say("title-minutes"), [outside])
-    buttons = [
-        primary(button("minutes.show", words.say("title-minutes"), brief.meeting.id)),
-        button("minutes.correct", words.say("title-correct"), brief.meeting.id),
-        file_button("minutes", brief.meeting.id, words),
-    ]
+    show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
+    correct = button("minutes.correct", words.say("title-correct"), brief.meeting.id)
+    if download := list_download_buttons(brief, words):
+        buttons = [*download, correct, show]
+    else:
+        buttons = [primary(show), correct, file_button("minutes", brief.meeting.id, words)]
     return render_message(brief, words, words.say("headline-check-minutes"), [words.say("minutes-please")], buttons)
 
 
 def approved(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Announce that the minutes are approved."""
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
-    buttons = [show, file_button("minutes", brief.meeting.id, words)]
+    buttons = [show, *(list_download_buttons(brief, words) or [file_button("minutes", brief.meeting.id, words)])]
     return render_message(brief, words, words.say("headline-minutes-approved"), (), buttons)
 
 

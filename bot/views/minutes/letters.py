@@ -59,11 +59,17 @@ def _format_subject(brief: LetterBrief, words: Words) -> str:
 def _build_paragraphs(brief: LetterBrief, words: Words, lang: str) -> list[Part]:
     facts, office = _get_facts(brief, words), office_called(brief.office, words)
     sentences = [
-        words.say(f"letter-{_get_kind(brief)}", **facts),
+        words.say(_choose_opening(brief), **facts),
         words.say("letter-why", office=office, cited=words.cited(brief.clause)),
         words.say("letter-ask", body=facts["body"]),
     ]
     return [Para(runs=runs(sentence, words, lang=lang)) for sentence in sentences]
+
+
+def _choose_opening(brief: LetterBrief) -> str:
+    if not brief.has_own_minutes:
+        return f"letter-{_get_kind(brief)}"
+    return "letter-minutes-file" if brief.enclosed.minutes_file else "letter-minutes-note"
 
 
 def _get_kind(brief: LetterBrief) -> str:

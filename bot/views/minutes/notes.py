@@ -42,6 +42,7 @@ def notes(brief: MeetingBrief, words: Words) -> Block:
             *partners_away(brief, "", words),
             *([summary] if brief.sitting.minutes == "draft" else []),
             *render_times(brief, words),
+            *([rich(paragraph(words.say("minutes-notes-in-file")))] if brief.file is not None else []),
             *note_fields(brief, words),
         ],
         words,
@@ -54,7 +55,7 @@ def note_fields(brief: MeetingBrief, words: Words, first: str = "", kept: Sequen
 
     The item `first` is given room before the others. The blocks in `kept` hold unsaved text, and stay as they are.
     """
-    items = {entry.item.id: entry for _, entry in brief.agenda if not entry.is_withheld}
+    items = {entry.item.id: entry for _, entry in _list_noted(brief) if not entry.is_withheld}
     shown = {ident: blocks for ident in items if (blocks := [block for block in kept if _get_item(block) == ident])}
     order = list(items)
     start = order.index(first) if first in items else 0
@@ -70,6 +71,11 @@ def note_fields(brief: MeetingBrief, words: Words, first: str = "", kept: Sequen
         *([form.chosen(menu, others, at_once=True)] if others else []),
         *(block for ident in items for block in shown.get(ident, ())),
     ]
+
+
+def _list_noted(brief: MeetingBrief) -> list[tuple[int, ItemBrief]]:
+    """Return the items whose notes appear in the minutes. A secretary's own file replaces those of Part I."""
+    return brief.agenda if brief.file is None else brief.part_two
 
 
 def show_other_item(view: Mapping[str, Any], brief: MeetingBrief, words: Words, item: str) -> Block:
@@ -109,6 +115,8 @@ def untranslated(brief: MeetingBrief, words: Words) -> list[str]:
     """Return a line for each language that counts the notes not yet translated into it, for a bilingual body."""
     if brief.body.language != BOTH:
         return []
-    alone = [entry.item.note for _, entry in brief.agenda if entry.item.note and not elsewhere_of(entry.item.note)]
+    alone = [
+        entry.item.note for _, entry in _list_noted(brief) if entry.item.note and not elsewhere_of(entry.item.note)
+    ]
     missing = Counter(_pick_other_language(note, words) for note in alone)
     return [words.say(f"notes-not-in-{language}", count=missing[language]) for language in sorted(missing)]

@@ -98,7 +98,10 @@ def render_question(brief: MeetingBrief, _data: Mapping[str, object], words: Wor
 def render_upload_form(brief: MeetingBrief, contents: Contents, words: Words, correction: str = "") -> Block:
     """Render the form that sends a file as the next draft."""
     hint = words.say("minutes-file-field.hint", most=MAX_MEGABYTES)
-    blocks = [which(brief, words), form.file(Field(name="file", label=words.say("minutes-file-field"), hint=hint), *ENDINGS)]
+    blocks = [
+        which(brief, words),
+        form.file(Field(name="file", label=words.say("minutes-file-field"), hint=hint), *ENDINGS),
+    ]
     if correction:
         blocks.append(section(words.say("minutes-file-accepts")))
     elif brief.sitting.minutes == "draft":
@@ -108,7 +111,9 @@ def render_upload_form(brief: MeetingBrief, contents: Contents, words: Words, co
     if brief.file is not None and not correction:
         label = words.say("button-quorate-draft")
         texts = (label, words.say("quorate-draft-sure"), words.say("send-minutes-yes"), words.say("close-form"))
-        blocks.append(actions("quorate-draft", asking_first(button("minutes.drop-file", label, brief.meeting.id), *texts)))
+        blocks.append(
+            actions("quorate-draft", asking_first(button("minutes.drop-file", label, brief.meeting.id), *texts))
+        )
     return form.sheet("minutes.own", "own-minutes", blocks, words, about=f"{brief.meeting.id} {correction}".strip())
 
 

@@ -101,17 +101,23 @@ def _describe_upload(about: MeetingBrief | Asked, words: Words) -> Paper:
     return Paper(title=title, subtitle="", body=body, status="", lang=lang, foot="", page_of="", at=about.now, parts=())
 
 
-def file_name(brief: DocumentBrief, words: Words, ending: str) -> str:
-    """Return an ASCII file name such as `cluster-2027-01-14-minutes.docx`, in the document's language."""
+def file_name(brief: DocumentBrief, words: Words, ending: str, *, is_original: bool = False) -> str:
+    """Return an ASCII file name such as `cluster-2027-01-14-minutes.docx`, in the document's language.
+
+    `is_original` names a secretary's own file of minutes, instead of the note that goes with it.
+    """
     words = for_export(words)
     paper = brief.uploads[0] if brief.document is Document.PAPER and brief.uploads else None
     label = words.say(f"file-{brief.document}")
     if brief.document is Document.MINUTES and isinstance(brief.about, MeetingBrief):
         draft = brief.about.sitting.minutes is MinutesState.DRAFT
         label += f"-{words.say('file-draft', number=len(list_redrafts(brief.about)) + 1)}" if draft else ""
+        label += f"-{words.say('file-note')}" if brief.about.file is not None and not is_original else ""
     if paper is not None:
         label += f"-{paper.upload.title[:MAX_TITLE]}"
         label += "" if paper.is_open else f"-{words.say('download-name-confidential')}"
+    elif is_original and (file := brief.minutes_file) is not None:
+        label += f"-{words.say('download-name-confidential')}" if file.is_suspended else ""
     elif brief.part_two:
         label += f"-{words.say('download-name-both-parts')}"
     elif isinstance(brief.about, MeetingBrief) and brief.about.part_two:

@@ -9,6 +9,7 @@ from bot.papers import Para
 from bot.text import words
 from bot.views.papers import first_minutes, minutes
 from bot.views.papers.approval import copy_corrections, get_words_of, mark_approved
+from bot.views.papers.minutes_note import build_note, quote_record
 from bot.views.papers.runs import runs
 
 if TYPE_CHECKING:
@@ -22,6 +23,12 @@ if TYPE_CHECKING:
 class MinutesRenderer:
     def render_draft(self, edition: EditionBrief, language: str) -> Paper:
         return minutes.minutes(edition.brief, words(language))
+
+    def render_note(self, edition: EditionBrief, language: str, sha256: str) -> Paper:
+        return build_note(edition.brief, sha256, words(language))
+
+    def has_same_record(self, note: Paper, other: Paper) -> bool:
+        return quote_record(note) == quote_record(other)
 
     def update_corrections(self, paper: Paper, edition: EditionBrief, language: str) -> Paper:
         return copy_corrections(paper, self.render_draft(edition, language))

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.compatibility import DEFAULT_COMPATIBILITY
 from bot.exports import for_export
-from bot.papers import Book, Para
+from bot.papers import Book, Para, Run
 from bot.services.common.visibility import Readers
 from bot.services.read_models.documents import Document, DocumentQuery
 from bot.views.papers import site as lists
@@ -52,7 +52,15 @@ def render_document(site: Site, name: str, brief: DocumentBrief, words: Words) -
     if isinstance(tree, Book):
         return lists.of_book(site, tree, name, words)
     parts = tuple(part for part in tree.parts if not (isinstance(part, Para) and part.look == "quiet"))
+    if brief.minutes_file is not None:
+        link = Run(words=words.say("site-minutes-file"), link=name_public_copy(name).rpartition("/")[2])
+        parts = (Para(runs=(link,)), *parts)
     return replace(tree, title=tree.subtitle, subtitle=tree.title, parts=parts)
+
+
+def name_public_copy(page: str) -> str:
+    """Return the path of the secretary's own PDF, beside the page that has Quorate's note of that meeting."""
+    return f"{page}-minutes.pdf"
 
 
 def list_titles(site: Site, words: Words) -> list[tuple[str, str]]:

@@ -20,6 +20,7 @@ from bot.views.papers.head import by_name, paper_of
 from bot.views.papers.minute_attendance import describe_disputed_attendance
 from bot.views.papers.minute_results import describe_standing
 from bot.views.papers.minute_write_ups import describe_outside_approval
+from bot.views.papers.minutes_note import build_note
 from bot.views.papers.runs import runs
 
 if TYPE_CHECKING:
@@ -38,7 +39,7 @@ def current_minutes(brief: MeetingBrief, words: Words) -> Paper:
     """Return the minutes from the stored copy, or from the record if there is none yet. Use this to show minutes."""
     stored = brief.stored
     if stored is None:
-        return minutes.minutes(brief, words)
+        return minutes.minutes(brief, words) if brief.file is None else build_note(brief, brief.file.sha256, words)
     if stored.problem:
         refusal = words.finding(Finding(code=stored.problem, met=False, reading="state"), None)
         status = words.say("stored-minutes-unavailable")
@@ -86,6 +87,7 @@ def _list_later_events(brief: MeetingBrief, stored: ReadersCopy, copy: Copy, wor
         lines += corrections(replace(brief, corrections=(*earlier, *recent)), words)
     days = dict.fromkeys(words.date(datetime.fromisoformat(at), brief.meeting.zone) for at in copy.erased_at)
     lines += [words.say("stored-minutes-erased", day=day) for day in days]
+    lines += [words.say("minutes-file-erased")] if brief.file is not None and brief.file.is_erased else []
     return [runs(line, words) for line in lines]
 
 

@@ -1,0 +1,314 @@
+"""A secretary's own file of minutes: who gets it, what goes with it, and how it stays in the record."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import sqlite3
+from contextlib import closing
+from dataclasses import replace
+from zipfile import ZipFile
+
+import pytest
+
+from bot.cli.publish import _write_site
+from bot.cli.site_folder import SiteFolder
+from bot.delivery.files import AlteredFileError, can_make, issue, make_file
+from bot.evidence.bundle import Export, export
+from bot.evidence.verifier.main import verify
+from bot.handlers.core.stored_minutes import amend_and_store, use_own_and_store
+from bot.rules.facts.findings import Refusal
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.uploads import CheckedFile
+from bot.services.bodies.erasure import Erase, preview_erasure
+from bot.services.bodies.paper_erasure import ErasePaper, erase_paper, list_erasable
+from bot.services.common.files import ORIGINAL
+from bot.services.common.visibility import Readers
+from bot.services.interests.publication import find_publication
+from bot.services.interests.publication_notices import WithholdInterest, withhold_interest
+from bot.services.minutes.copies import ReleaseMinutes, release_minutes
+from bot.services.minutes.corrections import AmendNotes, Correct, correct
+from bot.services.own_minutes import (
+    AddPublicCopy,
+    KeepOwnMinutes,
+    RemovePublicCopy,
+    UseOwnMinutes,
+    add_public_copy,
+    keep_own_minutes,
+    remove_public_copy,
+)
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models import left_out, minutes_file
+from bot.services.read_models.asking import AskFile, ask_file
+from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.registers.published import SiteQuery, site
+from bot.text import words
+from bot.views.messages import render
+from bot.views.minutes import drafted, own_file
+from tests.services.meeting_world import LEAD, look, matters
+from tests.services.minutes.stored_world import (
+    DENTIST,
+    DISPUTE_NOTE,
+    GP,
+    NATURE,
+    NURSE,
+    OPEN_NOTE,
+    approve,
+    hold_meeting,
+    read_every_edition,
+    send,
+    text,
+)
+from tests.services.secrecy.months import accepted
+from tests.services.world import GUEST, SECRETARY, refused
+from tests.writers.uploaded import make_pdf, make_word
+
+WORD = CheckedFile(title="November minutes", ending="docx", data=make_word("As the clerk wrote them"))
+PDF = CheckedFile(title="Second try", ending="pdf", data=make_pdf("Corrected by the clerk"), pages=1)
+PUBLIC = CheckedFile(title="For the site", ending="pdf", data=make_pdf("Fit for anyone"), pages=1)
+QUESTION = "minutes-file-question"
+
+
+async def read_contents(world, held):
+    return await world.ask(left_out.read_contents, MeetingQuery, SECRETARY, meeting=held.meeting, reader=SECRETARY)
+
+
+async def tick(world, held, *, is_public=False):
+    return (await read_contents(world, held))[1].name_confirmation(is_public=is_public)
+
+
+async def upload(world, held, file=WORD, by=SECRETARY, **facts):
+    facts = {"confirmed": await tick(world, held), "summary": "Tidied", **facts}
+    return await world.do(use_own_and_store, UseOwnMinutes, by, meeting=held.meeting, file=file, **facts)
+
+
+async def add_copy(world, held, file=PUBLIC, **facts):
+    facts = {"confirmed": await tick(world, held, is_public=True), **facts}
+    return await world.do(add_public_copy, AddPublicCopy, SECRETARY, meeting=held.meeting, file=file, **facts)
+
+
+async def download(world, held, person=NURSE, via="site", **query):
+    """Return the bytes of the uploaded file that this reader gets, or None."""
+    facts = {"document": Document.MINUTES, "about": held.meeting, "owed": not person}
+    brief = await world.ask(document, DocumentQuery, person, **facts, **query)
+    if isinstance(brief, Refusal) or not can_make(brief, ORIGINAL):
+        return None
+    act = replace(world.act(person), via=via)
+    file = await make_file(world.store, act, brief, "en", ORIGINAL)
+    await issue(world.store, act, brief, file, person)
+    return file.data
+
+
+async def ask(world, held, person=NURSE, **facts):
+    query = DocumentQuery(act=world.act(person), document=Document.MINUTES, about=held.meeting)
+    return await world.do(ask_file, AskFile, person, query=query, forms=("pdf",), **facts)
+
+
+async def hold_and_upload(world, file=WORD, *, confidential=False):
+    held = await hold_meeting(world, confidential=confidential)
+    accepted(await upload(world, held, file))
+    return held
+
+
+async def describe_question(world, held):
+    return render(QUESTION, await look(world, held.meeting, SECRETARY), {}, (words(),)).text
+
+
+async def test_the_file_is_sent_with_a_note_that_has_the_decisions_but_no_discussion(either):
+    held = await hold_and_upload(either, confidential=True)
+    assert NURSE in {message["to"] for message in await either.parcels("minutes-draft")}
+    assert await download(either, held) == WORD.data
+    accepted(await ask(either, held))
+    assert (await either.parcels("file"))[-1]["data"]["forms"] == "original pdf"
+    note = await text(either, held, NURSE)
+    for expected in ("Draft 1", "RESOLVED", "Present", hashlib.sha256(WORD.data).hexdigest()):
+        assert expected in note
+    assert OPEN_NOTE not in note
+    assert DISPUTE_NOTE not in note
+    assert DISPUTE_NOTE in await text(either, held, NURSE, part_two=True), "Part II stays in Quorate"
+    assert DISPUTE_NOTE not in await text(either, held, GP, part_two=True), "the GP is ruled out of it"
+
+
+async def test_only_the_committee_gets_the_file_and_never_by_email(world):
+    held = await hold_and_upload(world, PDF)
+    await approve(world, held)
+    assert await download(world, held, GUEST) is None
+    for readers in (Readers.OUTSIDE, Readers.PUBLIC):
+        assert await download(world, held, "", readers=readers) is None
+        note = await text(world, held, readers=readers)
+        assert ("RESOLVED" in note, OPEN_NOTE in note, "Approved on" in note) == (True, False, True)
+    with pytest.raises(ValueError, match="never emailed"):
+        await download(world, held, via="mail")
+
+
+async def test_a_refused_upload_leaves_the_earlier_draft_in_place(world):
+    held = await hold_and_upload(world, confidential=True)
+    sheet = replace(PDF, ending="xlsx")
+    assert (await upload(world, held, sheet)).errors["file"].code == "minutes-file-type"
+    assert (await upload(world, held, PDF, confirmed="")).errors["confirmed"].code == "minutes-file-unconfirmed"
+    assert "summary" in (await upload(world, held, PDF, summary="x" * 1501)).errors
+    refused(await upload(world, held, PDF, by=NURSE), "not-running-it")
+    shown = await tick(world, held)
+    await world.do(keep_confidential, KeepConfidential, LEAD, item=held.open_item, reason="Staffing")
+    assert "confirmed" in (await upload(world, held, PDF, confirmed=shown)).errors, "the list has changed"
+    assert await download(world, held, part_two=True) == WORD.data
+    assert len(await world.look(lambda tx: tx.uploads(world.body))) == 1
+
+
+async def test_each_upload_is_the_next_draft_and_the_last_one_is_approved(world):
+    held = await hold_meeting(world, confidential=False)
+    await send(world, held)
+    accepted(await upload(world, held))
+    await download(world, held)
+    await world.do(correct, Correct, DENTIST, meeting=held.meeting, words="I left early")
+    (request,) = (row for row in await world.look(lambda tx: tx.corrections(held.meeting)) if row.person == DENTIST)
+    accepted(await upload(world, held, PDF, correction=request.id))
+    assert [message["to"] for message in await world.parcels("minutes-corrected")] == [DENTIST]
+    assert [(sent["to"], sent["data"]["forms"]) for sent in await world.parcels("file")] == [(NURSE, "original pdf")]
+    note = await text(world, held, NURSE)
+    assert ("Draft 3" in note, "I left early" in note, await world.parcels(QUESTION)) == (True, True, [])
+    await approve(world, held)
+    before = await read_every_edition(world, held)
+    refused(await upload(world, held), "minutes-not-due")
+    assert await download(world, held) == PDF.data
+    assert await read_every_edition(world, held) == before
+    assert hashlib.sha256(PDF.data).hexdigest() in await text(world, held, NURSE)
+
+
+async def test_quorates_draft_can_replace_a_file_that_was_sent_by_mistake(world):
+    held = await hold_meeting(world, confidential=False)
+    refused(await upload(world, held, None), "no-minutes-file")
+    accepted(await upload(world, held))
+    accepted(await upload(world, held, None))
+    assert await download(world, held) is None
+    assert OPEN_NOTE in await text(world, held, NURSE)
+
+
+async def test_she_is_asked_about_the_file_only_when_the_note_changes(world):
+    held = await hold_and_upload(world, confidential=True)
+    notes = {(await matters(world, held.meeting))[-1].id: "Three posts will go."}
+    accepted(await world.do(amend_and_store, AmendNotes, SECRETARY, meeting=held.meeting, notes=notes, summary="Posts"))
+    assert await world.parcels(QUESTION) == []
+    for seat in ("nursing", "gp"):
+        await mark_absent(world, held, seat)
+    assert [message["to"] for message in await world.parcels(QUESTION)] == [SECRETARY], "she is asked once"
+    assert "Replace the file, or keep it" in await describe_question(world, held)
+    assert await download(world, held) == WORD.data
+    keep = {"meeting": held.meeting, "confirmed": await tick(world, held)}
+    refused(await world.do(keep_own_minutes, KeepOwnMinutes, NURSE, **keep), "not-running-it")
+    accepted(await world.do(keep_own_minutes, KeepOwnMinutes, SECRETARY, **keep))
+    assert "nothing more to decide" in await describe_question(world, held)
+
+
+@pytest.mark.parametrize("is_approved", [False, True])
+async def test_making_an_item_confidential_suspends_the_file_until_she_confirms_it_again(world, is_approved):
+    held = await hold_and_upload(world)
+    if is_approved:
+        await approve(world, held)
+    dispute = (await matters(world, held.meeting))[1].id
+    await world.do(keep_confidential, KeepConfidential, LEAD, item=dispute, reason="Legal advice")
+    assert await download(world, held, GP, part_two=True) is None, "the GP is ruled out of that item"
+    assert await download(world, held) is None, "it is no longer Part I"
+    assert await download(world, held, part_two=True) == WORD.data
+    assert [message["to"] for message in await world.parcels(QUESTION)] == [SECRETARY]
+    assert "The file is suspended" in await describe_question(world, held)
+    assert "confirmed" in (await world.do(keep_own_minutes, KeepOwnMinutes, SECRETARY, meeting=held.meeting)).errors
+    keep = {"meeting": held.meeting, "confirmed": await tick(world, held)}
+    accepted(await world.do(keep_own_minutes, KeepOwnMinutes, SECRETARY, **keep))
+    assert (await look(world, held.meeting, GP)).file.upload.title == WORD.title
+
+
+async def publish(world, folder):
+    """Write the site, and return the PDFs on it that someone uploaded."""
+    key = (await world.look(lambda tx: tx.body(world.body))).key
+    about = await world.ask(site, SiteQuery, "", body=key)
+    with SiteFolder(folder) as site_folder:
+        await _write_site(world.store, replace(world.act(""), request=""), about, site_folder)
+    return [path.read_bytes() for path in folder.glob("meetings/*-minutes.pdf")]
+
+
+@pytest.mark.e2e
+async def test_the_site_gets_a_public_copy_until_an_item_is_made_confidential(world, tmp_path):
+    held = await hold_and_upload(world)
+    refused(await add_copy(world, held), "minutes-not-approved")
+    await approve(world, held)
+    for unfit in (WORD, None):
+        assert (await add_copy(world, held, unfit)).errors["file"].code == "public-copy-type"
+    assert "confirmed" in (await add_copy(world, held, confirmed="")).errors
+    accepted(await add_copy(world, held))
+    accepted(await world.do(release_minutes, ReleaseMinutes, SECRETARY, meeting=held.meeting))
+    assert await publish(world, folder := tmp_path / "site") == [PUBLIC.data]
+    (page,) = folder.glob("meetings/*.html")
+    assert f'href="{page.stem}-minutes.pdf"' in page.read_text()
+    assert await download(world, held, "", via="mail", readers=Readers.OUTSIDE) == PUBLIC.data
+    assert await download(world, held) == WORD.data
+    await world.do(keep_confidential, KeepConfidential, LEAD, item=held.open_item, reason="Staffing")
+    assert await publish(world, folder) == []
+    assert (await look(world, held.meeting, SECRETARY)).file.is_public_copy_suspended
+
+
+async def test_withholding_an_interest_suspends_only_a_public_copy_that_may_give_it(world, monkeypatch):
+    def is_publishable(tx, interest):
+        return interest == held.interest and not find_publication(tx, interest).is_withheld
+
+    held = await hold_and_upload(world, PDF)
+    await approve(world, held)
+    for module in (left_out, minutes_file):  # The dentist's week of notice is over, and the GP's is not.
+        monkeypatch.setattr(module, "is_publishable", is_publishable)
+    form = str(own_file.render_public_copy_form(*await read_contents(world, held), words(), reads_files=True))
+    assert (GP in form, DENTIST in form, NATURE in form) == (True, False, False)
+    accepted(await add_copy(world, held, None))
+    assert await download(world, held, "", readers=Readers.PUBLIC) == PDF.data
+    accepted(await world.do(withhold_interest, WithholdInterest, DENTIST, interest=held.interest, withheld=True))
+    assert await download(world, held, "", readers=Readers.PUBLIC) is None
+    assert await download(world, held) == PDF.data
+    assert DENTIST in str(
+        own_file.render_public_copy_form(*await read_contents(world, held), words(), reads_files=True)
+    )
+    accepted(await add_copy(world, held))
+    assert await download(world, held, "", readers=Readers.PUBLIC) == PUBLIC.data
+
+
+async def test_a_public_copy_that_was_added_by_mistake_is_removed(world):
+    held = await hold_and_upload(world, PDF)
+    await approve(world, held)
+    accepted(await add_copy(world, held, None))
+    accepted(await world.do(remove_public_copy, RemovePublicCopy, SECRETARY, meeting=held.meeting))
+    assert await download(world, held, "", readers=Readers.OUTSIDE) is None
+    assert await download(world, held) == PDF.data
+
+
+async def test_an_altered_file_is_refused_and_both_verifiers_find_it(world, tmp_path):
+    held = await hold_and_upload(world, PDF)
+    await approve(world, held)
+    path = await world.ask(export, Export, body=world.body, folder=tmp_path / "out")
+    assert verify(str(path), [], None, [], io.StringIO()) == 0
+    with ZipFile(path) as original, ZipFile(altered := tmp_path / "altered.zip", "w") as copy:
+        assert [original.read(name) for name in original.namelist() if name.startswith("uploads/")] == [PDF.data]
+        for name in original.namelist():
+            copy.writestr(name, original.read(name).replace(b"by the clerk", b"by the Chair"))
+    assert verify(str(altered), [], None, [], io.StringIO()) == 2
+    assert (await world.look(lambda tx: tx.compare_with_log())).problems == ()
+    with closing(sqlite3.connect(next(tmp_path.glob("*.db")))) as database, database:
+        database.execute("UPDATE uploadfiles SET data = ?", [b"other"])
+    assert len((await world.look(lambda tx: tx.compare_with_log())).problems) == 1
+    refused(await ask(world, held), "minutes-altered")
+    with pytest.raises(AlteredFileError):
+        await download(world, held)
+
+
+async def test_erasure_says_that_the_file_is_not_searched_and_deletes_it_whole(world, tmp_path):
+    held = await hold_and_upload(world, PDF)
+    await approve(world, held)
+    asked = {"body": world.body, "words": "Book the hall", "person": "", "reason": "Asked", "instead": "[]"}
+    assert "papers" in (await world.ask(preview_erasure, Erase, LEAD, **asked)).remains.fixed
+    (listed,) = await world.ask(list_erasable, ErasePaper, LEAD, body=world.body)
+    accepted(await world.do(erase_paper, ErasePaper, LEAD, body=world.body, paper=listed.id, reason="Names a patient"))
+    refused(await ask(world, held, needs_original=True), "minutes-file-not-for-you")
+    note = await text(world, held, NURSE)
+    assert ("RESOLVED" in note, "has been erased" in note) == (True, True)
+    assert "minutes.download" not in str(drafted.minutes(await look(world, held.meeting, NURSE), words()))
+    assert not [path for path in tmp_path.glob("*.db*") if b"Corrected by the clerk" in path.read_bytes()]
+    assert (await world.look(lambda tx: tx.compare_with_log())).problems == ()
+    path = await world.ask(export, Export, body=world.body, folder=tmp_path / "out")
+    assert verify(str(path), [], None, [], io.StringIO()) == 0
