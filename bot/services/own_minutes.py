@@ -83,8 +83,8 @@ def use_own_minutes(
     meeting = load_meeting(tx, command.meeting)
     if meeting is None or meeting.meeting.earlier:
         return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "minutes-sending", meeting, command.act.person) or approved_already(meeting)
-    if finding is None and command.file is None and _find_with_file(tx, meeting) is None:
+    finding = _check_sender(tx, meeting)
+    if finding is None and command.file is None and not has_file(tx, meeting.body.id, command.meeting):
         finding = _build_refusal("no-minutes-file")
     if finding is not None:
         return refuse_at(tx, "minutes-sending", finding, meeting)
@@ -159,19 +159,29 @@ def remove_public_copy(tx: Transaction, command: RemovePublicCopy) -> MinutesFil
     return MinutesFileSaved(meeting=command.meeting)
 
 
+def has_file(tx: Transaction, body: str, meeting: str) -> bool:
+    stored = find_stored(tx, body, meeting) if meeting else None
+    return stored is not None and stored.file is not None
+
+
+def can_upload(tx: Transaction, ident: str) -> bool:
+    """Return whether the acting user could send a file as this meeting's draft minutes."""
+    meeting = load_meeting(tx, ident, lock=False) if ident else None
+    return meeting is not None and not meeting.meeting.earlier and _check_sender(tx, meeting) is None
+
+
+def _check_sender(tx: Transaction, meeting: MeetingFacts) -> Finding | None:
+    return unfit_at(tx, "minutes-sending", meeting, tx.act.person) or approved_already(meeting)
+
+
 def _load(tx: Transaction, ident: str, action: str) -> tuple[MeetingFacts, StoredMinutes, MinutesFile] | Refusal:
     meeting = load_meeting(tx, ident)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
-    finding, stored = unfit_at(tx, action, meeting, tx.act.person), _find_with_file(tx, meeting)
+    finding, stored = unfit_at(tx, action, meeting, tx.act.person), find_stored(tx, meeting.body.id, ident)
     if finding is not None or stored is None or stored.file is None:
         return refuse_at(tx, action, finding or _build_refusal("no-minutes-file"), meeting)
     return meeting, stored, stored.file
-
-
-def _find_with_file(tx: Transaction, meeting: MeetingFacts) -> StoredMinutes | None:
-    stored = find_stored(tx, meeting.body.id, meeting.meeting.id)
-    return stored if stored is not None and stored.file is not None else None
 
 
 def _is_open_request(tx: Transaction, command: UseOwnMinutes) -> bool:

@@ -120,6 +120,10 @@ _STORIES = {
     "test_a_paper_is_uploaded_downloaded_removed_and_erased": """
         papers.show papers.get papers.pack papers.pack-both papers.remove papers.erase papers.erase+ papers.erase-now+
     """,
+    "test_the_secretarys_own_minutes_are_sent_kept_approved_and_given_a_public_copy": """
+        minutes.own minutes.own+ minutes.download minutes.drop-file minutes.keep-file minutes.keep-file+
+        minutes.public-copy minutes.public-copy+ minutes.remove-copy
+    """,
     "test_a_quote_goes_from_a_proposal_to_its_vote_which_is_then_changed": """
         proposal.papers decision.papers vote-papers.get vote-papers.remove vote-papers.wait+ decision.restart+
         decision.extend decision.title decision.title+

@@ -28,6 +28,7 @@ class Shown(NamedTuple):
 
 _UNDONE = {
     # Acts, then the act that undoes them: the test, by default below tests/services.
+    "add_public_copy > remove_public_copy": "minutes/test_own_minutes.py::test_a_public_copy_that_was_added_by_mistake_is_removed",
     "open_decision > withdraw_decision": "duties/test_decisions_owed.py::test_a_withdrawn_decision_is_owed_nothing",
     "take_action > withdraw_decision": "tests/stories/deciding/test_mistaken_action.py::test_a_second_action_replaces_the_first_and_is_then_withdrawn_by_command",
     "correct_decision > correct_decision": "running/test_correcting.py::test_the_chairs_own_vote_does_not_stop_her_and_is_not_carried_over",
@@ -189,6 +190,7 @@ CONFIRMED: dict[str, dict[str, str | Shown | None]] = {
 OTHERS = {
     "They only run another act, or are part of one": """
         take_step start_proposal call_drafted_meeting run_for_new_person count_doubts store_minutes store_earlier_minutes
+        store_new_draft
     """,
     "Drafts and requests, which take effect only through another act": """
         draft_change draft_votes draft_wording discard_change accept_objection correct propose decline ask_to_return
@@ -209,7 +211,7 @@ OTHERS = {
     "Notes, tasks and copies": """
         keep_draft save_drafts save_notes amend_notes answer_correction send_minutes copy_minutes witness_record
         add_action finish_action take_back_duty mark_matter close_matter send_up ask_file remind_now remind_owners nudge
-        notify_unseen_refusal
+        notify_unseen_refusal use_own_minutes keep_own_minutes remove_public_copy
     """,
     "Taking a paper off a vote, which keeps every ballot": """
         remove_vote_paper

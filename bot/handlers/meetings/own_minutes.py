@@ -186,7 +186,7 @@ async def download(desk: HandlerContext, tap: Interaction) -> Answer:
         await show_result_page(desk, tap, result, "file-comes")
     elif isinstance(result, Refusal):
         await desk.open_modal(tap, pages.refusal(result.finding, None, await desk.words(tap)))
-    else:
+    elif not tap.channel.startswith("D"):  # In a direct message, the file itself is the answer.
         await desk.send_ephemeral(tap, (await desk.words(tap)).say("file-comes"))
     return None
 

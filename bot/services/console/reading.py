@@ -20,6 +20,7 @@ from bot.services.meetings.ratification import AskedToRatify, find_ratifying_mee
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
 from bot.services.minutes.minutes import will_approval_wait
+from bot.services.own_minutes import can_upload, has_file
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.people.meeting_hours import before_its_time
@@ -79,6 +80,9 @@ class Console:
     """Open actions from earlier meetings, shown under matters arising."""
     corrections_made: int = 0
     """How many corrections to the minutes that are up for approval were accepted."""
+    has_minutes_file: bool = False
+    """Those minutes are the secretary's own file."""
+    can_upload_minutes: bool = False
     doubts: int = 0
     """How many questions about their record this meeting can settle."""
     can_settle: bool = True
@@ -228,6 +232,8 @@ def _add_matters_arising(tx: Transaction, console: Console, meeting: MeetingFact
         console,
         open_actions=tuple(action for action in earlier if not is_item_hidden(tx, action.item, "")),
         corrections_made=sum(bool(entry.answers and entry.taken) for entry in corrections),
+        has_minutes_file=has_file(tx, item.body, item.decision),
+        can_upload_minutes=can_upload(tx, item.decision),
         doubts=count_doubts(tx, item.decision, tx.act.person),
         can_settle=check_settler(tx, meeting, tx.act.person) is None,
     )

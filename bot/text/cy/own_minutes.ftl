@@ -20,6 +20,7 @@ leave-out-items = { $count ->
 leave-out-earlier = unrhyw benderfyniadau neu gamau gweithredu cyfrinachol o gyfarfodydd eraill
 minutes-file-sent = Mae eich cofnodion wedi’u hanfon at yr aelodau.
 minutes-file-no-uploads = Ni ellir lanlwytho ffeiliau yma. Defnyddiwch Quorate yn Slack. Os ydych yn Slack eisoes, gofynnwch i’ch gweinyddwr Quorate ganiatáu lanlwytho.
+console-minutes-outside-only = Dim ond os na allwch eu lanlwytho. Ni fydd gan Quorate gopi.
 button-quorate-draft = Defnyddio drafft Quorate
 quorate-draft-sure = Bydd yr aelodau’n cael cofnodion Quorate ei hun fel y drafft nesaf, yn lle’r ffeil.
 minutes-file-dropped = Mae drafft Quorate yn disodli’r ffeil.

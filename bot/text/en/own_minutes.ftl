@@ -20,6 +20,7 @@ leave-out-items = { $count ->
 leave-out-earlier = any confidential decisions or actions from other meetings
 minutes-file-sent = Your minutes have been sent to the members.
 minutes-file-no-uploads = Files can’t be uploaded here. Use Quorate in Slack. If you’re already in Slack, ask your Quorate administrator to allow uploads.
+console-minutes-outside-only = Only if you can’t upload them. Quorate then keeps no copy.
 button-quorate-draft = Use Quorate’s draft
 quorate-draft-sure = Members get Quorate’s own minutes as the next draft, in place of the file.
 minutes-file-dropped = Quorate’s draft replaces the file.

@@ -31,6 +31,7 @@ from bot.views.meetings.show_of_hands import render_optional_hands, render_show_
 from bot.views.meetings.times import render_times
 from bot.views.meetings.who_is_there import describe_shortfall, presence, who
 from bot.views.minutes.actions import point
+from bot.views.minutes.own_file import own_file_button
 from bot.views.votes.decision_forms import describe_proxies_against
 from storage.facts import Conflict, InError, StandingItem
 
@@ -271,13 +272,20 @@ def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
     if console.doubts:
         key = "console-doubts" if console.can_settle else "console-doubts-other-officer"
         lines.append(strong(words.say(key, count=console.doubts)))
-    is_own = item.minutes_of is not None and not item.minutes_of.earlier
+    is_own = item.minutes_of is not None and not item.minutes_of.earlier and not console.has_minutes_file
     answers = ("approved" if item.minutes_sent else "send", *(["outside"] if is_own else []), "deferred")
     choices = list_choices("console-minutes", answers, words)
     if item.minutes_sent and console.approval_waits:
         choices[0] = ("approved", words.say("console-minutes-approved"), words.say("minutes-approval-waits"))
+    if is_own:
+        choices[1] = (*choices[1][:2], words.say("console-minutes-outside-only"))
+    upload = own_file_button(item.item.decision, words, has_file=console.has_minutes_file)
     outcome = form.picked(Field(name="minutes", label=words.say("settle-outcome")), choices)
-    blocks = [section(*lines), outcome, *_render_open_actions(console, words)]
+    blocks = [
+        section(*lines, accessory=upload if console.can_upload_minutes else None),
+        outcome,
+        *_render_open_actions(console, words),
+    ]
     read = button("minutes.show", words.say("console-read-minutes"), item.item.decision)
     settle = button("correct.settle", words.say("title-settle-doubt"), item.item.decision)
     submit = "console-record-outcome" if item.minutes_sent else "console-continue"

@@ -16,7 +16,11 @@ from bot.cli.site_folder import SiteFolder
 from bot.delivery.files import AlteredFileError, can_make, issue, make_file
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
-from bot.handlers.core.stored_minutes import amend_and_store, use_own_and_store
+from bot.handlers.core.stored_minutes import (
+    amend_and_store,
+    save_corrections_and_store,
+    use_own_and_store,
+)
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.uploads import CheckedFile
@@ -24,6 +28,7 @@ from bot.services.bodies.erasure import Erase, preview_erasure
 from bot.services.bodies.paper_erasure import ErasePaper, erase_paper, list_erasable
 from bot.services.common.files import ORIGINAL
 from bot.services.common.visibility import Readers
+from bot.services.corrections.drafts import SaveCorrections
 from bot.services.interests.publication import find_publication
 from bot.services.interests.publication_notices import WithholdInterest, withhold_interest
 from bot.services.minutes.copies import ReleaseMinutes, release_minutes
@@ -45,6 +50,7 @@ from bot.services.registers.published import SiteQuery, site
 from bot.text import words
 from bot.views.messages import render
 from bot.views.minutes import drafted, own_file
+from tests.services.corrections import correcting
 from tests.services.meeting_world import LEAD, look, matters
 from tests.services.minutes.stored_world import (
     DENTIST,
@@ -108,6 +114,13 @@ async def hold_and_upload(world, file=WORD, *, confidential=False):
     held = await hold_meeting(world, confidential=confidential)
     accepted(await upload(world, held, file))
     return held
+
+
+async def mark_present(world, held, seat):
+    accepted(await correcting.draft(world, held.meeting, correcting.was_there(seat)))
+    shown = (await correcting.read(world, held.meeting)).drafts.fingerprint
+    facts = {"meeting": held.meeting, "reason": "A slip.", "shown": shown}
+    assert not accepted(await world.do(save_corrections_and_store, SaveCorrections, SECRETARY, **facts)).is_waiting
 
 
 async def describe_question(world, held):
@@ -189,8 +202,8 @@ async def test_she_is_asked_about_the_file_only_when_the_note_changes(world):
     notes = {(await matters(world, held.meeting))[-1].id: "Three posts will go."}
     accepted(await world.do(amend_and_store, AmendNotes, SECRETARY, meeting=held.meeting, notes=notes, summary="Posts"))
     assert await world.parcels(QUESTION) == []
-    for seat in ("nursing", "gp"):
-        await mark_absent(world, held, seat)
+    for seat in ("medicines", "third-sector"):
+        await mark_present(world, held, seat)
     assert [message["to"] for message in await world.parcels(QUESTION)] == [SECRETARY], "she is asked once"
     assert "Replace the file, or keep it" in await describe_question(world, held)
     assert await download(world, held) == WORD.data
@@ -237,7 +250,8 @@ async def test_the_site_gets_a_public_copy_until_an_item_is_made_confidential(wo
     assert "confirmed" in (await add_copy(world, held, confirmed="")).errors
     accepted(await add_copy(world, held))
     accepted(await world.do(release_minutes, ReleaseMinutes, SECRETARY, meeting=held.meeting))
-    assert await publish(world, folder := tmp_path / "site") == [PUBLIC.data]
+    folder = tmp_path / "site"
+    assert await publish(world, folder) == [PUBLIC.data]
     (page,) = folder.glob("meetings/*.html")
     assert f'href="{page.stem}-minutes.pdf"' in page.read_text()
     assert await download(world, held, "", via="mail", readers=Readers.OUTSIDE) == PUBLIC.data

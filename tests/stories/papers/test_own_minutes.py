@@ -1,0 +1,73 @@
+"""The secretary sends her own file as the minutes, a member downloads it, and the next meeting approves it."""
+
+from __future__ import annotations
+
+from bot.handlers.meetings import own_minutes
+from bot.writers.uploads import MAX_BYTES
+from tests.stories.meetings.running import LEAD, SECRETARY, begun, console, workspace
+from tests.writers.uploaded import make_pdf, make_word
+
+__all__ = ["workspace"]
+MEMBER = "U0PHARMACY"
+WORD = make_word("As the clerk wrote them")
+
+
+async def hold_meeting(workspace):
+    await begun(workspace)
+    chair = console(workspace)
+    await chair.open()
+    await chair.open_business()
+    await chair.go_to("Winter pressures")
+    await chair.put("That we open more beds.", "agreed")
+    await chair.close_meeting(confirmed="yes")
+    await workspace.slack.close(LEAD)
+
+
+async def submit(workspace, name, data):
+    return await workspace.slack.submit(SECRETARY, {"file": [workspace.slack.hand_in(name, data)]})
+
+
+async def start_next_meeting(workspace, user=SECRETARY):
+    ahead = (await workspace.move(seconds=1))["moments"]
+    await workspace.move(moment=next(step["id"] for step in ahead if step["label"] == "To the next meeting (cluster)"))
+    screen = console(workspace, user)
+    await screen.start()
+    await screen.open_business()
+    return screen
+
+
+async def test_a_bad_file_is_explained_and_a_good_one_reaches_members_with_the_note(workspace, monkeypatch):
+    monkeypatch.setattr(own_minutes, "WAIT_SECONDS", 30)
+    slack = workspace.slack
+    await hold_meeting(workspace)
+    await workspace.answer(SECRETARY, "Check and send the draft minutes", "minutes.own")
+    assert [block["block_id"] for block in slack.view(SECRETARY)["blocks"] if block["type"] == "input"] == ["file"]
+    for name, data, error in (
+        ("minutes.docx", b"", "This file is empty"),
+        ("minutes.docx", make_pdf("Renamed"), "not the type that its name says"),
+        ("minutes.docx", WORD[: len(WORD) // 2], "can’t read this file"),
+        ("minutes.docx", WORD.ljust(MAX_BYTES + 1), "up to 10 MB"),
+    ):
+        assert error in (await submit(workspace, name, data)).errors["file"]
+    assert not any("Check the draft minutes" in message["text"] for message in slack.dms(MEMBER))
+    assert not (await submit(workspace, "Minutes (Nov).DOCX", WORD)).errors
+    await workspace.told(SECRETARY, "Draft minutes sent")
+
+    await workspace.answer(MEMBER, "Check the draft minutes", "minutes.download")
+    message = await workspace.until(lambda: next((m for m in slack.dms(MEMBER) if m.get("files")), None), "the files")
+    original, note = message["files"]
+    assert (original["name"].endswith("-minutes-draft-1.docx"), slack.stage.files[original["id"]].data) == (True, WORD)
+    assert note["name"].endswith("-minutes-draft-1-note-of-decisions.pdf")
+
+
+async def test_minutes_that_were_circulated_outside_quorate_are_uploaded_at_the_next_meeting(workspace, monkeypatch):
+    monkeypatch.setattr(own_minutes, "WAIT_SECONDS", 30)
+    await hold_meeting(workspace)
+    screen = await start_next_meeting(workspace)
+    assert "Approved, but not Quorate’s draft" in screen.options("minutes")
+    await screen.press("minutes.own")
+    await submit(workspace, "minutes.docx", WORD)
+    assert "Your minutes have been sent" in screen.text
+    assert screen.options("minutes") == ["Approved as an accurate record", "Deferred"]
+    await screen.submit(minutes="approved")
+    await workspace.told(MEMBER, "Check the draft minutes")
