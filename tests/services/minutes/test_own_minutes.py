@@ -117,7 +117,7 @@ async def hold_and_upload(world, file=WORD, *, confidential=False):
 
 
 async def mark_present(world, held, seat):
-    accepted(await correcting.draft(world, held.meeting, correcting.was_there(seat)))
+    accepted(await correcting.draft(world, held.meeting, correcting.was_there(seat, held.open_item)))
     shown = (await correcting.read(world, held.meeting)).drafts.fingerprint
     facts = {"meeting": held.meeting, "reason": "A slip.", "shown": shown}
     assert not accepted(await world.do(save_corrections_and_store, SaveCorrections, SECRETARY, **facts)).is_waiting
