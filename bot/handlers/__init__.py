@@ -50,6 +50,7 @@ from bot.handlers.decisions import (
     vote_papers,
 )
 from bot.handlers.meetings import (
+    action_log,
     after_votes,
     attending,
     beforehand,
@@ -99,6 +100,7 @@ from bot.handlers.votes import (
 
 HANDLERS = (
     voting,
+    action_log,
     conflicts,
     declaring,
     alternates,

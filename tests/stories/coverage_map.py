@@ -6,6 +6,10 @@ _STORIES = {
     "test_each_short_command_opens_its_screen": """
         /admin /away /coming /extraordinary /leaving /new /quorum /ratify /status /todo /uninvite /urgent
     """,
+    "test_the_secretary_keeps_the_action_log": """
+        action.log action.change action.change+ action.remove action.remove+ action.reopen action.close
+        action.arising action.arising+ action.tick-all action.turn
+    """,
     "test_every_act_around_a_meeting_is_done_on_the_page": """
         agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /here /invite /meeting /minutes /run
         console.agenda console.agenda+ console.declare console.declare+ console.defer console.everyone

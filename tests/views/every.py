@@ -28,6 +28,7 @@ from bot.views.votes.decided import render_readings
 from storage.facts import DecisionState
 from tests.views import (
     acting_briefs,
+    action_briefs,
     away_briefs,
     decision_briefs,
     duty_briefs,
@@ -326,6 +327,7 @@ def views(own: str):
     yield from interest_briefs.publication_views(own)
     yield from vote_briefs.views(own, SAY)
     yield from away_briefs.views(own)
+    yield from action_briefs.views(own)
 
 
 def lines(own: str) -> list[str]:

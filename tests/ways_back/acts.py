@@ -209,7 +209,7 @@ OTHERS = {
     "Notes, tasks and copies": """
         keep_draft save_drafts save_notes amend_notes answer_correction send_minutes copy_minutes witness_record
         add_action finish_action take_back_duty mark_matter close_matter send_up ask_file remind_now remind_owners nudge
-        notify_unseen_refusal
+        notify_unseen_refusal change_action remove_action reopen_action tick_actions
     """,
     "Taking a paper off a vote, which keeps every ballot": """
         remove_vote_paper

@@ -12,6 +12,8 @@ from bot.services.corrections.late_proxies import disown_and_withdraw, lodge_and
 from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.corrections.settling import count_doubts, settle_doubt
 from bot.services.corrections.waiting import answer_corrections, drop_correction
+from bot.services.minutes.action_drafts import Redrafter
+from bot.services.minutes.actions import add_action, change_action, remove_action, reopen_action, tick_actions
 from bot.services.minutes.corrections import amend_notes, answer_correction
 from bot.services.minutes.minutes import approve_minutes, send_minutes
 from bot.services.minutes.write_up_answers import answer_write_up
@@ -22,6 +24,7 @@ from bot.services.read_models.storing_minutes import (
     store_earlier_minutes,
     store_minutes,
 )
+from bot.views.minutes.actions import describe_correction
 from bot.views.papers.minutes_renderer import MinutesRenderer
 from storage.database.failures import FrozenError, NotStoredError
 from storage.facts import Act
@@ -36,6 +39,12 @@ log = structlog.get_logger(__name__)
 
 _RENDERER = MinutesRenderer()
 _store_copies = partial(store_minutes, renderer=_RENDERER)
+_REDRAFTER = Redrafter(_store_copies, describe_correction)
+add_action_and_store = partial(add_action, redrafter=_REDRAFTER)
+change_action_and_store = partial(change_action, redrafter=_REDRAFTER)
+remove_action_and_store = partial(remove_action, redrafter=_REDRAFTER)
+reopen_action_and_store = partial(reopen_action, redrafter=_REDRAFTER)
+tick_actions_and_store = partial(tick_actions, redrafter=_REDRAFTER)
 send_and_store = partial(send_minutes, store_copies=_store_copies)
 amend_and_store = partial(amend_notes, store_copies=_store_copies)
 answer_and_store = partial(answer_correction, store_copies=_store_copies)

@@ -17,6 +17,7 @@ from bot.handlers.core.meeting_answers import (
 )
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.unsaved_notes import return_notes
+from bot.handlers.meetings.action_log import save_inline_ticks
 from bot.handlers.meetings.console_steps import submit_step
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.notes import check_notes
@@ -164,6 +165,7 @@ async def _save_notes(desk: HandlerContext, tap: Interaction) -> object:
 
     Before the start there may be no item, so they stay a draft. Notes that are refused are sent back.
     """
+    await save_inline_ticks(desk, tap)
     draft = _read_draft(tap)
     if draft is None:
         return None

@@ -1,4 +1,4 @@
-"""Slack handlers for running a meeting: its agenda and actions, closing it, and its minutes."""
+"""Slack handlers for running a meeting: its agenda, closing it, and its minutes."""
 
 from __future__ import annotations
 
@@ -17,7 +17,6 @@ from bot.handlers.core.meeting_answers import (
     refuse_if_forbidden,
     respond_to_meeting_form,
 )
-from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
@@ -26,14 +25,6 @@ from bot.services.console.reading import read_console
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.minutes.actions import (
-    ActionsQuery,
-    AddAction,
-    FinishAction,
-    actions_listed,
-    add_action,
-    finish_action,
-)
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.meeting import meeting_of_decision, meeting_of_item
@@ -45,9 +36,8 @@ from bot.views.meetings import before_vote, closing, confidences
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.times import read_times
-from bot.views.minutes import actions as points
 from bot.views.minutes import drafted
-from storage.facts import EVERYONE, ItemState
+from storage.facts import ItemState
 
 
 async def item(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -153,39 +143,6 @@ async def end_asked(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_meeting_form(desk, tap, result, "vote-closed-done", meeting_id or "")
 
 
-async def action(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Add an action agreed at a meeting, from the submitted form."""
-    if tap.entered("everyone") and tap.entered("owner"):
-        return {"response_action": "errors", "errors": {"owner": (await desk.words(tap)).say("action-everyone.both")}}
-    field = next(iter(tap.view["state"]["values"].get("words", ())), "")
-    command = AddAction(
-        act=tap.act,
-        meeting=tap.value,
-        item=field.partition("~")[2],
-        words=tap.entered("words"),
-        owner=EVERYONE if tap.entered("everyone") else tap.entered("owner"),
-        due=tap.entered("due"),
-        keeps=tap.entered("keeps") == "yes",
-    )
-    done = "action-everyone.done" if command.owner == EVERYONE else "action-added-done"
-    return await respond_to_meeting_form(desk, tap, await desk.run(add_action, command), done)
-
-
-async def finish(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Mark an action as done."""
-    result = await desk.run(finish_action, FinishAction(act=tap.act, action=tap.value))
-    if not hasattr(result, "finding"):
-        await desk.send_ephemeral(tap, (await desk.words(tap)).say("action-finished-done"))
-    return None
-
-
-async def actions(desk: HandlerContext, tap: Interaction) -> Answer:
-    """List the open actions privately, overdue ones first (`/quorate actions`)."""
-    lines = await desk.read(actions_listed, ActionsQuery(act=tap.act, channel=tap.channel))
-    message = points.action_list(lines, await desk.words(tap))
-    return build_ephemeral(message.text, message.blocks)
-
-
 # --- the close and the minutes ------------------------------------------------------------------------
 
 
@@ -240,8 +197,6 @@ ACTIONS = {
     "meeting.settle": ask_settle,
     "console.defer": ask_settle,
     "meeting.close-vote": end_vote,
-    "meeting.action": make_meeting_handler(meeting_forms.action, "action"),
-    "action.done": finish,
     "meeting.close": ask_to_close,
     "minutes.show": make_meeting_handler(drafted.minutes),
     "minutes.send": send,
@@ -252,11 +207,9 @@ VIEWS = {
     "agenda.confidential": check_first(mark, _describe_opening_up),
     "meeting.settle": settle,
     "meeting.close-vote": end_asked,
-    "meeting.action": action,
     "meeting.close": close,
 }
 VERBS = {
     "agenda": make_meeting_command(meeting_pages.agenda, "agenda.show"),
-    "actions": actions,
     "minutes": read_minutes,
 }

@@ -19,7 +19,7 @@ from bot.handlers.bodies import (
 )
 from bot.handlers.core.context import find_origin
 from bot.handlers.decisions import decision_log, looking_up
-from bot.handlers.meetings import calling, files, running, uploads
+from bot.handlers.meetings import action_log, calling, files, uploads
 from bot.handlers.personal import acting, attendance, calendars, duties, interests, notices
 from bot.handlers.votes import recording
 from bot.page_links import can_serve_pages
@@ -75,7 +75,7 @@ _MODULES = (
 _PAGES: Mapping[str, Handler] = {
     **{verb: handler for module in _MODULES for verb, handler in module.VERBS.items()},
     "papers": uploads.show_next,
-    "actions": running.actions,
+    "actions": action_log.show_log,
     "settings": _open_settings,
 }
 """Maps the value of a `GO` button, which is the name of a page's command, to its handler."""

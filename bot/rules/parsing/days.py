@@ -45,7 +45,7 @@ _MIDNIGHT = r"(?:[ t]00?:00(?::00)?)?"
 _NUMBERS = re.compile(rf"(\d{{1,2}})([/. -])(\d{{1,2}})\2(\d{{4}}|\d\d){_MIDNIGHT}")
 _YEAR_FIRST = re.compile(rf"(\d{{4}})([/.-])(\d{{1,2}})\2(\d{{1,2}}){_MIDNIGHT}")
 _NTH = r"(\d{1,2})(?:st|nd|rd|th|af|ain|il|ydd|edd|fed|eg)?"
-_WORDS = re.compile(rf"{_NTH}[ -](?:of |o )?([a-z]+)(?:[ -](?=\d{{4}})|-)(\d{{4}}|\d\d)|([a-z]+) {_NTH} (\d{{4}})")
+_WORDS = re.compile(rf"{_NTH}[ -](?:of |o )?([a-z]+)[ -](\d{{4}}|\d\d)|([a-z]+) {_NTH} (\d{{4}})")
 _LEADING_WEEKDAY = re.compile(r"(?:(?:dydd|ddydd|nos) )?([a-z]+) (?=\d)")
 _LAST_CENTURY = 70
 """A two-digit year from this one onwards is in the 1900s."""

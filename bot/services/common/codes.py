@@ -560,7 +560,9 @@ CODES: Mapping[str, str] = {
     "declarations-unasked": "Some members present have not been asked to declare interests. Facts: count (seats).",
     "consensus-unsaid": "The form must say whether consensus was sought and reached.",
     "due-unreadable": "The due date cannot be read.",
-    "owner-missing": "The action needs an owner.",
+    "not-action-keeper": "Only someone who runs the meetings can change, reopen or remove an action.",
+    "action-removed": "The action has been removed from the log.",
+    "due-before-meeting": "An action's due date is before the meeting that agreed it.",
     # --- around a meeting -------------------------------------------------------------------------------
     "venue-unchanged": "The venue is empty, or the meeting is already there.",
     "moved-nowhere": "The meeting is already at that date and time. Facts: held_at (ISO instant).",

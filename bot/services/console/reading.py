@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
@@ -19,6 +19,7 @@ from bot.services.meetings.quorum import count_uncounted_proxies
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
+from bot.services.minutes.arising import Arising, load_arising
 from bot.services.minutes.minutes import will_approval_wait
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
@@ -76,7 +77,9 @@ class Console:
     count_form: CountForm | None = None
     """The same show of hands as three numbers, if it can be entered without names."""
     open_actions: tuple[ActionPoint, ...] = ()
-    """Open actions from earlier meetings, shown under matters arising."""
+    """The earlier actions that anyone may read, to tick off under matters arising."""
+    arising: Arising = field(default_factory=Arising)
+    has_actions: bool = False
     corrections_made: int = 0
     """How many corrections to the minutes that are up for approval were accepted."""
     doubts: int = 0
@@ -141,6 +144,7 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
     if shown.reader is None or not shown.reader.may_run:
         return console
     console = replace(console, unput_motions=_find_unput_motions(tx, shown, reader))
+    console = replace(console, has_actions=bool(shown.actions or tx.actions_open(meeting.body.id)))
     if console.is_hidden:
         return console
     if step.stage is Stage.NOT_QUORATE and console.item is not None:
@@ -221,12 +225,13 @@ def _can_vote(tx: Transaction, meeting: MeetingFacts, vote: Decision, seat: str)
 
 
 def _add_matters_arising(tx: Transaction, console: Console, meeting: MeetingFacts, item: AgendaItem) -> Console:
-    earlier = (action for action in tx.actions(item.body) if action.meeting != item.meeting and action.done_at is None)
+    arising = load_arising(tx, console.meeting.meeting, console.reader)
     corrections = tx.corrections(item.decision) if item.decision else ()
     # The screen may be shared with the room during Part I, so it shows only the actions that anyone may read.
     return replace(
         console,
-        open_actions=tuple(action for action in earlier if not is_item_hidden(tx, action.item, "")),
+        open_actions=arising.public,
+        arising=arising,
         corrections_made=sum(bool(entry.answers and entry.taken) for entry in corrections),
         doubts=count_doubts(tx, item.decision, tx.act.person),
         can_settle=check_settler(tx, meeting, tx.act.person) is None,

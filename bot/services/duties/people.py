@@ -64,8 +64,11 @@ def about_people(here: BodyThatDay) -> Iterator[Duty]:
 def _list_action_owners(here: BodyThatDay, action: ActionPoint) -> tuple[str, ...]:
     """Return an action's owner or, if they have left the body since, the first officer who may read it.
 
-    That officer also follows up an action for the whole committee.
+    That officer also follows up an action for the whole committee. The secretary follows up one that has no owner.
     """
+    if not action.owner:
+        keepers = (*here.secretariat, *here.presiding)
+        return tuple(person for person in keepers if not is_item_hidden(here.tx, action.item, person))[:1]
     ends = [post.ended_at for post in here.tx.appointments(here.body.id) if post.person == action.owner]
     if action.owner != EVERYONE and (None in ends or not any(end and end > action.entered_at for end in ends)):
         return (action.owner,)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import TYPE_CHECKING, TypeVar
 
@@ -16,6 +16,7 @@ from bot.rules.parsing.links import PLACE_LIMIT
 from bot.rules.terms.interests import KINDS, NOTHING
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, check_words, clean_text, parse_amount
 from bot.services.imports.known import KnownPeople
+from storage.facts import EVERYONE
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
@@ -40,6 +41,8 @@ _MAX_LENGTHS = {
 }
 _MAX_SUGGESTED = 50
 """Similar names are slow to find, so only the first problems suggest them."""
+_ALL_MEMBERS = frozenset({"all", "all members", "everyone", "everybody", "pawb", "pob aelod"})
+_KEPT = re.compile(r" \([^()]*\)$")
 _DECLARED = ("title", "organisation")
 _FUTURE_FIELDS = frozenset({"due", "ends"})
 """Date fields that may be in the future. A budget's start date may be too."""
@@ -58,6 +61,8 @@ class Entry:
 
     def get(self, name: str) -> str | date | int | None:
         """Return a field's value, or None if it is empty. No spending is the same as none stated."""
+        if name == "task":  # An action's words, without an owner or date that was kept in them.
+            return _KEPT.sub("", self.words.get("title", "")) or None
         pence = self.pence.get(name)
         return self.words.get(name) or self.days.get(name) or (None if name == "decided" and not pence else pence)
 
@@ -86,6 +91,8 @@ class EarlierReader:
     doubts: dict[str, Finding] = field(default_factory=dict)
     former: KnownPeople = field(default_factory=lambda: KnownPeople(()))
     """People whose Slack accounts are deactivated."""
+    kept: list[tuple[str, str, int]] = field(default_factory=list)
+    """The sheet, reason and row of each cell that was kept in an action's words."""
 
     def read(self, lines: Lines) -> list[Entry]:
         """Parse all the rows of a workbook, and record its problems in `doubts`."""
@@ -101,6 +108,8 @@ class EarlierReader:
         return [self._parse_entry(line) for line in lines.lines]
 
     def _parse_entry(self, line: Line) -> Entry:
+        if line.part is Part.ACTIONS:
+            line = self._move_unreadable(line)
         entry = Entry(part=line.part, columns=tuple(line.cells))
         for name, cell in line.cells.items():
             if name in DAYS:
@@ -114,10 +123,35 @@ class EarlierReader:
                     line, name, cell
                 )
         for name in NEEDED[line.part]:
+            if line.part is Part.ACTIONS and name == "who":
+                continue
             if not line.cells[name] or (name in DAYS | SUMS and _is_left_out(line.cells[name])):
                 self._report(line.row, name, line.sheet, code="earlier-cell-missing", column=name)
         self._cross_check(line, entry)
         return entry
+
+    def _move_unreadable(self, line: Line) -> Line:
+        """Move an action's owner or dates to the end of its words if they can't be read, as in "Ring (AD, ASAP)"."""
+        cells, kept = dict(line.cells), []
+        for name in ("who", "due", "day"):
+            cell = cells.get(name, "")
+            if self._match_owner(cell) if name == "who" else read_day(cell):
+                continue
+            if not _is_left_out(cell):
+                kept.append(cell)
+                self.kept.append((line.sheet, "kept-owner" if name == "who" else "kept-date", line.row))
+            if name in cells:
+                cells[name] = ""
+        if kept and cells["title"]:
+            cells["title"] = f"{cells['title']} ({', '.join(kept)})"
+        return replace(line, cells=cells)
+
+    def _match_owner(self, cell: str) -> str:
+        """Return the one person whom a cell names, `EVERYONE`, or "" if it is neither."""
+        if folded(cell) in _ALL_MEMBERS:
+            return EVERYONE
+        matches = (self.people.called(cell) or self.former.called(cell)) if cell else ()
+        return matches[0] if len(matches) == 1 else ""
 
     def _cross_check(self, line: Line, entry: Entry) -> None:
         """Check the rules that involve two columns, such as an end date that is before the start."""
@@ -160,6 +194,8 @@ class EarlierReader:
         return pence
 
     def _parse_person(self, line: Line, name: str, cell: str) -> str:
+        if line.part is Part.ACTIONS:
+            return self._match_owner(cell)
         matches = (self.people.called(cell) or self.former.called(cell)) if cell else ()
         if len(matches) == 1:
             return matches[0]

@@ -26,7 +26,7 @@ _SAME: dict[Part, tuple[Key, ...]] = {
 """Fields that identify a record. A field with "?" may be empty, and one with "-" must be empty in the workbook."""
 _ALIKE: dict[Part, tuple[Key, ...]] = {
     Part.DECISIONS: (("title", "day"), ("ref",), ("title", "amount?")),
-    Part.ACTIONS: (("title",),),
+    Part.ACTIONS: (("title",), ("task",)),
     Part.INTERESTS: (("who", "title"), ("who", "organisation"), ("title", "organisation", "begins?")),
     Part.BUDGETS: (("title",), ("begins", "ends", "amount")),
 }

@@ -110,6 +110,8 @@ def build_preview(tx: Transaction, body: Body, lines: Lines) -> Preview:
     preview = Preview(body=body, review=review, problems=reader.doubts, names=names)
     if preview.problems:
         return preview
+    for sheet, reason, row in reader.kept:
+        review.explain(sheet, reason, [row])
     rows += _read_finished(lines, reader.people, today)
     records = load_records(tx, body, zone)
     matches = match_rows(body.id, [entry for _, entry in rows], records)

@@ -54,7 +54,7 @@ def has_erased_text(body: str, record: Record) -> bool:
     Every combination of the optional columns that its workbook may have had is tried.
     """
     entry = record.entry
-    if not record.mark:  # Minutes have none.
+    if not record.mark or (record.is_locked and entry.part is Part.ACTIONS):  # It has no mark that should match.
         return any(map(ERASURE_NOTE.search, entry.words.values()))
     optional = [name for name, value in (*entry.words.items(), *entry.pence.items()) if not value]
     optional += ["day"] if entry.part is Part.ACTIONS else []
@@ -102,12 +102,13 @@ def _load_minutes(tx: Transaction, held: dict[str, date]) -> Iterator[Record]:
 
 
 def _load_actions(tx: Transaction, body: Body, held: dict[str, date]) -> Iterator[Record]:
-    for action in tx.actions(body.id):
+    for action in tx.all_actions(body.id):
         if action.earlier:
             days = _list_days(day=held.get(action.meeting), due=date.fromisoformat(action.due) if action.due else None)
             entry = Entry(part=Part.ACTIONS, words={"title": action.words, "who": action.owner}, days=days)
             is_undated = action.earlier == make_undated_mark(body.id, entry)
-            yield Record(action.id, entry, action.earlier, is_done=action.done_at is not None, is_undated=is_undated)
+            is_locked, is_done = bool(action.changed_at or action.removed_at), action.done_at is not None
+            yield Record(action.id, entry, action.earlier, is_locked=is_locked, is_done=is_done, is_undated=is_undated)
 
 
 def _load_interests(tx: Transaction, body: Body, zone: ZoneInfo) -> Iterator[Record]:

@@ -1,57 +1,46 @@
-"""Record the actions agreed at a meeting, mark them as done, and list those that are open or overdue."""
+"""Keep the action log: add, change, close, reopen and remove the actions agreed at meetings."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.looking import can_see_in_body
-from bot.services.common.permissions import not_met
+from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.common.roles import Role
-from bot.services.common.visibility import Shown
+from bot.services.minutes.action_drafts import correct_drafts
+from bot.services.minutes.action_numbers import REMOVED, is_number_fixed
+from bot.services.minutes.arising import can_arise
 from bot.services.people.absent_partners import absent_partners, partner_of
-from bot.services.people.at_meeting import (
-    load_meeting,
-    refuse_at,
-    retell_at,
-    roles_at,
-    tell_at,
-    unfit_at,
-)
-from bot.services.people.confidence import is_item_hidden, item_told
+from bot.services.people.at_meeting import load_meeting, refuse_at, retell_at, roles_at, tell_at, unfit_at
+from bot.services.people.confidence import is_item_hidden
 from storage.facts import EVERYONE, Act, ActionPoint
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.services.people.absent_partners import AbsentPartner
+    from bot.services.minutes.action_drafts import Redrafter
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Body
-    from storage.facts.around_meetings import ViewShared
     from storage.transaction import Transaction
 
 WORDS_LIMIT = 500
-_RUNNING_ROLES = frozenset({Role.PRESIDING, Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT})
+_GIVEN = "action-given"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AddAction:
     """Command to add an action. `due` is YYYY-MM-DD or empty, and `item` defaults to the current agenda item.
 
-    `owner` is a person, or `EVERYONE`.
+    `owner` is a person, `EVERYONE` or empty.
     `keeps` confirms that an action for an absent partner organisation is within its written position.
     """
 
     act: Act
     meeting: str
     words: str
-    owner: str
+    owner: str = ""
     due: str = ""
     item: str = ""
     keeps: bool = False
@@ -62,6 +51,51 @@ class AddAction:
 class ActionAdded:
     action: str
     meeting: str
+    is_owner_told: bool = False
+    is_overdue: bool = False
+    is_draft_corrected: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChangeAction:
+    """Command to replace an action's words, owner and due date. The fields are as in `AddAction`."""
+
+    act: Act
+    action: str
+    words: str
+    owner: str = ""
+    due: str = ""
+    keeps: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RemoveAction:
+    act: Act
+    action: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReopenAction:
+    act: Act
+    action: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TickActions:
+    """Command to record which earlier actions a meeting closed. `reopened` were ticked by mistake."""
+
+    act: Act
+    meeting: str
+    closed: tuple[str, ...] = ()
+    reopened: tuple[str, ...] = ()
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ActionsChanged:
+    is_owner_told: bool = False
+    is_overdue: bool = False
+    is_draft_corrected: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,144 +110,256 @@ class ActionFinished:
     action: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ActionsQuery:
-    """Ask for the actions of the body that meets in `channel`, or else of all the user's bodies."""
-
-    act: Act
-    channel: str = ""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ActionLine:
-    """An open action in a list. `late` means that it is overdue, and `mine` that the reader owns it."""
-
-    action: ActionPoint
-    body: Body
-    late: bool
-    mine: bool
-    is_confidential: bool = False
-
-
-def add_action(tx: Transaction, command: AddAction) -> ActionAdded | Refusal | FieldErrors:
-    """Record an action and notify its owner."""
+def add_action(
+    tx: Transaction, command: AddAction, redrafter: Redrafter | None = None
+) -> ActionAdded | Refusal | FieldErrors:
+    """Record an action, and notify its owner unless they typed it."""
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "action", meeting, command.act.person)
+    item = command.item or meeting.sitting.item
+    finding = unfit_at(tx, "action", meeting, command.act.person) or _check_item(tx, meeting, item)
     if finding is not None:
         return refuse_at(tx, "action", finding, meeting)
-    words, due = clean_text(command.words), command.due.strip()
-    errors = {
-        "words": check_words(words, name="text", limit=WORDS_LIMIT),
-        "owner": None if command.owner else Finding(code="owner-missing", met=False, reading="entry"),
-        "due": None if _is_date_or_empty(due) else Finding(code="due-unreadable", met=False, reading="entry"),
-    }
-    item, partner = command.item or meeting.sitting.item, _find_absent_partner(tx, meeting, command.owner)
-    positions = () if partner is None else partner.on(item)
-    errors["owner"] = errors["owner"] or _check_absent_partner(meeting, partner, positions, keeps=command.keeps)
-    if (error := wrong_fields(errors)) is not None:
-        return error
-
-    action = ActionPoint(
+    blank = ActionPoint(
         team=meeting.meeting.team,
         id=tx.new_id(),
         body=meeting.body.id,
         meeting=meeting.meeting.id,
         item=item,
-        words=words,
-        owner=command.owner,
-        due=due,
+        words="",
+        owner="",
+        due="",
         entered_by=command.act.person,
         entered_at=tx.now(),
-        position=positions[-1].id if positions else None,
     )
+    action = _fill_in(tx, meeting, blank, command)
+    if isinstance(action, FieldErrors):
+        return action
+
     tx.add_action(action)
-    data = {"action": action.id, "owner": action.owner, "due": due, "words": tx.text(words)}
-    tx.log(meeting.body.id, "slack:action:entered", data)
-
-    if action.owner != EVERYONE:
-        tell_at(tx, "action-given", meeting, action.owner, action.id, action=action.id)
-    return ActionAdded(action=action.id, meeting=meeting.meeting.id)
-
-
-def _find_absent_partner(tx: Transaction, meeting: MeetingFacts, owner: str) -> AbsentPartner | None:
-    return next(iter(absent_partners(tx, meeting)), None) if owner == EVERYONE else partner_of(tx, meeting, owner)
+    _log_entry(tx, "slack:action:entered", action)
+    return ActionAdded(
+        action=action.id,
+        meeting=meeting.meeting.id,
+        is_owner_told=_tell_owner(tx, meeting, action),
+        is_overdue=_is_overdue(tx, meeting, action),
+        is_draft_corrected=correct_drafts(tx, "added", [(None, action)], redrafter),
+    )
 
 
-def _check_absent_partner(
-    meeting: MeetingFacts, partner: AbsentPartner | None, positions: tuple[ViewShared, ...], *, keeps: bool
-) -> Finding | None:
-    """Return a finding if the action would commit an absent partner organisation beyond its written position."""
-    if partner is None or (positions and keeps):
-        return None
-    code = "partner-wrote" if positions else "partner-absent"
-    return not_met(meeting.terms, code, "absence", organisation=partner.organisation)
+def change_action(
+    tx: Transaction, command: ChangeAction, redrafter: Redrafter | None = None
+) -> ActionsChanged | Refusal | FieldErrors:
+    """Change an action's words, owner or due date. The audit log keeps each version."""
+    loaded = _load_to_change(tx, command.action)
+    if isinstance(loaded, Refusal):
+        return loaded
+    before, meeting = loaded
+    action = _fill_in(tx, meeting, before, command)
+    if isinstance(action, FieldErrors):
+        return action
+    if action == before:
+        return ActionsChanged()
+
+    fields = {name: getattr(action, name) for name in ("words", "owner", "due", "position")}
+    tx.update_action(action.id, changed_at=tx.now(), **fields)
+    _log_entry(tx, "slack:action:changed", action)
+    is_reassigned = action.owner != before.owner
+    if is_reassigned:
+        _update_message(tx, meeting, before, ended="reassigned")
+    return ActionsChanged(
+        is_owner_told=is_reassigned and _tell_owner(tx, meeting, action),
+        is_overdue=action.due != before.due and _is_overdue(tx, meeting, action),
+        is_draft_corrected=correct_drafts(tx, "changed", [(before, action)], redrafter),
+    )
 
 
-def _is_date_or_empty(text: str) -> bool:
-    """Return whether the text is an ISO date or empty."""
-    try:
-        return not text or bool(date.fromisoformat(text))
-    except ValueError:
-        return False
+def remove_action(
+    tx: Transaction, command: RemoveAction, redrafter: Redrafter | None = None
+) -> ActionsChanged | Refusal:
+    """Take an action out of the log, its owner's tasks and any minutes that are not yet approved."""
+    loaded = _load_to_change(tx, command.action)
+    if isinstance(loaded, Refusal):
+        return loaded
+    action, meeting = loaded
+    tx.update_action(action.id, removed_at=tx.now())
+    tx.log(action.body, REMOVED, {"action": action.id, "keeps_number": is_number_fixed(tx, action)})
+    _update_message(tx, meeting, action, ended="removed")
+    changes = [(action, replace(action, removed_at=tx.now()))]
+    return ActionsChanged(is_draft_corrected=correct_drafts(tx, "removed", changes, redrafter))
 
 
 def finish_action(tx: Transaction, command: FinishAction) -> ActionFinished | Refusal:
     """Mark an action as done. Its owner, or anyone who runs the body's meetings, can do this."""
-    action = tx.action(command.action)
-    meeting = load_meeting(tx, action.meeting) if action else None
-    action = tx.action(command.action)
-    if action is None or meeting is None:
-        return refuse_unknown("no-such-meeting-here")
-    finding = (
-        None
-        if _can_finish(tx, meeting, action, command.act.person)
-        else not_met(meeting.terms, "not-your-action", "meeting")
-    )
-    if finding is None and action.done_at is not None:
-        finding = not_met(meeting.terms, "action-done", "meeting")
-    if finding is not None:
-        return refuse_at(tx, "action-done", finding, meeting)
-
-    tx.finish_action(action.id, tx.now())
-    tx.log(meeting.body.id, "slack:action:done", {"action": action.id})
-
-    if action.owner != EVERYONE:
-        retell_at(tx, "action-given", meeting, action.owner, action.id, action=action.id)
+    loaded = _load_action(tx, command.action)
+    if isinstance(loaded, Refusal):
+        return loaded
+    action, meeting = loaded
+    if action.owner != command.act.person and not can_keep(tx, meeting, action, command.act.person):
+        return refuse_at(tx, "action-done", not_met(meeting.terms, "not-your-action", "meeting"), meeting)
+    if action.done_at is not None:
+        return refuse_at(tx, "action-done", not_met(meeting.terms, "action-done", "meeting"), meeting)
+    _close(tx, action)
+    _update_message(tx, meeting, action)
     return ActionFinished(action=action.id)
 
 
-def _can_finish(tx: Transaction, meeting: MeetingFacts, action: ActionPoint, person: str) -> bool:
-    return person == action.owner or not roles_at(tx, meeting, person).isdisjoint(_RUNNING_ROLES)
+def reopen_action(
+    tx: Transaction, command: ReopenAction, redrafter: Redrafter | None = None
+) -> ActionsChanged | Refusal:
+    """Undo the closing of an action. Its owner can too, unless a meeting closed it."""
+    loaded = _load_action(tx, command.action)
+    if isinstance(loaded, Refusal):
+        return loaded
+    action, meeting = loaded
+    is_own_slip = action.owner == command.act.person and not action.done_meeting
+    if not is_own_slip and (finding := _check_keeper(tx, meeting, action, command.act.person)) is not None:
+        return refuse_at(tx, "action", finding, meeting)
+    changes = [] if action.done_at is None else [(action, _reopen(tx, action))]
+    return ActionsChanged(is_draft_corrected=correct_drafts(tx, "reopened", changes, redrafter))
 
 
-def actions_listed(tx: Transaction, query: ActionsQuery) -> tuple[ActionLine, ...]:
-    """Return open actions, overdue ones first. Someone who may not read the minutes sees only their own."""
-    channel_body = tx.body_in_channel(query.channel) if query.channel else None
-    bodies = (channel_body,) if channel_body else tx.bodies()
-    now = tx.now()
-    lines = [line for body in bodies for line in _list_open_actions(tx, body, query.act.person, now)]
-    return tuple(sorted(lines, key=lambda line: (not line.late, line.action.due or "9999", line.action.entered_at)))
+def tick_actions(tx: Transaction, command: TickActions, redrafter: Redrafter | None = None) -> ActionsChanged | Refusal:
+    """Close earlier actions at a meeting. Any that someone has since ticked, unticked or removed are skipped."""
+    listed = filter(None, map(tx.action, (*command.closed, *command.reopened)))
+    earlier = filter(None, map(tx.meeting, {action.meeting for action in listed}))
+    for held in sorted(earlier, key=lambda held: (held.held_at, held.id)):  # An action's lock is its meeting's.
+        tx.lock_meeting(held.id)
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    if (finding := unfit_at(tx, "action", meeting, command.act.person)) is not None:
+        return refuse_at(tx, "action", finding, meeting)
+    changes = []
+    for action in tx.actions(meeting.body.id):
+        is_wanted = action.id in (command.reopened if action.done_meeting else command.closed)
+        if is_wanted and can_arise(tx, action, meeting.meeting) and not is_item_hidden(tx, action.item, tx.act.person):
+            after = _reopen(tx, action) if action.done_meeting else _close(tx, action, meeting.meeting.id)
+            changes.append((action, after))
+    return ActionsChanged(is_draft_corrected=correct_drafts(tx, "ticked", changes, redrafter))
 
 
-def _list_open_actions(tx: Transaction, body: Body, person: str, now: datetime) -> list[ActionLine]:
-    can_read = can_see_in_body(tx, Shown.MINUTES, body.id, person)
-    today = now.astimezone(ZoneInfo(tx.terms(body.terms).time_zone)).date().isoformat()
-    return [
-        ActionLine(
-            action=action,
-            body=body,
-            late=bool(action.due) and action.due < today,
-            mine=action.owner == person,
-            is_confidential=is_item_hidden(tx, action.item, ""),
-        )
-        for action in tx.actions(body.id)
-        if action.done_at is None and (action.owner == person or (can_read and _can_read_action(tx, action, person)))
-    ]
+def can_keep(tx: Transaction, meeting: MeetingFacts, action: ActionPoint, person: str) -> bool:
+    """Return whether a person may change, close and remove an action. `meeting` is the one that agreed it."""
+    return _check_keeper(tx, meeting, action, person) is None
 
 
-def _can_read_action(tx: Transaction, action: ActionPoint, person: str) -> bool:
-    """Return whether the person may read the agenda item from which an action arose."""
-    item = tx.item(action.item) if action.item else None
-    return item is None or item_told(tx, item, person) is item
+def _check_keeper(tx: Transaction, meeting: MeetingFacts, action: ActionPoint, person: str) -> Finding | None:
+    """The meeting's phase doesn't matter: even a cancelled meeting's actions have to be cleared."""
+    if roles_at(tx, meeting, person).isdisjoint(PERMISSIONS["action"].roles):
+        return Finding(code="not-action-keeper", met=False, reading="state")
+    return Finding(code="item-hidden", met=False, reading="state") if is_item_hidden(tx, action.item, person) else None
+
+
+def _load_action(tx: Transaction, action_id: str) -> tuple[ActionPoint, MeetingFacts] | Refusal:
+    action = tx.action(action_id)
+    meeting = load_meeting(tx, action.meeting) if action else None
+    action = tx.action(action_id)  # It may have changed before the lock was taken.
+    if action is None or meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    if action.removed_at is not None:
+        return refuse_at(tx, "action", Finding(code="action-removed", met=False, reading="state"), meeting)
+    return action, meeting
+
+
+def _load_to_change(tx: Transaction, action_id: str) -> tuple[ActionPoint, MeetingFacts] | Refusal:
+    loaded = _load_action(tx, action_id)
+    if isinstance(loaded, Refusal):
+        return loaded
+    action, meeting = loaded
+    finding = _check_keeper(tx, meeting, action, tx.act.person)
+    return loaded if finding is None else refuse_at(tx, "action", finding, meeting)
+
+
+def _check_item(tx: Transaction, meeting: MeetingFacts, item_id: str) -> Finding | None:
+    item = tx.item(item_id) if item_id else None
+    if item_id and (item is None or item.meeting != meeting.meeting.id):
+        return Finding(code="item-gone", met=False, reading="state")
+    is_hidden = is_item_hidden(tx, item_id, tx.act.person)
+    return Finding(code="item-hidden", met=False, reading="state") if is_hidden else None
+
+
+def _fill_in(
+    tx: Transaction, meeting: MeetingFacts, before: ActionPoint, form: AddAction | ChangeAction
+) -> ActionPoint | FieldErrors:
+    """Return the action with a form's answers. An owner or date that stays as it was is not checked again."""
+    action = replace(before, words=clean_text(form.words), owner=form.owner, due=form.due.strip())
+    errors = {
+        "words": check_words(action.words, name="text", limit=WORDS_LIMIT),
+        "due": None if action.due == before.due else _check_due(tx, meeting, action.due),
+    }
+    if action.owner != before.owner or (before.position and action.words != before.words):
+        position = _find_position(tx, meeting, action, keeps=form.keeps)
+        if isinstance(position, Finding):
+            errors["owner"] = position
+        else:
+            action = replace(action, position=position)
+    return wrong_fields(errors) or action
+
+
+def _find_position(tx: Transaction, meeting: MeetingFacts, action: ActionPoint, *, keeps: bool) -> str | Finding | None:
+    """Return the written position on which an action for an absent partner organisation rests, or why it has none."""
+    if not action.owner or meeting.meeting.earlier:  # An imported meeting has no attendance list.
+        return None
+    is_shared = action.owner == EVERYONE
+    partner = next(iter(absent_partners(tx, meeting)), None) if is_shared else partner_of(tx, meeting, action.owner)
+    if partner is None:
+        return None
+    positions = partner.on(action.item)
+    if positions and keeps:
+        return positions[-1].id
+    code = "partner-wrote" if positions else "partner-absent"
+    return not_met(meeting.terms, code, "absence", organisation=partner.organisation)
+
+
+def _check_due(tx: Transaction, meeting: MeetingFacts, due: str) -> Finding | None:
+    """Refuse a date before the meeting. A later one can have passed by the time that the meeting is written up."""
+    try:
+        day = date.fromisoformat(due) if due else date.max
+    except ValueError:
+        return Finding(code="due-unreadable", met=False, reading="entry")
+    if day >= min(meeting.meeting.held_at, tx.now()).astimezone(ZoneInfo(meeting.terms.time_zone)).date():
+        return None
+    return Finding(code="due-before-meeting", met=False, reading="entry")
+
+
+def _is_overdue(tx: Transaction, meeting: MeetingFacts, action: ActionPoint) -> bool:
+    today = tx.now().astimezone(ZoneInfo(meeting.terms.time_zone)).date().isoformat()
+    return action.done_at is None and bool(action.due) and action.due < today
+
+
+def _log_entry(tx: Transaction, event: str, action: ActionPoint) -> None:
+    data = {"action": action.id, "owner": action.owner, "due": action.due, "words": tx.text(action.words)}
+    tx.log(action.body, event, data)
+
+
+def _close(tx: Transaction, action: ActionPoint, meeting: str | None = None) -> ActionPoint:
+    closed = replace(action, done_at=action.done_at or tx.now(), done_meeting=meeting)
+    tx.finish_action(action.id, closed.done_at, meeting)
+    tx.log(action.body, "slack:action:done", {"action": action.id, **({"meeting": meeting} if meeting else {})})
+    return closed
+
+
+def _reopen(tx: Transaction, action: ActionPoint) -> ActionPoint:
+    tx.finish_action(action.id, None)
+    tx.log(action.body, "slack:action:reopened", {"action": action.id})
+    return replace(action, done_at=None, done_meeting=None)
+
+
+def _tell_owner(tx: Transaction, meeting: MeetingFacts, action: ActionPoint) -> bool:
+    """Tell an action's new owner, and return whether there is anyone else to tell."""
+    if _update_message(tx, meeting, action):  # It was theirs before, and that message now says so again.
+        return False
+    if action.owner in ("", EVERYONE, tx.act.person) or action.done_at is not None:
+        return False
+    tell_at(tx, _GIVEN, meeting, action.owner, action.id, action=action.id)
+    return True
+
+
+def _update_message(tx: Transaction, meeting: MeetingFacts, action: ActionPoint, **data: str) -> bool:
+    """Edit the message that the owner has about an action. Return False if they have none."""
+    if tx.parcel(f"{_GIVEN}:{action.id}:{action.owner}") is None:
+        return False
+    retell_at(tx, _GIVEN, meeting, action.owner, action.id, action=action.id, **data)
+    return True

@@ -455,4 +455,4 @@ def named_there(
 def named_after(corrections: Iterable[Correction], actions: Iterable[ActionPoint]) -> Iterator[str]:
     """Yield the user IDs of those who requested or answered a correction, and of the actions' owners."""
     yield from (correction.person for correction in corrections)
-    yield from (action.owner for action in actions)
+    yield from (action.owner for action in actions if action.owner)

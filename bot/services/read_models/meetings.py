@@ -170,7 +170,7 @@ def _list_people(brief: MeetingBrief) -> Iterator[str]:
     yield from (person for person in brief.holders.values() if person)
     yield from brief.attendees.values()
     yield from (presence.person for presence in brief.presences)
-    yield from (action.owner for action in brief.actions)
+    yield from (action.owner for action in brief.actions if action.owner)
     yield from (correction.person for correction in brief.corrections)
     yield from (person for entry in brief.items for person in entry.invited)
     yield from (entry.item.proposed_by for entry in brief.items)

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
-from zoneinfo import ZoneInfo
 
 from bot.services.meetings.quorum import quorum_at
+from bot.services.minutes.action_numbers import find_confidential, number_actions, numbered
+from bot.services.minutes.arising import is_reported
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.proxy_instructions import Lodging, list_lodgings, load_instructions
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
@@ -26,8 +26,6 @@ if TYPE_CHECKING:
     from storage.facts import ActionPoint, Meeting
     from storage.transaction import Transaction
 
-MARKED, OPENED = "slack:agenda:item-confidential", "slack:agenda:item-open"
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Minuted:
@@ -42,7 +40,7 @@ class Minuted:
     numbers: Mapping[str, str] = field(default_factory=dict)
     """Each action's number, by its ID. For example, 27/4 is the fourth action of 2027."""
     earlier: tuple[ActionPoint, ...] = ()
-    """Actions of earlier meetings that were still open at the close."""
+    """Actions of earlier meetings that this one closed, or that were still open at its close."""
     next: Meeting | None = None
     attendance: Attendance | None = None
     secretaries: frozenset[str] = frozenset()
@@ -85,15 +83,7 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         return Minuted()
     came, left = _find_arrivals(tx, house)
     known = tx.actions(house.body.id)
-    earlier = [
-        action
-        for action in known
-        if action.meeting != house.meeting.id
-        and action.entered_at < closed
-        and (action.done_at is None or action.done_at > closed)
-    ]
-    confidential = _find_confidential(tx, known)
-    second_series = _find_second_series(tx, house.body.id, known) if known else confidential
+    earlier = [action for action in known if is_reported(tx, action, house.meeting, closed)]
     attended = record_attendance(tx, house)
     stays = attended.attendance.stays if attended.attendance else ()
     moved = {*came, *(stay.seat for stay in stays if stay.until is not None)}
@@ -103,8 +93,8 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         chair=chair,
         item_chairs=item_chairs,
         was_always_quorate=_is_quorate_without(tx, house, moved),
-        action_numbers=_number_in_two_series(known, second_series, house.terms.time_zone),
-        confidential_actions=confidential,
+        action_numbers=number_actions(tx, house.body.id, house.terms.time_zone),
+        confidential_actions=find_confidential(tx, known),
         redrafted_at=tuple(entry.at for entry in tx.corrections(house.meeting.id) if entry.answers and entry.taken),
         came=came,
         left=left,
@@ -132,11 +122,10 @@ def _depends_on(tx: Transaction, meeting: MeetingFacts, people: Collection[str])
 def list_open_actions(tx: Transaction, meeting: Meeting, zone: str) -> Minuted:
     """Return the fields about the other meetings' actions that are still open, for the agenda of this one."""
     known = tx.actions(meeting.body)
-    confidential = _find_confidential(tx, known)
     return Minuted(
         earlier=tuple(action for action in known if action.meeting != meeting.id and action.done_at is None),
-        action_numbers=_number_in_two_series(known, confidential, zone),
-        confidential_actions=confidential,
+        action_numbers=number_actions(tx, meeting.body, zone),
+        confidential_actions=find_confidential(tx, known),
     )
 
 
@@ -190,53 +179,6 @@ def _find_secretaries(tx: Transaction, meeting: MeetingFacts) -> frozenset[str]:
         if (post.kind, post.place) == (PlaceKind.OFFICE, SECRETARIAT)
         and post.entered_at <= moment <= (post.ended_at or moment)
     )
-
-
-def _find_confidential(tx: Transaction, actions: tuple[ActionPoint, ...]) -> frozenset[str]:
-    item_ids = {action.item for action in actions if action.item}
-    tx.together("agendaitems", item_ids)
-    private = {item.id for item in filter(None, map(tx.item, item_ids)) if item.confidential is not None}
-    return frozenset(action.id for action in actions if action.item in private)
-
-
-def _find_second_series(tx: Transaction, body: str, actions: tuple[ActionPoint, ...]) -> frozenset[str]:
-    """Return the IDs of the actions that are numbered as confidential.
-
-    Approval fixes the numbers, so an item that was marked or opened up afterwards counts as it did before.
-    """
-    confidential = {item.id for item in tx.confidential_items(body)}
-    changes = [*tx.entries_of(body, MARKED), *tx.entries_of(body, OPENED)]
-    for entry in sorted(changes, key=lambda entry: entry.seq, reverse=True):
-        data = json.loads(entry.bytes)["data"]
-        item = tx.item(data["item"])
-        sitting = tx.sitting(item.meeting) if item else None
-        if sitting is not None and sitting.minutes_approved_at is not None and entry.at > sitting.minutes_approved_at:
-            was_confidential = data.get("was_confidential", entry.type == OPENED)
-            (confidential.add if was_confidential else confidential.discard)(data["item"])
-    return frozenset(action.id for action in actions if action.item in confidential)
-
-
-def _number_in_two_series(actions: tuple[ActionPoint, ...], confidential: frozenset[str], zone: str) -> dict[str, str]:
-    """Number public and confidential actions separately, so that gaps don't reveal the confidential ones."""
-    public = numbered(tuple(action for action in actions if action.id not in confidential), zone)
-    private = numbered(tuple(action for action in actions if action.id in confidential), zone)
-    return public | {action: number.replace("/", "/C") for action, number in private.items()}
-
-
-def numbered(actions: tuple[ActionPoint, ...], zone: str) -> dict[str, str]:
-    """Return a permanent number, such as 27/4, for each action by its ID. The count restarts each year.
-
-    Actions imported from before the body used Quorate get no number.
-    """
-    numbers: dict[str, str] = {}
-    count: dict[int, int] = {}
-    for action in sorted(
-        (action for action in actions if not action.earlier), key=lambda action: (action.entered_at, action.id)
-    ):
-        year = action.entered_at.astimezone(ZoneInfo(zone)).year % 100
-        count[year] = count.get(year, 0) + 1
-        numbers[action.id] = f"{year:02}/{count[year]}"
-    return numbers
 
 
 def _find_arrivals(tx: Transaction, meeting: MeetingFacts) -> tuple[dict[str, int], dict[str, int]]:

@@ -46,14 +46,19 @@ def items_shown(
     return {
         "items": visible,
         "sitting": replace(sitting, matters="\n".join(matters), financial_log=financial_log),
-        "actions": tuple(action for action in actions if action.item not in hidden or action.owner == person),
+        "actions": tuple(action for action in actions if action.item not in hidden or _is_own(action, person)),
         "corrections": (),
     }
 
 
 def actions_shown(tx: Transaction, actions: tuple[ActionPoint, ...], person: str) -> tuple[ActionPoint, ...]:
     """Drop the actions that came from an item which `person` may not read, except their own."""
-    return tuple(action for action in actions if action.owner == person or not is_item_hidden(tx, action.item, person))
+    return tuple(action for action in actions if _is_own(action, person) or not is_item_hidden(tx, action.item, person))
+
+
+def _is_own(action: ActionPoint, person: str) -> bool:
+    """An empty `person` is the public, who do not own an action that has no owner."""
+    return bool(person) and action.owner == person
 
 
 def redact_around(tx: Transaction, around: Around, person: str) -> Around:

@@ -60,6 +60,8 @@ def what_became(tx: Transaction, line: ToldLine, said: Mapping[str, DutyDone], s
     if record is not None:
         return Ended(became=Became.DONE if record.needed else Became.NOT_NEEDED, by=(record.person,))
     _, about, *rest = line.duty.split(":")
+    if line.duty.startswith("action:") and (action := tx.action(about)) is not None and action.removed_at is not None:
+        return NOT_NEEDED
     if line.ref:
         return _find_decision_outcome(tx, line, about, rest)
     if line.held_at is not None:

@@ -12,3 +12,7 @@ wait-rule-on-conflict = { $ref }, “{ $title }”: mae { $who } wedi datgan gwr
 button-alternate = Anfon { $alternate }
 button-proxy = Rhoi procsi
 declare-silent = Heb wneud datganiad: { $people }.
+actions-more = { $count ->
+    [one] Mae un cam gweithredu arall ar agor.
+   *[other] Camau gweithredu eraill ar agor: { $count }.
+ }

@@ -76,7 +76,6 @@ console-minutes-corrected = { $count ->
     [one] Gwnaed 1 cywiriad i’r drafft.
    *[other] Gwnaed { $count } o gywiriadau i’r drafft.
  }
-console-more-actions = { $count } arall ym mhecyn yr agenda
 console-minutes-unsent = Nid yw’r drafft wedi’i anfon at yr aelodau, felly ni ellir ei gymeradwyo eto.
 console-minutes-approved = Cymeradwywyd fel cofnod cywir
     .gloss = Ni allwch ddadwneud hyn

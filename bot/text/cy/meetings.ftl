@@ -405,19 +405,16 @@ settled-done = Wedi’i gadw ar gyfer y cofnodion.
 action-words = Cam gweithredu
     .hint = Un frawddeg, ar gyfer y cofnodion.
 action-owner = Pwy fydd yn ei wneud?
+    .hint = Ar gyfer sawl person neu rywun o’r tu allan, enwch nhw yn y cam gweithredu yn lle hynny.
 action-due = Dyddiad cau
 action-keeps = A yw hyn yn ymrwymo partner sy’n absennol?
 action-keeps-yes = Ydy, yn unol â safbwynt ysgrifenedig y partner
-action-added-done = Mae’r cam gweithredu wedi’i ychwanegu. Mae’r person cyfrifol wedi cael gwybod.
+action-added-done = Mae’r cam gweithredu wedi’i ychwanegu.
 action-finished-done = Wedi’i nodi fel un sydd wedi’i wneud.
 headline-action = Cam gweithredu newydd i chi
 headline-action-due = Cam gweithredu erbyn { $day }
 headline-action-done = Cam gweithredu wedi’i wneud
 actions-none = Nid oes cam gweithredu ar agor.
-actions-more = { $count ->
-    [one] Mae un cam gweithredu arall ar agor.
-   *[other] Camau gweithredu eraill ar agor: { $count }.
- }
 action-line = { $words } – { $who }
 action-line-due = { $words } – { $who }, erbyn { $day }
 action-done = (wedi’i wneud)

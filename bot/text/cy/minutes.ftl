@@ -232,18 +232,6 @@ log-includes-disputed = Yn cynnwys { $amount } sydd mewn anghydfod.
 
 minute-action = CAM GWEITHREDU { $number }:
 minute-action-unnumbered = CAM GWEITHREDU:
-minute-action-verbs =
-    adolygu adrodd anfon archebu cadarnhau cwblhau cyflwyno cyhoeddi cysylltu diweddaru drafftio gofyn gwahodd gwirio
-    paratoi rhannu trafod trefnu ysgrifennu
-minute-action-passive = i’w
-minute-action-to = { CAP($owner) }: { $task }{ $due ->
-    [none] { "" }
-   *[other] , erbyn { $due }
-}.
-minute-action-for = { $task } ({ $owner }{ $due ->
-    [none] { "" }
-   *[other] , erbyn { $due }
-}).
 
 ## Notice of decision
 

@@ -788,7 +788,6 @@ finding-not-all-voted = Yn bresennol ond heb bleidleisio eto: { $seats }
     .next = Gofynnwch iddynt nawr. Os byddwch yn cau’r bleidlais hebddynt, bydd y canlyniad yn eu henwi.
 finding-proxy-not-cast = Pleidlais drwy brocsi heb ei bwrw eto ar ran: { $seats }
     .next = Gofynnwch nawr i’r aelod sy’n dal y procsi. Yna gallwch gau’r bleidlais hebddi.
-finding-owner-missing = Dewiswch pwy fydd yn gwneud hyn
 finding-partner-absent = Mae { $organisation } yn absennol heb anfon safbwynt ysgrifenedig, felly ni all gael cam gweithredu
     .next = Gofynnwch iddynt ar ôl y cyfarfod, neu gohiriwch yr eitem.
 finding-partner-wrote = Mae { $organisation } yn absennol, felly rhaid i gam gweithredu gadw at ei safbwynt ysgrifenedig

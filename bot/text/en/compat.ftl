@@ -12,3 +12,7 @@ wait-rule-on-conflict = { $ref }, “{ $title }”: { $who } has declared an int
 button-alternate = Send { A($alternate) }
 button-proxy = Give a proxy
 declare-silent = No declaration received from { $people }.
+actions-more = { $count ->
+    [one] 1 more action is open.
+   *[other] { $count } more actions are open.
+ }

@@ -76,7 +76,6 @@ console-minutes-corrected = { $count ->
     [one] 1 correction has been made to the draft.
    *[other] { $count } corrections have been made to the draft.
  }
-console-more-actions = { $count } more in the agenda pack
 console-minutes-unsent = The draft has not been sent to the members, so it can’t be approved yet.
 console-minutes-approved = Approved as an accurate record
     .gloss = You can’t undo this

@@ -406,19 +406,16 @@ settled-done = Saved for the minutes.
 action-words = Action
     .hint = One sentence, for the minutes.
 action-owner = Who will do it?
+    .hint = For several people or an outsider, name them in the action instead.
 action-due = Due date
 action-keeps = Does this commit an absent partner?
 action-keeps-yes = Yes, in line with their written position
-action-added-done = Action added. The person responsible has been told.
+action-added-done = Action added.
 action-finished-done = Marked as done.
 headline-action = New action for you
 headline-action-due = Action due { $day }
 headline-action-done = Action done
 actions-none = There are no open actions.
-actions-more = { $count ->
-    [one] 1 more action is open.
-   *[other] { $count } more actions are open.
- }
 action-line = { $words } – { $who }
 action-line-due = { $words } – { $who }, due { $day }
 action-done = (done)

@@ -249,21 +249,6 @@ log-includes-disputed = Includes { $amount } that is disputed.
 
 minute-action = ACTION { $number }:
 minute-action-unnumbered = ACTION:
-# Never shown. An action is read as an instruction if it starts with one of these verbs and does not contain the passive marker.
-minute-action-verbs =
-    add agree amend arrange ask book bring chase check circulate collect compare complete confirm consult contact
-    convene discuss draft draw email establish explore find follow get identify inform instruct investigate invite liaise
-    look make meet obtain order organise prepare present produce provide publish raise report review revise seek send set
-    share speak submit talk tell update write
-minute-action-passive = to be
-minute-action-to = { CAP($owner) } to { $task }{ $due ->
-    [none] { "" }
-   *[other] { " " }by { $due }
-}.
-minute-action-for = { $task } ({ $owner }{ $due ->
-    [none] { "" }
-   *[other] , by { $due }
-}).
 
 ## Notice of decision
 

@@ -858,7 +858,6 @@ finding-not-all-voted = Present but yet to vote: { $seats }
     .next = Ask them now. If you close the vote without them, the result will name them.
 finding-proxy-not-cast = Proxy vote not cast yet for: { $seats }
     .next = Ask the member who holds the proxy now. Then you can close the vote without it.
-finding-owner-missing = Choose who will do this
 finding-partner-absent = { $organisation } is absent and sent no written position, so can’t be given an action
     .next = Ask them after the meeting, or defer the item.
 finding-partner-wrote = { $organisation } is absent, so any action must be within its written position

@@ -14,6 +14,7 @@ from bot.imports.units import SCALES
 from bot.text import own
 from bot.views.components import form
 from bot.views.components.blocks import Block, bullets, context, paragraph, rich
+from storage.facts import EVERYONE
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -223,6 +224,8 @@ def _format_value(entry: Entry, name: str, preview: Preview, words: Words) -> st
         return words.plain_day(value)
     if isinstance(value, int):
         return words.money(value)
+    if name == "who" and value == EVERYONE:
+        return words.say("action-all-members")
     if name == "kind":
         return words.say(f"conflict-kind-{value}" if words.has(f"conflict-kind-{value}") else "interest-none-declared")
     return own(preview.names.get(value, value), NAME) if name == "who" else f"“{own(value, QUOTED)}”"

@@ -19,7 +19,17 @@ from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
 from bot.views.console.motions import describe_result
-from bot.views.console.parts import MAX_NAME, Entered, Middle, ask, get_item, list_choices, name_person, render_quote
+from bot.views.console.parts import (
+    CHANGED,
+    MAX_NAME,
+    Entered,
+    Middle,
+    ask,
+    get_item,
+    list_choices,
+    name_person,
+    render_quote,
+)
 from bot.views.decisions.hindrances import way_out
 from bot.views.meetings.before_vote import dispute_line
 from bot.views.meetings.closing import render_log, render_ties, render_unput_motions
@@ -30,7 +40,7 @@ from bot.views.meetings.recalled import mark_line, missing_lines
 from bot.views.meetings.show_of_hands import render_optional_hands, render_show_of_hands
 from bot.views.meetings.times import render_times
 from bot.views.meetings.who_is_there import describe_shortfall, presence, who
-from bot.views.minutes.actions import point
+from bot.views.minutes.arising import render_inline
 from bot.views.votes.decision_forms import describe_proxies_against
 from storage.facts import Conflict, InError, StandingItem
 
@@ -45,7 +55,7 @@ PRESENT = "present"
 """The checkboxes at the start are named `present.0`, `present.1` and so on."""
 APOLOGIES, WELCOME = "apologies", "welcome"
 MAX_GUESTS_LENGTH = 1000
-GROUP_SIZE, MAX_MARKS, MAX_OPEN_ACTIONS = 10, 5, 10
+GROUP_SIZE, MAX_MARKS = 10, 5
 _RULING_LABELS = {
     Ruling.TAKE_PART: "button-take-part",
     Ruling.SPEAK: "button-speak",
@@ -287,12 +297,7 @@ def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
 
 
 def _render_open_actions(console: Console, words: Words) -> list[Block]:
-    """List the matters arising, with the earliest deadline first."""
-    due_first = sorted(console.open_actions, key=lambda action: (not action.due, action.due))
-    lines = [point(action, words) for action in due_first[:MAX_OPEN_ACTIONS]]
-    if len(due_first) > MAX_OPEN_ACTIONS:
-        lines.append(words.say("console-more-actions", count=len(due_first) - MAX_OPEN_ACTIONS))
-    return [rich(paragraph(words.say("agenda-actions-part-one"), bold=True), bullets(lines))] if lines else []
+    return render_inline(console.open_actions, console.arising, console.meeting.meeting.id, words, CHANGED)
 
 
 def render_ratification(console: Console, entered: Entered, words: Words) -> Middle:

@@ -251,6 +251,7 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         if can_defer and not console.is_hidden
         else None,
         button("meeting.preside", words.say("title-preside"), meeting) if console.can_hand_over else None,
+        button("action.log", words.say("paper-actions"), meeting) if console.has_actions else None,
         left_rules.render_button(brief, words),
         *offer_recording(brief, words),
         button("meeting.close", words.say("title-closing"), meeting) if is_free and item is not None else None,

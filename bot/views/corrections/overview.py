@@ -83,7 +83,9 @@ def _render_choices(brief: MeetingBrief, options: Options, words: Words) -> list
         control = button("correct.form", label, f"{meeting} {kind}", words.say("colon", label=label, said=what))
         rows.append(section(what, accessory=control))
     proxies = [section(words.say("correct-what-proxy"), accessory=lodge) for lodge in offer_recording(brief, words)]
-    return [*rows[:2], *proxies, *rows[2:]]
+    label, what = words.say("button-correct"), words.say("correct-what-actions")
+    log = section(what, accessory=button("action.log", label, meeting, words.say("colon", label=label, said=what)))
+    return [*rows[:2], *proxies, log, *rows[2:]]
 
 
 def _render_objections(brief: MeetingBrief, options: Options, words: Words) -> list[Block]:

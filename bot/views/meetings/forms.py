@@ -1,4 +1,4 @@
-"""Render the forms for calling or cancelling a meeting, and for items, motions, actions and corrections."""
+"""Render the forms for calling or cancelling a meeting, and for items, motions and corrections."""
 
 from __future__ import annotations
 
@@ -223,29 +223,6 @@ def _render_outcome(entry: ItemBrief, terms: Terms, words: Words, preset: str) -
     choices = [(state, words.say(f"settle-{state}"), words.say(f"settle-{state}.gloss")) for state in states]
     entered = entry.item.state.value if entry.item.state in states else preset
     return form.picked(Field(name="outcome", label=words.say("settle-outcome")), choices, entered=entered)
-
-
-def action(brief: MeetingBrief, words: Words) -> Block:
-    """Render the form that records an action with its owner and due date.
-
-    If an absent partner sent a position, the form asks whether the action keeps to it. The first field's action ID
-    carries the current item, in case the meeting moves on while the form is open.
-    """
-    item = brief.sitting.item
-    fields = [
-        *partners_away(brief, item, words),
-        form.typed(question("words", "action-words", words, action=f"words~{item}"), most=500),
-        form.somebody(Field(name="owner", label=words.say("action-owner"), optional=True)),
-        form.ticked(
-            Field(name="everyone", label=words.say("action-everyone"), optional=True),
-            [("yes", words.say("action-everyone.yes"), "")],
-        ),
-        form.day(Field(name="due", label=words.say("action-due"), optional=True)),
-    ]
-    if any(partner.on(item) for partner in brief.around.partners_away):
-        field = Field(name="keeps", label=words.say("action-keeps"), optional=True)
-        fields.append(form.picked(field, [("yes", words.say("action-keeps-yes"), "")]))
-    return _render_form(brief, "meeting.action", "action", "", fields, words)
 
 
 def correct(brief: MeetingBrief, words: Words) -> Block:

@@ -1,4 +1,4 @@
-"""Render the actions agreed at meetings, as a line, a message to the owner and a list."""
+"""Render the actions agreed at meetings, as a line, a message to the owner and a correction to minutes."""
 
 from __future__ import annotations
 
@@ -6,21 +6,11 @@ from collections.abc import Mapping
 from datetime import date
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, person
+from bot.text import Words, own, person, plainly
+from bot.text import words as words_in
 from bot.views.components.blocks import (
-    BLOCKS_IN_MESSAGE,
-    TEXT_IN_MESSAGE,
-    Block,
     Message,
     button,
-    fitted,
-    header,
-    note,
-    paragraph,
-    rich,
-    row_button,
-    section,
-    top_text,
 )
 from bot.views.components.earlier import marked
 from bot.views.components.message_data import text_of
@@ -28,23 +18,21 @@ from bot.views.meetings.meeting import render_message
 from storage.facts import EVERYONE
 
 if TYPE_CHECKING:
-    from bot.services.minutes.actions import ActionLine
     from bot.services.read_models.meeting import MeetingBrief
     from storage.facts import ActionPoint
 
 Data = Mapping[str, object]
-ACTION, MAX_ACTIONS = 500, 20
+ACTION = 500
 
 
 def point(action: ActionPoint, words: Words) -> str:
     """Describe an action in one line, with its owner, its due date and whether it is done."""
-    facts = {
-        "words": own(action.words, ACTION),
-        "who": words.say("action-all-members") if action.owner == EVERYONE else person(action.owner),
-    }
-    line = words.say("action-line", **facts)
-    if action.due:
-        line = words.say("action-line-due", day=words.due(date.fromisoformat(action.due)), **facts)
+    line, day = own(action.words, ACTION), words.due(date.fromisoformat(action.due)) if action.due else ""
+    if action.owner:
+        who = words.say("action-all-members") if action.owner == EVERYONE else person(action.owner)
+        line = words.say("action-line-due" if day else "action-line", words=line, who=who, day=day)
+    elif day:
+        line = words.say("action-line-unowned-due", words=line, day=day)
     line = marked(line, action.earlier, words)
     if action.position:
         line = words.say("pair", first=line, second=words.say("action-kept"))
@@ -52,8 +40,11 @@ def point(action: ActionPoint, words: Words) -> str:
 
 
 def action_given(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
-    """Tell someone about an action that a meeting gave them."""
+    """Tell someone about an action that a meeting gave them, or that it has since been removed or reassigned."""
     action = next((action for action in brief.actions if action.id == text_of(data, "action")), None)
+    if ended := text_of(data, "ended"):
+        title = own(action.words, ACTION) if action else ""
+        return render_message(brief, words, words.say(f"headline-action-{ended}"), title=title)
     if action is None:
         return None
     title, lines = own(action.words, ACTION), [words.say("action-kept")] if action.position else []
@@ -66,20 +57,9 @@ def action_given(brief: MeetingBrief, data: Data, words: Words) -> Message | Non
     return render_message(brief, words, headline, lines, [done], title=title)
 
 
-def action_list(lines: tuple[ActionLine, ...], words: Words) -> Message:
-    """Render the response to `/quorate actions`: the open actions, with the overdue ones first."""
-    if not lines:
-        return note([words.say("actions-none")])
-    blocks: list[Block] = [header(words.say("paper-actions"))]
-    text = [words.say("paper-actions")]
-    for at, line in enumerate(lines[:MAX_ACTIONS]):
-        summary = point(line.action, words)
-        summary = words.say("pair", first=words.say("action-late"), second=summary) if line.late else summary
-        text.append("" if line.is_confidential else summary)
-        subject = own(line.action.words, ACTION)
-        done = row_button("action.done", "button-done", line.action.id, subject, words) if line.mine else None
-        blocks.append({**section(summary, accessory=done), "block_id": f"action.{at}"})
-    if len(lines) > MAX_ACTIONS:
-        text.append(words.say("actions-more", count=len(lines) - MAX_ACTIONS))
-        blocks.append(rich(paragraph(text[-1])))
-    return Message(top_text(text), fitted(blocks, BLOCKS_IN_MESSAGE, TEXT_IN_MESSAGE, words.say("cut-agenda")))
+def describe_correction(kind: str, number: str, language: str) -> str:
+    """Word the correction that is listed below draft minutes when an action in them changes."""
+    words = words_in(language)
+    return plainly(
+        words.say(f"action-correction.{kind}", action=words.say("action-correction", number=number or "none"))
+    )

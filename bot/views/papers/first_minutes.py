@@ -367,7 +367,7 @@ def _make_action_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> 
     return (
         runs(number, words),
         task,
-        runs(person(action.owner), words),
+        runs(person(action.owner) if action.owner else "", words),
         runs(due, words),
         runs(_describe_action_status(action, brief, words), words),
     )

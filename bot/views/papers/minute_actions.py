@@ -34,13 +34,13 @@ def select_actions(actions: Iterable[ActionPoint], brief: MeetingBrief, *, part_
 
 
 def list_action_lines(item_id: str, brief: MeetingBrief, words: Words) -> list[Part]:
-    """Return a line for each of an item's actions, such as "ACTION 27/1: Simon Castell to draft…"."""
+    """Return a line for each of an item's actions, such as "ACTION 27/1: Draft the letter (Simon Castell)."."""
     actions = (action for action in _sort(brief.actions) if action.item == item_id)
     return [Para(runs=_describe(action, brief, words), look="decision") for action in actions]
 
 
 def build_action_table(brief: MeetingBrief, words: Words, *, part_two: bool = False) -> list[Part]:
-    """Return this meeting's actions in one part of the minutes, and then those from earlier meetings that were open."""
+    """Return this meeting's actions in one part of the minutes, and then those that it closed or left open."""
     actions = select_actions((*_sort(brief.actions), *brief.minuted.earlier), brief, part_two=part_two)
     if not actions:
         return []
@@ -57,16 +57,12 @@ def _describe(action: ActionPoint, brief: MeetingBrief, words: Words) -> Runs:
     number = brief.minuted.action_numbers.get(action.id)
     label = words.say("minute-action", number=number) if number else words.say("minute-action-unnumbered")
     task = own(action.words, MAX_ACTION).removesuffix(".")
-    first = task.partition(" ")[0].lower()
-    # "Simon to draft…" reads well only if the action was typed as an instruction, in the language of the minutes.
-    is_passive = f" {words.say('minute-action-passive')} " in task
-    is_instruction = first in words.say("minute-action-verbs").split() and not is_passive
-    sentence = words.say(
-        "minute-action-to" if is_instruction else "minute-action-for",
-        owner=name_person(action.owner, brief, words),
-        task=task[:1].lower() + task[1:] if is_instruction else task,
-        due=words.plain_day(date.fromisoformat(action.due)) if action.due else "none",
-    )
+    owner = name_person(action.owner, brief, words) if action.owner else ""
+    due = words.say("minute-action-due", due=words.plain_day(date.fromisoformat(action.due))) if action.due else ""
+    details = ", ".join(filter(None, (owner, due)))
+    if details:
+        return labelled(label, words.say("minute-action-line", task=task, details=details), words)
+    sentence = task if task.endswith(("?", "!", "…")) else f"{task}."
     return labelled(label, sentence, words)
 
 
@@ -76,7 +72,7 @@ def _make_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> tuple[R
         task = (*task, *runs(f" {words.say('action-kept')}", words))
     if action.earlier:
         task = (*task, *runs(f" ({words.say('status-before')})", words))
-    owner = name_person(action.owner, brief, words)
+    owner = name_person(action.owner, brief, words) if action.owner else ""
     return (
         runs(brief.minuted.action_numbers.get(action.id, ""), words),
         task,
@@ -89,7 +85,9 @@ def _make_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> tuple[R
 def _describe_status(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:
     """Give the status as of the document's date, so that it reads the same later."""
     moment = as_of(brief)
-    if action.done_at is not None and action.done_at <= moment:
+    if action.done_meeting == brief.meeting.id:
+        return words.say("minute-action-closed")
+    if not action.done_meeting and action.done_at is not None and action.done_at <= moment:
         return words.say("digest-became-done")
     today = moment.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
     return words.say("due-late" if action.due and action.due < today else "status-open")

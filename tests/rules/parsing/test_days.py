@@ -17,6 +17,7 @@ from bot.rules.parsing.days import day_typed
         *(
             "01/04/2025",
             "1/4/25",
+            "1 Apr 25",
             "1.4.2025",
             "01-04-2025",
             "01 04 2025",

@@ -20,7 +20,8 @@ from bot.services.interests.declarations import DeclareInterest, declare_interes
 from bot.services.interests.register import InterestsQuery, interests_of
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.minutes.actions import ActionsQuery, AddAction, actions_listed, add_action
+from bot.services.minutes.action_log import ActionsQuery, actions_listed
+from bot.services.minutes.actions import AddAction, add_action
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.attendance import AttendanceQuery, attendance
 from bot.services.read_models.documents import Document, DocumentQuery, document

@@ -17,6 +17,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.visibility import Readers
 from bot.services.imports.preview import PreviewQuery, preview_earlier
 from bot.services.imports.taking_in import CORRECTED, TakeEarlier, take_earlier
+from bot.services.minutes.actions import ChangeAction, RemoveAction, change_action, remove_action
 from bot.services.record.budgets import budgets_of
 from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import financial_log
@@ -27,7 +28,7 @@ from bot.views.bodies.erasing import instead
 from bot.views.papers.financial_log import financial_log as render_log
 from bot.views.papers.registers import registers as render_registers
 from bot.views.people.interests import entry
-from storage.facts import Person, PersonKind
+from storage.facts import EVERYONE, Person, PersonKind
 from tests.services.world import SECRETARY, TEAM, Query
 from tests.traces import read_columns
 
@@ -229,14 +230,60 @@ async def test_a_finished_action_is_not_imported_but_closes_the_one_that_was(wor
     assert await world.look(lambda tx: (len(tx.actions(world.body)), tx.actions_open(world.body))) == (1, ())
 
 
-@pytest.mark.parametrize(
-    "sheet", [{"Actions": [ACTIONS, ["Write", "Sam Jones"]]}, {"Interests": [INTERESTS, ["Sam Jones", "None"]]}]
-)
-async def test_a_name_that_fits_two_people_is_given_to_neither(world, sheet):
+async def list_actions(world):
+    actions = await world.look(lambda tx: tx.actions(world.body))
+    return sorted((action.words, action.owner, action.due) for action in actions)
+
+
+ACTION_LOG = [
+    ACTIONS,
+    ["Check the gutters", "RB", "4 Feb 27"],
+    ["Comment on the budget", "All", "Next meeting"],
+    ["Meet the auditor", "U02 / U03", "Spring 2027"],
+    ["Order grit", "U02", "31/02/2027"],
+    ["Repaint the gate", "", "1 March 2027"],
+]
+
+
+async def test_an_owner_or_date_that_cannot_be_read_is_kept_in_the_words_and_the_preview_says_so(world):
+    shown = await preview(world, {"Actions": ACTION_LOG})
+    kept = {reason: rows for (_, reason, _), rows in shown.review.readings.items() if reason.startswith("kept")}
+    assert kept == {"kept-owner": [2, 4], "kept-date": [3, 4, 5]}
+    assert str(list_sections(shown, words())).count("kept in the action’s words") == 2
+    await send(world, Actions=ACTION_LOG)
+    assert await list_actions(world) == [
+        ("Check the gutters (RB)", "", "2027-02-04"),
+        ("Comment on the budget (Next meeting)", EVERYONE, ""),
+        ("Meet the auditor (U02 / U03, Spring 2027)", "", ""),
+        ("Order grit (31/02/2027)", "U02", ""),
+        ("Repaint the gate", "", "2027-03-01"),
+    ]
+
+
+async def test_a_row_whose_owner_is_now_readable_corrects_its_action(world):
+    await send(world, Actions=ACTION_LOG[:2])
+    await send(world, "correct", Actions=[ACTIONS, ["Check the gutters", "U02", "4 Feb 27"]])
+    assert await list_actions(world) == [("Check the gutters", "U02", "2027-02-04")]
+
+
+@pytest.mark.parametrize("due", ["4 Feb 27", "5 Feb 27"])
+async def test_a_workbook_never_undoes_a_change_or_removal_made_in_quorate(world, due):
+    await send(world, Actions=[ACTIONS, ["Check the gutters", "U02", "4 Feb 27"], ["Order grit", "U03", "4 Feb 27"]])
+    ids = {action.words: action.id for action in await world.look(lambda tx: tx.actions(world.body))}
+    await world.do(remove_action, RemoveAction, SECRETARY, action=ids["Order grit"])
+    await world.do(change_action, ChangeAction, SECRETARY, action=ids["Check the gutters"], words="Check the gutters")
+    await send(world, "correct", Actions=[ACTIONS, ["Check the gutters", "U02", due], ["Order grit", "U03", due]])
+    assert await list_actions(world) == [("Check the gutters", "", "")]
+
+
+async def test_a_name_that_fits_two_people_is_given_to_neither(world):
+    sheet = {"Interests": [INTERESTS, ["Sam Jones", "None"]]}
     for person in ("U02", "U03"):
         await put_person(world, Person(team="", id=person, name="Sam Jones", kind=PersonKind.MEMBER))
     assert [finding.code for finding in (await send(world, **sheet)).errors.values()] == ["earlier-person-several"]
     assert not await world.look(lambda tx: tx.earlier_marks(world.body))
+    await send(world, Actions=[ACTIONS, ["Write", "Sam Jones"]])
+    assert await list_actions(world) == [("Write (Sam Jones)", "", "")]
 
 
 @pytest.mark.parametrize("kind", [PersonKind.MEMBER, PersonKind.DEACTIVATED])

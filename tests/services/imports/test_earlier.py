@@ -85,11 +85,12 @@ async def test_each_doubt_is_said_at_its_sheet_and_row_and_nothing_is_kept(world
             ["B", "1 May 2031", "", "", ""],
         ],
         "Minutes": [["Meeting held on", "Link to the minutes"], ["", "somewhere"]],
-        "Actions": [["Action", "Who"], ["Write", "Persom U02"], ["Write", ""]],
+        "Actions": [["Action", "Who"], ["Write", "Persom U02"], ["", "U02"]],
         "Interests": [
             ["Name", "Kind", "Interest", "Since", "Until"],
             ["U04", "odd", "x", "2026-02-01", "2026-01-01"],
             ["U04", "personal", "", "", ""],
+            ["Persom U02", "personal", "x", "", ""],
         ],
         "Budgets": [["Budget", "Source", "Amount"], ["Fund", "", "3"]],
     }
@@ -97,7 +98,6 @@ async def test_each_doubt_is_said_at_its_sheet_and_row_and_nothing_is_kept(world
     assert isinstance(answer, FieldErrors)
     found = [(sheet, row, answer.errors[name].code) for sheet, row, name in doubts_in_order(answer.errors)]
     assert found == [
-        ("Actions", 2, "earlier-person-unknown"),
         ("Actions", 3, "earlier-cell-missing"),
         ("Budgets", 0, "earlier-column-missing"),
         ("Budgets", 0, "earlier-column-missing"),
@@ -107,6 +107,7 @@ async def test_each_doubt_is_said_at_its_sheet_and_row_and_nothing_is_kept(world
         ("Interests", 2, "day-order"),
         ("Interests", 2, "earlier-kind-unknown"),
         ("Interests", 3, "earlier-cell-missing"),
+        ("Interests", 4, "earlier-person-unknown"),
         ("Minutes", 2, "earlier-cell-missing"),
     ]
     kept = await world.look(lambda tx: (tx.earlier_marks(world.body), tx.earlier_meetings(world.body)))

@@ -61,7 +61,7 @@ async def test_the_public_copy_reads_naturally_without_the_names_of_non_members(
     paper = minutes(await world.look(lambda tx: told_outside(tx, asked, brief)), EN)
     text, deputy = list(lines(paper)), f"unnamed deputy for Person {PEOPLE['third-sector']}"
     assert next(line for line in text if line.startswith("Present: ")).endswith(f", an {deputy}")
-    assert {"In attendance: Finance, the secretary", f"ACTION 26/1: An {deputy} to book the hall."} <= set(text)
+    assert {"In attendance: Finance, the secretary", f"ACTION 26/1: Book the hall (an {deputy})."} <= set(text)
     assert [word for word in (COLLEAGUE, SECRETARY, ATTENDING["finance"], "Too dear") if word in said_in(paper)] == []
 
 

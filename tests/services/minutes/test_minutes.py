@@ -3,14 +3,8 @@
 from __future__ import annotations
 
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.minutes.actions import (
-    ActionsQuery,
-    AddAction,
-    FinishAction,
-    actions_listed,
-    add_action,
-    finish_action,
-)
+from bot.services.minutes.action_log import ActionsQuery, actions_listed
+from bot.services.minutes.actions import AddAction, FinishAction, add_action, finish_action
 from bot.services.minutes.corrections import Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from storage.facts import ItemKind, ItemState, MinutesState
@@ -57,11 +51,10 @@ async def test_an_action_has_an_owner_and_a_day_and_is_late_after_it(world):
     assert await world.ask(actions_listed, ActionsQuery, PEOPLE["gp"]) == ()
 
 
-async def test_an_action_without_words_owner_or_a_real_day_is_answered_at_the_field(world):
+async def test_an_action_without_words_or_a_real_day_is_answered_at_the_field(world):
     meeting = await begun(world)
     answer = await world.do(add_action, AddAction, LEAD, meeting=meeting, words=" ", owner="", due="2026-02-30")
     assert {name: f.code for name, f in answer.errors.items()} == {
         "words": "text-empty",
-        "owner": "owner-missing",
         "due": "due-unreadable",
     }

@@ -233,7 +233,7 @@ async def check_parts(documents, whole):
     assert file_name(both, EN, "pdf").endswith("-minutes-parts-1-and-2-confidential.pdf")
     assert file_name(first, EN, "pdf").endswith("-minutes-part-1.pdf")
     expected = [
-        f"ACTION 26/{series}{number}: {name('lead')} to w{text[1:]}."
+        f"ACTION 26/{series}{number}: {text} ({name('lead')})."
         for series, is_secret in (("", False), ("C", True))
         for number, text in enumerate((text for text, secret in played.actions if secret is is_secret), 1)
     ]

@@ -248,9 +248,8 @@ AFTER_IT = (
 ONCE_THE_NOTE_IS_EDITED = (
     Step(who=SECRETARY, at=OPEN, fills={"became": "Yes, correct them", "words": "Thank you."}, sees=("Reply sent",)),
     Step(who=GP, at=MESSAGES, sees=("Your correction was accepted", "Thank you.")),
-    Step(who=GP, types="/quorate actions", sees=("Book the hall",)),
-    Step(who=GP, on=("Book the hall",), taps="action.done"),
-    Step(who=GP, types="/quorate actions", sees=("There are no open actions.",)),
+    Step(who=GP, types="/quorate actions", shows=("Book the hall",), keeps=True),
+    Step(who=GP, at=OPEN, taps="action.done", shows=("There are no open actions.",)),
     Step(who=SECRETARY, types="/quorate minutes", shows=("Carried",)),
     Step(who=GP, at=HOME, taps="menu", picks="Meetings and minutes", shows=("Additional meeting",)),
     Step(who="Dr Kwame Boateng", at="pcpg", types="/quorate agenda", keeps=True, shows=("agenda",)),

@@ -150,11 +150,9 @@ async def minutes_and_actions(workspace):
     await workspace.told(SECRETARY, "Correction to the draft minutes")
     await workspace.advance(timedelta(days=4))
     await workspace.slack.command(GP, CHANNEL, "/quorate actions")
-    listed = workspace.slack.messages(CHANNEL, GP)[-1]
-    assert listed["text"].startswith("Actions\n⚠️ Overdue: Book the hall")
-    await workspace.slack.press(GP, CHANNEL, listed["ts"], "action.done")
-    await workspace.slack.command(GP, CHANNEL, "/quorate actions")
-    assert workspace.slack.messages(CHANNEL, GP)[-1]["text"] == "There are no open actions."
+    assert "⚠️ Overdue: Book the hall" in words(workspace.slack.view(GP))
+    await workspace.slack.press_view(GP, "action.done")
+    assert "There are no open actions." in words(workspace.slack.view(GP))
 
 
 async def test_the_page_says_as_of_when_it_stands_and_is_drawn_anew_by_a_tap(workspace):

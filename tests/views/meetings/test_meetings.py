@@ -7,7 +7,6 @@ import dataclasses
 import pytest
 
 from bot.rules.facts.findings import Finding
-from bot.services.minutes.actions import ActionLine
 from bot.services.read_models.items import ItemBrief
 from bot.services.read_models.meeting import OtherEntry, OwnEntry
 from bot.services.read_models.meetings import NamedMeeting
@@ -30,7 +29,6 @@ from tests.views.meetings.meeting_briefs import (
     DATA,
     NAMES,
     SAY,
-    action,
     brief,
     called,
     calling,
@@ -87,9 +85,8 @@ def messages(own):
     )
     waiting = brief(own, entries_to_confirm=(OtherEntry(entry=approval, minutes_of=held),))
     yield "write-up-request", AT_MEETINGS["write-up-request"](waiting, DATA, SAY)
-    line = ActionLine(action=action(own), body=b.body(name=own), late=True, mine=True)
-    yield "actions", points.action_list((line,) * 30, SAY)
-    yield "no actions", points.action_list((), SAY)
+    for ended in ("removed", "reassigned"):
+        yield f"action-given ({ended})", points.action_given(closed(own), {"action": "A1", "ended": ended}, SAY)
     yield "meetings", meeting_pages.meetings((called(own), brief(own), closed(own)), SAY)
     yield "no meetings", meeting_pages.meetings((), SAY)
 

@@ -89,7 +89,7 @@ def test_attendance_says_who_came_late_left_early_or_missed_an_item(draw):
 @pytest.mark.parametrize(
     ("typed", "line"),
     [
-        ("Book the hall.", "ACTION 26/1: Holder of dental to book the hall by 5 December 2026."),
+        ("Book the hall.", "ACTION 26/1: Book the hall (Holder of dental, by 5 December 2026)."),
         ("NHS form for Ann", "ACTION 26/1: NHS form for Ann (Holder of dental, by 5 December 2026)."),
         ("Report to be sent", "ACTION 26/1: Report to be sent (Holder of dental, by 5 December 2026)."),
     ],

@@ -92,7 +92,7 @@ EVENTS = (
     Event("There are matters arising", says("Minutes", ARISING)),
     _was_agreed("A code of conduct is agreed", "Code of conduct"),
     _was_agreed("Three recommendations on committees are agreed, one amended", "Committees"),
-    Event("They have an action", says(". Committees", f"ACTION 27/1: {CAT} to update the committees")),
+    Event("They have an action", says(". Committees", "ACTION 27/1: Update the committees", f"terms ({CAT}).")),
     _was_agreed("Standing orders are adopted", "Standing orders"),
     _was_agreed("Four policies are adopted", "Policies"),
     _was_agreed("The year's dates are adopted", "Dates for the year"),

@@ -90,7 +90,7 @@ EVENTS = (
         workaround="They are minuted directly after it, as an item of their own.",
     ),
     Event("The Chair takes an action", says("Letter to practices", "ACTION 27/1:", "edraft the letter", ANN)),
-    Event("So does the whole board", says("Letter", "ACTION 27/2: All members to send comments on the letter.")),
+    Event("So does the whole board", says("Letter", "ACTION 27/2: Send comments on the letter (all members).")),
     Event("A topic is named for next time", says_only("Any other business", TOPIC)),
     Event("It ends at 5pm", says(HEAD, "Wednesday 3 March 2027, 3pm to 5pm")),
 )

@@ -153,7 +153,7 @@ EVENTS = (
         says("Payments", "RESOLVED, unanimously: That the seven payments listed be made.", "£663.50"),
         has_row("log", DAY, 66350),
     ),
-    Event("The clerk takes an action", says("Payments", f"ACTION 27/1: {SECRETARY} to send the payments to the bank.")),
+    Event("The clerk takes an action", says("Payments", f"ACTION 27/1: Send the payments to the bank ({SECRETARY}).")),
     Event(
         "A booking is agreed under other business",
         says("Hall booking", "RESOLVED, unanimously: That the hall be booked"),

@@ -90,7 +90,7 @@ EVENTS = (
     ),
     Event(
         "An officer will check what other approval is needed",
-        says("Terms", f"ACTION 27/1: {SECRETARY} to check what other approval is needed."),
+        says("Terms", f"ACTION 27/1: Check what other approval is needed ({SECRETARY})."),
     ),
 )
 STORY = Story(
