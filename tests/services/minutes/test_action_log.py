@@ -29,7 +29,7 @@ from bot.services.minutes.actions import (
 from bot.services.minutes.arising import read_arising
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.read_models.meeting import told_to
+from bot.services.read_models.meeting import meeting_brief, told_to
 from bot.text import words
 from bot.views.minutes.actions import action_given
 from bot.views.papers.documents import drawn
@@ -78,7 +78,8 @@ async def list_tasks(world):
 
 async def read_message(world, meeting, person):
     (parcel,) = (parcel for parcel in await world.parcels("action-given") if parcel["to"] == person)
-    return action_given(await look(world, meeting, person), parcel["data"], words())
+    brief = await world.ask(meeting_brief, MeetingQuery, person, meeting=meeting, reader=person, owed=True)
+    return action_given(brief, parcel["data"], words())
 
 
 async def read_log(world, person, **facts):
@@ -123,7 +124,7 @@ async def test_messages_and_tasks_follow_a_reassignment_and_a_removal(either):
     assert (await change(either, action, "Write to the bank", owner=NURSE, due="2026-12-09")).is_owner_told
     assert await list_tasks(either) == {"Write to the bank": ((NURSE,), "2026-12-09")}
     old, new = await read_message(either, meeting, GP), await read_message(either, meeting, NURSE)
-    assert old.text.startswith("Action no longer yours")
+    assert old.text.startswith("Action no longer yours: Write to the bank")
     assert ("action.done" in str(old.blocks), "action.done" in str(new.blocks)) == (False, True)
     refused(await either.do(finish_action, FinishAction, GP, action=action), "not-your-action")
 

@@ -15,13 +15,14 @@ async def reach_matters_arising(workspace, tasks):
     body = next(body for body in await store.bodies() if body.channel == CHANNEL)
     act = Act(team=body.team, person=SECRETARY, request="earlier", via="test")
     sheets = {"Actions": [["Action", "Who"], *([task, GP] for task in tasks)]}
+    sheets["Minutes"] = [["Meeting held on", "Link to the minutes"], ["1 May 2025", "https://files.example/minutes"]]
     assert isinstance(await store.run(take_earlier, TakeEarlier(act=act, body=body.id, sheets=sheets)), EarlierTaken)
     meeting = await read_store(workspace, lambda tx: tx.meetings(body.id, after=tx.now())[0])
     await workspace.move(to=meeting.held_at.isoformat())
     screen = console(workspace, SECRETARY)
     await screen.start("lead", *THERE)
     await screen.open_business()
-    await screen.go_to("atters arising")
+    await screen.go_to("inutes")
     return screen
 
 
