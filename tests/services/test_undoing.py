@@ -186,7 +186,7 @@ async def test_a_write_up_that_was_confirmed_is_still_corrected(world):
 @pytest.mark.parametrize("service", [confirm_result, confirm_and_finish, change_progress])
 async def test_a_result_that_the_chair_confirmed_is_still_corrected(world, service):
     meeting = await start_write_up(world, timedelta(), chair_confirms=True)
-    motion, item = await enter_motion(world, meeting), (await matters(world, meeting))[0].id
+    motion, item = await enter_motion(world, meeting, by=LEAD), (await matters(world, meeting))[0].id
     command, facts = {
         confirm_result: (ConfirmResult, {"decision": motion}),
         confirm_and_finish: (ConfirmAndFinish, {"decision": motion, "item": item, "outcome": ItemState.DONE}),
