@@ -119,11 +119,20 @@ class WordingChange:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SupportChange:
-    """Who proposed a motion, and then who seconded it."""
+    """Who proposed a motion ("" if that was not taken down), and then who seconded it."""
 
     kind: Literal["support"] = "support"
     decision: str
     people: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordedChange:
+    """Whether a motion's vote was a recorded vote, which names its voters to everyone who may read it."""
+
+    kind: Literal["recorded"] = "recorded"
+    decision: str
+    is_recorded: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -162,6 +171,7 @@ Change = (
     | VotesChange
     | WordingChange
     | SupportChange
+    | RecordedChange
     | ItemChange
     | OrderChange
     | ProxyChange

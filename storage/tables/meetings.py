@@ -56,8 +56,11 @@ class Sittings(Row, table=True):
     approving_meeting_at: datetime | None = column(Instant(), nullable=True)
     approved_outside_at: datetime | None = column(Instant(), nullable=True)
     taken_order: str | None = None
+    named_votes: str | None = None
     reopened_at: datetime | None = column(Instant(), nullable=True)
     has_entries: bool | None = None
+    name: str | None = column(Text(), nullable=True)
+    opening_words: str | None = column(Text(), nullable=True)
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),
@@ -105,6 +108,7 @@ class AgendaItems(Row, table=True):
     papers_withdrawn: str | None = None
     first_settled_at: datetime | None = column(Instant(), nullable=True)
     deferred_until: str | None = None
+    label: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),
@@ -203,6 +207,9 @@ class ActionPoints(Row, table=True):
     done_at: datetime | None = column(Instant(), nullable=True)
     position: str | None
     earlier: str | None
+    done_meeting: str | None
+    changed_at: datetime | None = column(Instant(), nullable=True)
+    removed_at: datetime | None = column(Instant(), nullable=True)
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),

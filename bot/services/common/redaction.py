@@ -25,7 +25,7 @@ _PUBLIC_FIELDS = {
     """,
     "AgendaItem": """
         team id body meeting place kind proposed_by proposed_at late state decision settled_at notified_at left_off_by
-        confidential matter standing renamed_at first_settled_at
+        confidential matter standing renamed_at first_settled_at label
     """,
     "Conflict": """
         team id decision seat declared_by kind declared_at ruling ruled_by ruled_at bars_seat bars_person asked
@@ -93,7 +93,7 @@ _PUBLIC_FIELDS = {
     "DeputyVote": "id person",
     "Dispute": "seats stands refused ratifiable again overtaken rescinded denials fallen is_left_to_new_vote meeting",
     "Endings": "upheld overruled corrected_votes is_corrected are_hands_final",
-    "HowReached": "is_planned",
+    "HowReached": "is_planned is_uncounted",
     "InDispute": "decision noticed ended",
     "Naming": "body people",
     "Periods": """
