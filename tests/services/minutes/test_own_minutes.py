@@ -50,6 +50,8 @@ from bot.services.registers.published import SiteQuery, site
 from bot.text import words
 from bot.views.messages import render
 from bot.views.minutes import drafted, own_file
+from storage.facts import PresenceState
+from storage.facts.record_corrections import AttendanceChange
 from tests.services.corrections import correcting
 from tests.services.meeting_world import LEAD, look, matters
 from tests.services.minutes.stored_world import (
@@ -116,8 +118,9 @@ async def hold_and_upload(world, file=WORD, *, confidential=False):
     return held
 
 
-async def mark_present(world, held, seat):
-    accepted(await correcting.draft(world, held.meeting, correcting.was_there(seat, held.open_item)))
+async def add_guest(world, held, name):
+    change = AttendanceChange(seat="", person=name, state=PresenceState.ATTENDING)
+    accepted(await correcting.draft(world, held.meeting, change))
     shown = (await correcting.read(world, held.meeting)).drafts.fingerprint
     facts = {"meeting": held.meeting, "reason": "A slip.", "shown": shown}
     assert not accepted(await world.do(save_corrections_and_store, SaveCorrections, SECRETARY, **facts)).is_waiting
@@ -202,8 +205,8 @@ async def test_she_is_asked_about_the_file_only_when_the_note_changes(world):
     notes = {(await matters(world, held.meeting))[-1].id: "Three posts will go."}
     accepted(await world.do(amend_and_store, AmendNotes, SECRETARY, meeting=held.meeting, notes=notes, summary="Posts"))
     assert await world.parcels(QUESTION) == []
-    for seat in ("medicines", "third-sector"):
-        await mark_present(world, held, seat)
+    for name in ("Ann Rees", "Bob Lloyd"):
+        await add_guest(world, held, name)
     assert [message["to"] for message in await world.parcels(QUESTION)] == [SECRETARY], "she is asked once"
     assert "Replace the file, or keep it" in await describe_question(world, held)
     assert await download(world, held) == WORD.data
