@@ -19,6 +19,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.parents import above
 from bot.services.read_models.agenda_papers import Enclosure, add_open_actions, list_enclosures
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief, told_to, with_stored_minutes
+from bot.services.read_models.minutes_file import FileQuery, read_file_data
 from bot.services.read_models.outside import NoticeBrief, last_closed, notice, told_outside
 from bot.services.read_models.report import ReportBrief, may_read, report
 from bot.services.read_models.uploads import ItemPaper, list_uploads, meeting_uploads
@@ -262,6 +263,7 @@ def _load_for_meeting(tx: Transaction, query: DocumentQuery) -> DocumentBrief | 
         part_two = part_two if brief.stored is None else brief.stored.part_two
     elif query.document in (Document.AGENDA, Document.PACK) and query.readers is Readers.MEMBERS:
         brief = add_open_actions(tx, brief, (person or "") if query.part_two else "")
+    enclosures = _find_enclosures(tx, query, brief)
     return DocumentBrief(
         document=query.document,
         body=brief.body,
@@ -269,8 +271,8 @@ def _load_for_meeting(tx: Transaction, query: DocumentQuery) -> DocumentBrief | 
         about=brief,
         readers=query.readers,
         part_two=part_two,
-        enclosures=_find_enclosures(tx, query, brief),
-        uploads=_find_uploads(tx, query, brief),
+        enclosures=enclosures,
+        uploads=(*_find_enclosed_files(tx, query, enclosures), *_find_uploads(tx, query, brief)),
     )
 
 
@@ -283,6 +285,16 @@ def _find_uploads(tx: Transaction, query: DocumentQuery, brief: MeetingBrief) ->
     listed = {entry.item.id for _, entry in brief.agenda}
     papers = list_uploads(tx, brief, person)
     return tuple(paper for paper in papers if paper.item in (listed if paper.is_open else part_two))
+
+
+def _find_enclosed_files(tx: Transaction, query: DocumentQuery, enclosures: tuple[Enclosure, ...]) -> list[ItemPaper]:
+    """Return the secretary's own PDFs of the enclosed minutes. A Word file can't join a pack."""
+    papers: dict[str, ItemPaper] = {}
+    for enclosure in enclosures:
+        file = enclosure.document.file if isinstance(enclosure.document, MeetingBrief) else None
+        if file and file.upload and file.upload.pages and read_file_data(tx, FileQuery(act=query.act, file=file)):
+            papers.setdefault(file.upload.id, ItemPaper(item=enclosure.item, upload=file.upload, is_open=True))
+    return list(papers.values())
 
 
 def _find_enclosures(tx: Transaction, query: DocumentQuery, brief: MeetingBrief) -> tuple[Enclosure, ...]:

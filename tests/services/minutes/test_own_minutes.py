@@ -10,6 +10,7 @@ from dataclasses import replace
 from zipfile import ZipFile
 
 import pytest
+from pypdf import PdfReader
 
 from bot.cli.publish import _write_site
 from bot.cli.site_folder import SiteFolder
@@ -18,6 +19,7 @@ from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
 from bot.handlers.core.stored_minutes import (
     amend_and_store,
+    approve_and_store,
     save_corrections_and_store,
     use_own_and_store,
 )
@@ -29,10 +31,14 @@ from bot.services.bodies.paper_erasure import ErasePaper, erase_paper, list_eras
 from bot.services.common.files import ORIGINAL
 from bot.services.common.visibility import Readers
 from bot.services.corrections.drafts import SaveCorrections
+from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.interests.publication import find_publication
 from bot.services.interests.publication_notices import WithholdInterest, withhold_interest
-from bot.services.minutes.copies import ReleaseMinutes, release_minutes
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
+from bot.services.minutes.copies import SEND, ReleaseMinutes, release_minutes
 from bot.services.minutes.corrections import AmendNotes, Correct, correct
+from bot.services.minutes.minutes import ApproveMinutes
 from bot.services.own_minutes import (
     AddPublicCopy,
     KeepOwnMinutes,
@@ -53,7 +59,8 @@ from bot.views.minutes import drafted, own_file
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
 from tests.services.corrections import correcting
-from tests.services.meeting_world import LEAD, look, matters
+from tests.services.meeting_world import LEAD, attended, called, look, matters
+from tests.services.minutes.smtp_server import open_post_box
 from tests.services.minutes.stored_world import (
     DENTIST,
     DISPUTE_NOTE,
@@ -61,14 +68,19 @@ from tests.services.minutes.stored_world import (
     NATURE,
     NURSE,
     OPEN_NOTE,
+    Held,
     approve,
+    begin_next_meeting,
     hold_meeting,
     read_every_edition,
     send,
     text,
 )
+from tests.services.minutes.test_copying import closed, copies, copying
+from tests.services.minutes.test_letters import carried
 from tests.services.secrecy.months import accepted
 from tests.services.world import GUEST, SECRETARY, refused
+from tests.services.write_up_world import enter_motion
 from tests.writers.uploaded import make_pdf, make_word
 
 WORD = CheckedFile(title="November minutes", ending="docx", data=make_word("As the clerk wrote them"))
@@ -232,6 +244,61 @@ async def test_making_an_item_confidential_suspends_the_file_until_she_confirms_
     keep = {"meeting": held.meeting, "confirmed": await tick(world, held)}
     accepted(await world.do(keep_own_minutes, KeepOwnMinutes, SECRETARY, **keep))
     assert (await look(world, held.meeting, GP)).file.upload.title == WORD.title
+
+
+async def test_after_a_reopening_the_file_goes_out_again_with_the_new_note(world):
+    held = await hold_and_upload(world)
+    accepted(await world.do(reopen_meeting, ReopenMeeting, SECRETARY, meeting=held.meeting, reason="Too early."))
+    accepted(
+        await world.do(take_item, TakeItem, SECRETARY, item=(await matters(world, held.meeting))[2].id, reopen=True)
+    )
+    await enter_motion(world, held.meeting, 2, text="That we open on Sundays.")
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=held.meeting, confirmed=True))
+    assert await download(world, held) is None, "members have no draft until it is sent again"
+    await send(world, held)
+    assert await download(world, held) == WORD.data
+    assert "That we open on Sundays" in await text(world, held, NURSE)
+    assert "Replace the file, or keep it" in await describe_question(world, held)
+    accepted(await upload(world, held, PDF))
+    assert "nothing more to decide" in await describe_question(world, held)
+
+
+@pytest.mark.e2e
+async def test_the_next_pack_has_her_pdf_unless_it_is_suspended(world):
+    async def read_pack():
+        brief = await world.ask(document, DocumentQuery, NURSE, document=Document.PACK, about=following)
+        file = await make_file(world.store, world.act(NURSE), brief, "en", "pdf")
+        return " ".join(page.extract_text() for page in PdfReader(io.BytesIO(file.data)).pages)
+
+    held = await hold_and_upload(world, PDF)
+    following = await begin_next_meeting(world)
+    assert (await read_pack()).count("Corrected by the clerk") == 1
+    await world.do(keep_confidential, KeepConfidential, LEAD, item=held.open_item, reason="Staffing")
+    assert "Corrected by the clerk" not in await read_pack()
+
+
+@pytest.mark.e2e
+async def test_an_emailed_copy_has_the_public_pdf_and_the_note_but_not_the_committees_file(world):
+    held = Held(await closed(world), "", "", "", "")
+    accepted(await upload(world, held))
+    following = await called(world, date="2027-02-11", kind="ordinary")
+    world.now = (await world.look(lambda tx: tx.meeting(following))).held_at
+    accepted(await world.do(begin, Begin, LEAD, meeting=following))
+    await attended(world, following, ("ccg-chief-finance-officer",))
+    accepted(await world.do(approve_and_store, ApproveMinutes, LEAD, meeting=held.meeting))
+    accepted(await add_copy(world, held))
+    accepted(await copies(world, held.meeting, (await copying(world, held.meeting)).missing[0].key, way=SEND))
+    async with open_post_box() as box:
+        await carried(world, box.url)
+    (letter,) = box.letters
+    files = {part.get_filename(): part.get_content() for part in letter.iter_attachments()}
+    assert list(files) == [
+        "pmg-2026-12-10-minutes.pdf",
+        "pmg-2026-12-10-minutes-note-of-decisions.pdf",
+        "pmg-2026-12-10-cofnodion-nodyn-o-benderfyniadau.pdf",
+    ]
+    assert files["pmg-2026-12-10-minutes.pdf"] == PUBLIC.data
+    assert "A note of attendance and decisions is also attached" in letter.get_body(("plain",)).get_content()
 
 
 async def publish(world, folder):

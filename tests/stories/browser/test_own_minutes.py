@@ -7,8 +7,10 @@ from datetime import datetime
 import pytest
 from playwright.async_api import expect
 
+from bot.handlers.meetings import own_minutes
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from storage.facts import Act
+from tests.outside.pages import run
 from tests.stories.meetings.running import LEAD, SECRETARY, console
 from tests.stories.papers.test_own_minutes import hold_meeting, start_next_meeting
 from tests.stories.window import PICTURES
@@ -18,14 +20,13 @@ pytestmark = pytest.mark.browser
 
 
 async def make_confidential(demo, meeting):
-    act = Act(team=(await demo.demo.store.bodies())[0].team, person=LEAD)
-    command = KeepConfidential(act=act, item="", reason="Legal advice")
-    items = await demo.demo.store.read(lambda tx, _: tx.items(meeting), command)
+    items = await run(demo, lambda tx: tx.items(meeting))
     item = next(item.id for item in items if item.title == "Flu clinics")
-    await demo.demo.store.run(keep_confidential, KeepConfidential(act=act, item=item, reason="Legal advice"))
+    act = Act(team=demo.slack.world.team_id, person=LEAD)
+    await demo.demo.bot.store.run(keep_confidential, KeepConfidential(act=act, item=item, reason="Legal advice"))
 
 
-async def test_the_secretarys_own_minutes_are_sent_kept_approved_and_given_a_public_copy(demo, visit):
+async def test_the_secretarys_own_minutes_are_sent_kept_approved_and_given_a_public_copy(demo, visit, monkeypatch):
     async def press(action, shows):
         await window.tap(window.dialog, action)
         await expect(window.dialog).to_contain_text(shows)
@@ -46,6 +47,7 @@ async def test_the_secretarys_own_minutes_are_sent_kept_approved_and_given_a_pub
         await window.type("/quorate minutes")
         await expect(window.dialog).to_be_visible()
 
+    monkeypatch.setattr(own_minutes, "WAIT_SECONDS", 0)  # Reading a PDF can take longer than Slack waits.
     PICTURES.mkdir(exist_ok=True)
     demo.now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     await hold_meeting(demo)
@@ -76,6 +78,7 @@ async def test_the_secretarys_own_minutes_are_sent_kept_approved_and_given_a_pub
     await window.fill(confirmed="The PDF leaves all of this out")
     await window.picture("public-copy")
     await window.send()
-    await expect(window.dialog).to_contain_text("get the public copy")
+    await expect(window.dialog).to_contain_text("The public copy has been saved")
+    await reopen()
     await press("minutes.public-copy", "The file must leave out")
     await press("minutes.remove-copy", "has been removed")
