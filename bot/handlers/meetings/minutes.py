@@ -36,7 +36,7 @@ from bot.text import words as get_words
 from bot.views.components import pages
 from bot.views.meetings import forms
 from bot.views.meetings.meeting import heading
-from bot.views.meetings.times import read_changed_times
+from bot.views.meetings.times import read_changed_times, read_changed_venue
 from bot.views.minutes import copy_forms, corrections, notes
 from bot.views.minutes.copies import copying_lines
 from bot.views.papers.documents import drawn
@@ -75,6 +75,7 @@ async def amend(desk: HandlerContext, tap: Interaction) -> Answer:
         summary=summary,
         shown=tap.prefilled,
         times=read_changed_times(tap.all_entered, tap.view),
+        place=read_changed_venue(tap.all_entered, tap.view),
     )
     result = await desk.run(amend_and_store, command)
     redrafted = (
@@ -114,6 +115,7 @@ async def answer_asked(desk: HandlerContext, tap: Interaction) -> Answer:
         elsewhere=notes_elsewhere(tap),
         shown=tap.prefilled,
         times=read_changed_times(tap.all_entered, tap.view),
+        place=read_changed_venue(tap.all_entered, tap.view),
         needs_change=True,
     )
     return await respond_to_meeting_form(

@@ -1,10 +1,12 @@
-"""Change a meeting's venue or joining link and tell everyone invited. Its date and its notice stand."""
+"""Change a meeting's venue or joining link, or correct it for the minutes. Its date and its notice stand."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.links import PLACE_LIMIT, links_typed
+from bot.services.common.fields import check_words, clean_text
 from bot.services.people.at_meeting import announce_at, change, tell_at, unfit_at
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.meeting_notices import list_told_of_changes
@@ -49,3 +51,23 @@ def change_venue(tx: Transaction, meeting: MeetingFacts, place: str, reason: str
         for person in list_told_of_changes(tx, meeting):
             tell_at(tx, "venue-changed", meeting, person, fact.id, moving=fact.id)
     return VenueChanged(meeting=ident, held_at=held_at.isoformat(), is_announced=is_announced)
+
+
+def check_minuted_venue(typed: str | None) -> dict[str, Finding]:
+    """Return the error in a venue that was entered for the minutes, by field. It may be empty."""
+    error = check_words(_clean_venue(typed or ""), name="note", limit=PLACE_LIMIT, required=False)
+    return {"place": error} if error else {}
+
+
+def amend_venue(tx: Transaction, meeting: MeetingFacts, typed: str | None) -> bool:
+    """Record where a meeting was held, telling no one, and return whether that differs. None changes nothing."""
+    if typed is None or (place := _clean_venue(typed)) == meeting.sitting.place:
+        return False
+    change(tx, meeting, place=place)
+    data = {"meeting": meeting.meeting.id, "place": tx.text(place) if place else None, "reason": None}
+    tx.log(meeting.body.id, "slack:meeting:venue-changed", data)
+    return True
+
+
+def _clean_venue(typed: str) -> str:
+    return clean_text(links_typed(typed))

@@ -14,6 +14,7 @@ from bot.services.common.files import Tongue, Wanted, send_file
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.visibility import Shown, can_see
+from bot.services.meetings.venue import amend_venue, check_minuted_venue
 from bot.services.minutes.minutes import approved_already, name_draft
 from bot.services.people.at_meeting import load_meeting, members, refuse_at, retell_at, roles_at, tell_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
@@ -51,6 +52,8 @@ class AmendNotes:
     shown: Mapping[str, str] = field(default_factory=dict)
     """The text that each field of the form opened with, by field. Anything saved since is kept."""
     times: EnteredTimes = NO_TIMES
+    place: str | None = None
+    """The venue, or None to keep it."""
 
 
 @service_result
@@ -90,6 +93,7 @@ class AnswerCorrection:
     times: EnteredTimes = NO_TIMES
     needs_change: bool = False
     """Refuse to accept a request if nothing in the minutes has changed since it was made."""
+    place: str | None = None
 
 
 @service_result
@@ -103,7 +107,7 @@ class CorrectionAnswered:
 def amend_notes(
     tx: Transaction, command: AmendNotes, store_copies: StoreCopies | None = None
 ) -> NotesAmended | Refusal | FieldErrors:
-    """Change the notes and times of a meeting that is over. The log keeps each version.
+    """Change the notes, times and venue of a meeting that is over. The log keeps each version.
 
     Once the draft has been sent, a change is an accepted correction: it is listed, and members get the new draft.
     """
@@ -117,14 +121,14 @@ def amend_notes(
     if finding is not None:
         return refuse_at(tx, "minutes-noting", finding, meeting)
     notes, elsewhere, has_joined = _merge_with_saved(tx, command)
-    errors = wrong_notes(notes, elsewhere) | check_times(meeting, command.times)
+    errors = wrong_notes(notes, elsewhere) | check_times(meeting, command.times) | check_minuted_venue(command.place)
     summary = clean_text(command.summary or "", lines=True)
     if (error := check_words(summary, name="text", limit=WORDS_LIMIT, required=is_sent)) is not None:
         errors["summary"] = error
     if errors:
         return FieldErrors(errors=errors)
     changed = amended(tx, meeting, notes, elsewhere)
-    count = len(changed) + amend_times(tx, meeting, command.times)
+    count = len(changed) + amend_times(tx, meeting, command.times) + amend_venue(tx, meeting, command.place)
     if is_sent and count:
         request = _record_request(tx, meeting, summary)
         answer = _record_answer(tx, meeting, request, "", taken=True)
@@ -226,13 +230,16 @@ def answer_correction(
     words = clean_text(command.words, lines=True)
     notes, elsewhere, has_joined = _merge_with_saved(tx, command)
     errors = wrong_notes(notes, elsewhere) | check_times(meeting, command.times) if command.taken else {}
+    errors |= check_minuted_venue(command.place) if command.taken else {}
     if (error := check_words(words, name="text", limit=WORDS_LIMIT, required=not command.taken)) is not None:
         errors["words"] = error
     if errors:
         return FieldErrors(errors=errors)
 
     changed = amended(tx, meeting, notes, elsewhere) if command.taken else ()
-    is_changed = command.taken and amend_times(tx, meeting, command.times) + len(changed)
+    is_changed = command.taken and (
+        amend_times(tx, meeting, command.times) + amend_venue(tx, meeting, command.place) + len(changed)
+    )
     if command.taken and command.needs_change and not is_changed and not _is_changed_since(tx, meeting, request):
         return FieldErrors(errors={"became": Finding(code="correction-not-made", met=False, reading="entry")})
     answer_id = _record_answer(tx, meeting, request.id, words, taken=command.taken)

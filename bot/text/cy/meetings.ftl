@@ -473,6 +473,7 @@ notes-other-item = Dangos nodiadau eitem arall
     .hint = Nid oes lle i bob un ar unwaith. Mae eich newidiadau’n aros yn y ffurflen.
 minutes-cut = Nid oes lle i’r gweddill yma. Lawrlwythwch y cofnodion i’w ddarllen.
 notes-amended-done = Mae’r nodiadau wedi’u cadw. Bydd yr aelodau’n eu gweld pan anfonwch y drafft.
+notes-venue = Lleoliad
 notes-summary = Beth ydych wedi’i newid?
     .hint = Caiff yr aelodau ddrafft newydd, a rhestrir hyn gyda’r cywiriadau.
 notes-redrafted-done = Mae’r nodiadau wedi’u cadw. Caiff yr aelodau’r drafft newydd.

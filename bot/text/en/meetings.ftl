@@ -480,6 +480,7 @@ notes-other-item = Show another item’s notes
     .hint = They don’t all fit at once. Your changes stay in the form.
 minutes-cut = The rest doesn’t fit here. Download the minutes to read it.
 notes-amended-done = Notes saved. Members will see them when you send the draft.
+notes-venue = Venue
 notes-summary = What have you changed?
     .hint = Members get a new draft, and this is listed with the corrections.
 notes-redrafted-done = Notes saved. Members will get the new draft.

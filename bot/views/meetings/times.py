@@ -1,9 +1,10 @@
-"""The Started and Ended fields, in the forms that close a meeting and that edit its minutes."""
+"""The fields for when and where a meeting was held, in the forms that close it and that edit its minutes."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from bot.rules.parsing.links import PLACE_LIMIT
 from bot.services.people.meeting_times import EnteredTimes, find_times
 from bot.views.components import form
 from bot.views.components.form import question
@@ -34,3 +35,14 @@ def read_changed_times(values: Mapping[str, str], view: Mapping[str, Any]) -> En
     inputs = (block for block in view["blocks"] if block["type"] == "input")
     shown = {block["block_id"]: block["element"].get("initial_time", "") for block in inputs}
     return read_times({name: value for name, value in values.items() if value != shown.get(name)})
+
+
+def render_venue(brief: MeetingBrief, words: Words) -> Block:
+    field = question("place", "notes-venue", words, optional=True)
+    return form.typed(field, entered=brief.sitting.place, most=PLACE_LIMIT)
+
+
+def read_changed_venue(values: Mapping[str, str], view: Mapping[str, Any]) -> str | None:
+    """Return the venue if the reader changed it, and otherwise None."""
+    shown = (block["element"].get("initial_value", "") for block in view["blocks"] if block["block_id"] == "place")
+    return None if values.get("place", "") == next(shown, "") else values.get("place")

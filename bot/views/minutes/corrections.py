@@ -13,7 +13,7 @@ from bot.views.components.files import file_button
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
 from bot.views.meetings.meeting import render_message, which
-from bot.views.meetings.times import render_times
+from bot.views.meetings.times import render_times, render_venue
 from bot.views.minutes.notes import note_fields
 from bot.views.papers.corrected import answer_to, became, redraft
 
@@ -91,7 +91,8 @@ def answering(brief: MeetingBrief, words: Words, *, asked: str) -> Block:
         form.typed(question("words", "correction-words", words, optional=True), lines=True, most=NOTE),
     ]
     if notes := note_fields(brief, words):
-        fields += [rich(paragraph(words.say("correction-notes"), bold=True)), *render_times(brief, words), *notes]
+        fields += [rich(paragraph(words.say("correction-notes"), bold=True)), *render_times(brief, words)]
+        fields += [render_venue(brief, words), *notes]
     quoted = rich(
         paragraph(words.say("correction-said", who=person(request.person))), quote(own_lines(request.words, NOTE))
     )

@@ -14,7 +14,7 @@ from bot.views.components.form import Field, question
 from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.partners_away import partners_away
-from bot.views.meetings.times import render_times
+from bot.views.meetings.times import render_times, render_venue
 from bot.views.papers.head import OTHER
 from bot.views.papers.runs import tongue_of
 
@@ -32,7 +32,7 @@ OTHER_ITEM = "other-item"
 
 
 def notes(brief: MeetingBrief, words: Words) -> Block:
-    """Render the form for the times and each item's notes. Once the draft has been sent, it asks what has changed."""
+    """Render the form for the times, venue and each item's notes. Once the draft is sent, it asks what has changed."""
     summary = form.typed(question("summary", "notes-summary", words), lines=True, most=NOTE)
     return form.sheet(
         "minutes.notes",
@@ -42,6 +42,7 @@ def notes(brief: MeetingBrief, words: Words) -> Block:
             *partners_away(brief, "", words),
             *([summary] if brief.sitting.minutes == "draft" else []),
             *render_times(brief, words),
+            render_venue(brief, words),
             *note_fields(brief, words),
         ],
         words,

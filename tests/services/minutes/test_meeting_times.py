@@ -6,12 +6,13 @@ from datetime import timedelta
 
 import pytest
 
+from bot.rules.parsing.links import PLACE_LIMIT
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.people.meeting_times import EnteredTimes
 from bot.text import words
-from bot.views.meetings.times import read_changed_times, render_times
+from bot.views.meetings.times import read_changed_times, read_changed_venue, render_times
 from bot.views.papers import first_minutes
 from bot.views.papers.minutes import minutes
 from storage.facts import PresenceState
@@ -123,8 +124,32 @@ async def test_the_times_in_approved_minutes_cannot_be_changed(world):
     await stored_world.send(world, held)
     await stored_world.approve(world, held)
     fields = {"meeting": held.meeting, "notes": {}, "summary": "The time", "times": EnteredTimes(ended="23:00")}
+    fields["place"] = "The pub"
     assert hasattr(await world.do(amend_notes, AmendNotes, SECRETARY, **fields), "finding")
     assert (await look(world, held.meeting)).sitting.end_time is None
+    assert (await look(world, held.meeting)).sitting.place != "The pub"
+
+
+async def test_the_venue_is_entered_corrected_and_removed_after_the_meeting(world):
+    meeting = await run_meeting(world, 5, 60)
+    await close(world, meeting)
+
+    async def amend(place):
+        return await world.do(amend_notes, AmendNotes, SECRETARY, meeting=meeting, notes={}, place=place)
+
+    assert [(await amend(place)).changed for place in (" Village hall ", "Village hall", None)] == [1, 0, 0]
+    assert await read_line(world, meeting, words().say("paper-where")) == f"{words().say('paper-where')} Village hall"
+    assert (await amend("x" * (PLACE_LIMIT + 1))).errors.keys() == {"place"}
+    assert (await amend("x" * PLACE_LIMIT)).changed == (await amend("")).changed == 1
+    assert (await look(world, meeting)).sitting.place == ""
+    assert (await world.events()).count("slack:meeting:venue-changed") == 3
+    assert await world.parcels("venue-changed") == []
+
+
+def test_a_form_left_open_sends_the_venue_only_if_it_was_changed():
+    view = {"blocks": [{"type": "input", "block_id": "place", "element": {"initial_value": "Hall"}}]}
+    assert [read_changed_venue({"place": typed}, view) for typed in ("Hall", "Library", "")] == [None, "Library", ""]
+    assert read_changed_venue({}, {"blocks": []}) is None
 
 
 def test_a_form_left_open_sends_only_the_time_that_was_changed():
