@@ -72,6 +72,8 @@ class Version:
     """When each correction was applied, with the cost that could be spent until then."""
     spent: Sum | None = None
     """The amount that was recorded on this decision as already spent under the whole commitment."""
+    lacks_cost: bool = False
+    """Its cost was not stated, so it allows no spending even while it is in force."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -196,7 +198,8 @@ class _Replay:
         before, self.states = self.states, {name: self._find_state(name) for name in self.own}
         ended = (name for name, state in self.states.items() if not state.is_in_force)
         self.ended_at.update({name: at for name in ended if name in before and before[name].is_in_force})
-        self._allow(self.map_costs(State.IN_FORCE))
+        unstated = {version.decision for version in self.versions if version.lacks_cost}
+        self._allow({name: cost for name, cost in self.map_costs(State.IN_FORCE).items() if name not in unstated})
 
     def _apply_event(self, event: _Event) -> None:
         version = self.versions[event.version]

@@ -220,8 +220,8 @@ class Decision:
 
     @property
     def names_spending(self) -> bool:
-        """Whether it has a cost, or a member reported spending. A rescission only inherits the rule for a report."""
-        return not self.rescinds and (bool(self.amount_pence) or self.said_money)
+        """Whether it has a cost, stated or not, or a member reported one. A rescission only inherits the rule."""
+        return not self.rescinds and (bool(self.amount_pence or self.lacks_cost) or self.said_money)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -115,6 +115,7 @@ class WordingChange:
     budget: str = ""
     cost_confirmed_by: str | None = None
     named_pence: int | None = None
+    lacks_cost: bool | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -241,7 +241,7 @@ def follows(terms: Terms, record: Any, kind: Any, ended: Ended, *, voted: bool, 
             return ended._replace(result="not-ratified")
         waiting |= {"ratification"} if record["ratified"] is None else set()
     signature = terms.form.get("signature")
-    if kind.get("needs_signature") and signature and record["signed"] is not True:
+    if kind.get("needs_signature") and signature and record["signed"] is not True and not record.get("lacks_cost"):
         if signature.get("veto") and record["signed"] is False:
             return ended._replace(result="vetoed")
         waiting |= set() if signature.get("within_days") and record.get("unopposed") else {"signature"}

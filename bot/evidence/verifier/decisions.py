@@ -77,6 +77,7 @@ class Decisions:
         self.follow_count(kind, ident, data)
         self.follow_report(kind, ident, data)
         self.follow_withdrawal(kind, ident)
+        self.follow_signature(kind, ident)
         self.problems += self.write_ups.add(
             kind, said, is_corrected=ident in self.closed and self.corrections.covers(said)
         )
@@ -154,7 +155,9 @@ class Decisions:
         own = {ballot: vote["of"] for ballot, vote in votes.items() if vote.get("received") != "show-of-hands"}
         cost = data.get("amount_pence", opened.get("amount_pence")) or None
         record = json.loads(self.texts.get(data.get("record"), "{}"))
+        lacks_cost = (data if "text_sha" in data else opened).get("lacks_cost")
         is_changed = data.get("result") != before["result"] or cost != (opened.get("amount_pence") or None)
+        is_changed = is_changed or lacks_cost != opened.get("lacks_cost")
         self.check_correction(
             self.closed[ident],
             changes_result=is_changed,
@@ -162,6 +165,7 @@ class Decisions:
             changes_own_votes=bool(own) and (is_struck or "text_sha" in data or record.get("objections") is not None),
         )
         known["opened"] = {**opened, "amount_pence": cost, "class": data.get("class", opened.get("class"))}
+        known["opened"]["lacks_cost"] = lacks_cost
         if not is_struck:
             self.counted -= bool(known.get("is_counted"))
             self.check_result(ident, known, data)
@@ -225,7 +229,8 @@ class Decisions:
     def check_cost(self, terms: Terms, record: Any, known: Any) -> int | None:
         """Check that a record has the cost that the log gives, and return that cost."""
         cost = logged_cost(terms, known["opened"], known.get("report"))
-        if not fits_cost(terms, record, cost, is_reported=known.get("report") is not None):
+        is_marked_alike = bool(record.get("lacks_cost")) == bool(known["opened"].get("lacks_cost"))
+        if not (is_marked_alike and fits_cost(terms, record, cost, is_reported=known.get("report") is not None)):
             self.problems.append(
                 f"{known['closed']['ref']}: it was not counted under the rule for the cost in the log."
             )
@@ -266,6 +271,15 @@ class Decisions:
             self.problems.append(f"{known['ref']}: it was signed or ratified after it had been withdrawn.")
         elif kind in ("slack:ratification:recorded", "slack:ratification:voided"):
             known["is_answered"] = kind.endswith("recorded")
+
+    def follow_signature(self, kind: str, ident: str) -> None:
+        """Check that no one signed for spending whose cost was not stated."""
+        if (
+            kind == "slack:signature:given"
+            and ident in self.motions
+            and self.motions[ident]["opened"].get("lacks_cost")
+        ):
+            self.problems.append(f"{self.closed[ident]['ref']}: it was signed, although its cost was not stated.")
 
     def follow_count(self, kind: str, ident: str, data: Any) -> None:
         """Remember the latest count without names on an open motion. Three zeros mean that it has none."""

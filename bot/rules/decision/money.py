@@ -74,7 +74,7 @@ def is_rule_avoided(terms: Terms, decision_class: str, channel: Channel, named_p
     That is a signature, a higher majority, or another way of deciding.
     """
     used = terms.decision_class(decision_class)
-    other = find_class_for_cost(terms, used.id, named_pence) if used.financial else None
+    other = find_class_for_cost(terms, used.id, named_pence) if used.financial and named_pence else None
     other = other or find_money_class(terms, used.id, channel, named_pence)
     if other is None or other.least_pence < used.least_pence:
         return False

@@ -51,6 +51,8 @@ def decide_certain(terms: Terms, record: Record) -> Outcome:
         return Outcome(result=Result.INQUORATE, findings=(wrong_channel,))
     if record.rescinds:
         decision_class = replace(decision_class, ratification_only=False, needs_signature=False)
+    if record.lacks_cost:
+        decision_class = replace(decision_class, needs_signature=False)
     if record.channel is Channel.URGENT:
         return decide_by_one_person(terms, record, decision_class)
 

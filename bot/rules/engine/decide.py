@@ -56,6 +56,8 @@ def decide(terms: Terms, record: Record, at: datetime | None = None) -> Outcome:
         outcome = _decide_named(terms, record)
     else:
         outcome = decide_count(terms, record, record.unnamed, partial(_decide_named, terms))
+    if record.lacks_cost:
+        outcome = replace(outcome, findings=(*outcome.findings, Finding(code="cost-not-stated")))
     if record.closes_at is not None and at is not None and at < record.closes_at:
         findings = (Finding(code="still-open", facts={"closes_at": record.closes_at.isoformat()}), *outcome.findings)
         return replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=findings)

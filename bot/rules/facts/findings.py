@@ -112,6 +112,11 @@ class Outcome:
         return any(finding.code == "without-notice" for finding in self.findings)
 
     @property
+    def lacks_cost(self) -> bool:
+        """Whether it authorises no spending, because its cost was not stated."""
+        return any(finding.code == "cost-not-stated" for finding in self.findings)
+
+    @property
     def count_problem(self) -> Finding | None:
         """Why nothing was decided, if a count without names does not fit or needs them, or a corrected count ties."""
         codes = ("count-too-large", "names-needed", "tie-revealed")
@@ -152,6 +157,7 @@ CODES: Mapping[str, str] = {
     "rule-unchecked": "A rule that only a person can check has yet to be confirmed. facts: rule",
     "rule-confirmed": "A person confirmed that such a rule is met, or does not apply. met; facts: rule",
     "rule-not-met": "A person found that such a rule is not met, so the decision is not carried. met; facts: rule",
+    "cost-not-stated": "The cost was not stated, so the decision authorises no spending. facts: none",
     "unnamed-count": "The votes were counted without names. facts: for, against, abstain",
     "count-too-large": "A count without names has more votes than could be cast. met; facts: votes, entitled",
     "tie-revealed": "A correction revealed a tie on which no casting vote was given. met; facts: none",

@@ -230,6 +230,8 @@ class Record:
     rules_not_met: frozenset[str] = frozenset()
     stand_in_unconfirmed: bool = False
     """`stands_in` rests on someone else's word, and the chair has not yet confirmed it."""
+    lacks_cost: bool = False
+    """It is spending whose cost was not stated. It can be carried, but authorises nothing, so nothing is signed."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

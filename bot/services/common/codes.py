@@ -618,7 +618,8 @@ CODES: Mapping[str, str] = {
     "class-replaces-spending": (
         "The decision would replace spending in force, but has no cost or financial class. Facts: ref."
     ),
-    "amount-garbled": "The proposal mentions an amount that cannot be read. Facts: named.",
+    "amount-or-not-stated": "A motion to spend needs a cost, or must say that it was not stated.",
+    "amount-before-online-vote": "A motion that members vote on online must state its cost.",
     "amount-zero": "The cost of a financial decision must be more than zero.",
     "amount-missing": "This class of decision requires a cost.",
     "amount-not-a-number": "The amount cannot be read as pounds and pence. Facts: typed.",

@@ -16,6 +16,7 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import is_written_up
 from bot.services.console.steps import Stage, find_step
+from bot.services.decisions.amounts import is_not_stated
 from bot.services.decisions.casting_vote import Confirmed, ConfirmResult, confirm_result
 from bot.services.meetings.attendance import Noted, NoteOthers, note_others
 from bot.services.meetings.closing_checks import check_may_close
@@ -129,7 +130,8 @@ def set_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refusal
         return refuse_at(tx, "decision", finding, meeting)
     if command.stage is Stage.MOTION:
         text, cost = clean_text(command.text, lines=True), clean_text(command.cost)
-        checks = {"text": check_words(text, name="text", limit=TEXT_LIMIT), "amount": cost and parse_amount(cost)}
+        amount = parse_amount(cost) if cost and not is_not_stated(cost) else None
+        checks = {"text": check_words(text, name="text", limit=TEXT_LIMIT), "amount": amount}
         if errors := {name: check for name, check in checks.items() if isinstance(check, Finding)}:
             return FieldErrors(errors=errors)
         tx.update_item(item.id, motion_text=text, motion_cost=cost)
@@ -224,6 +226,7 @@ def change_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refu
     if step is not None and step.stage is Stage.TIE and (tie := tx.decision(step.decision)) is not None:
         # Only the same proposal can be put while the tie waits.
         cost = str(Decimal(tie.amount_pence) / 100) if tie.amount_pence else ""
+        cost = "not stated" if tie.lacks_cost else cost
         return set_progress(tx, replace(command, stage=Stage.MOTION, text=tie.text, cost=cost))
     if item is not None and item.state is ItemState.REFERRED:  # For a compromise after a split vote.
         taken = take_item(tx, TakeItem(act=command.act, item=item.id, reopen=True))

@@ -245,7 +245,7 @@ def _describe_effect(
         announced[0] != announced[1]
         or _get_result(before) is not _get_result(after)
         or (before.pence, before.is_disputed) != (after.pence, after.is_disputed)
-        or earlier.decision_class != decision.decision_class
+        or (earlier.decision_class, earlier.lacks_cost) != (decision.decision_class, decision.lacks_cost)
         or changes_result(_ignore_signature(before).outcome, _ignore_signature(after).outcome)
     )
     return Effect(

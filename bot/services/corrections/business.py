@@ -64,7 +64,8 @@ def find_standing(tx: Transaction, ident: str) -> Standing:
     facts = load_facts(tx, decision).as_confirmed
     outcome, dispute = outcome_now(tx, facts), dispute_of(tx, facts)
     if outcome is not None:
-        kept = (finding for finding in outcome.findings if outcome.is_void or finding.code == "casting-vote")
+        codes = ("casting-vote", "cost-not-stated")
+        kept = (finding for finding in outcome.findings if outcome.is_void or finding.code in codes)
         outcome = replace(outcome, findings=tuple(kept), refused={})
     return Standing(
         outcome=outcome,

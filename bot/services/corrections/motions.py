@@ -121,7 +121,9 @@ def _apply_edits(motion: Decision, edits: Edits, before: Poll) -> Decision:
         motion = replace(
             motion, title=title, text=text, decision_class=new.decision_class, amount_pence=new.amount_pence
         )
-        motion = replace(motion, cost_confirmed_by=new.cost_confirmed_by, named_pence=new.named_pence)
+        motion = replace(
+            motion, cost_confirmed_by=new.cost_confirmed_by, named_pence=new.named_pence, lacks_cost=new.lacks_cost
+        )
     return motion
 
 
@@ -217,9 +219,8 @@ def _store_result(tx: Transaction, stored: Decision, facts: DecisionFacts, edits
 
 def is_reworded(before: Decision, after: Decision) -> bool:
     """Return whether the words, type or cost differ, so that a signature would no longer be for this motion."""
-    return any(
-        getattr(before, name) != getattr(after, name) for name in ("title", "text", "decision_class", "amount_pence")
-    )
+    names = ("title", "text", "decision_class", "amount_pence", "lacks_cost")
+    return any(getattr(before, name) != getattr(after, name) for name in names)
 
 
 def _reword(tx: Transaction, motion: Decision) -> dict[str, Any]:
@@ -235,6 +236,7 @@ def _reword(tx: Transaction, motion: Decision) -> dict[str, Any]:
         "amount_pence": motion.amount_pence,
         "cost_confirmed_by": motion.cost_confirmed_by,
         "named_pence": motion.named_pence,
+        "lacks_cost": motion.lacks_cost,
         "text_sha": text_digest(motion),
         "veto_until": None,
         "unopposed_at": None,

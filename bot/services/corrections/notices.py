@@ -82,7 +82,8 @@ def tell_result(tx: Transaction, decision: Decision, stage: str, effect: Effect 
         data["was_pence"] = was.pence
     about = f"{decision.id}:{tx.new_id()}"
     announce(tx, RESULT, decision, data, about=about)
-    people = _list_spenders(tx, decision, stage, result) if terms.signature is not None and has_cost else set()
+    could_spend = has_cost and not (decision.lacks_cost and (was is None or not was.pence))
+    people = _list_spenders(tx, decision, stage, result) if terms.signature is not None and could_spend else set()
     for person in sorted(people - lift_stop_notices(tx, decision, data)):
         notify(tx, RESULT, decision, person, about, data=data)
     refresh(tx, decision)

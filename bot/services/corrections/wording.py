@@ -12,7 +12,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections.checks import UNCHANGED
 from bot.services.corrections.drafts import load_for_correction, store_draft
 from bot.services.corrections.options import list_business
-from bot.services.decisions.amounts import MONEY, NONE, SOME, Before, class_and_amount, find_cost_doubt
+from bot.services.decisions.amounts import MONEY, NONE, SOME, Before, class_and_amount, find_cost_doubt, lacks_cost
 from bot.services.decisions.cost_rule import choose_class
 from bot.services.decisions.funding import budget_named
 from bot.services.decisions.proposal import OpenDecision
@@ -56,8 +56,8 @@ def draft_wording(tx: Transaction, command: DraftWording) -> Drafted | Refusal |
     errors: dict[str, Finding] = {}
     change = _read_form(tx, meeting, business, command, errors)
     motion = business.decision
-    typed = (change.title, change.text, change.decision_class, change.amount_pence)
-    if not errors and typed == (motion.title, motion.text, motion.decision_class, motion.amount_pence):
+    names = ("title", "text", "decision_class", "amount_pence", "lacks_cost")
+    if not errors and all(getattr(change, name) == getattr(motion, name) for name in names):
         errors["text"] = Finding(code=UNCHANGED, met=False, reading="entry")
     return store_draft(tx, meeting, change, errors)
 
@@ -101,10 +101,11 @@ def _read_form(
         title=title,
         text=text,
         decision_class=kind,
-        amount_pence=pence if pence or motion.amount_pence else motion.amount_pence,
+        amount_pence=pence if pence or motion.amount_pence or lacks_cost(form) else motion.amount_pence,
         budget=budget if isinstance(budget, str) else "",
         cost_confirmed_by=confirmed_by,
         named_pence=named,
+        lacks_cost=lacks_cost(form) or None,
     )
 
 
@@ -117,6 +118,8 @@ def _recall_answer(motion: Decision, text: str, amount: str) -> str:
 
 def _find_cost_answer(motion: Decision, form: OpenDecision, pence: int | None) -> tuple[str | None, int | None]:
     """Return who confirms the corrected cost and the amount that the text names, or neither if it names no other."""
+    if lacks_cost(form):
+        return None, None
     doubt = find_cost_doubt(form, Before(words=""), pence)
     is_same = (pence or 0) == (motion.amount_pence or 0) and (doubt is None or doubt.pence == motion.named_pence)
     if is_same and motion.cost_confirmed_by and (doubt is not None or form.text == motion.text):

@@ -31,6 +31,7 @@ from bot.services.decisions.amounts import (
     class_and_amount,
     find_cost_doubt,
     garbled,
+    lacks_cost,
     pounds_named,
 )
 from bot.services.decisions.cost_rule import choose_class, find_replaced_cost
@@ -122,6 +123,7 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
         papers=extras["papers"] or None,
         cost_confirmed_by=form.opened_by if doubt else None,
         named_pence=doubt.pence if doubt else None,
+        lacks_cost=lacks_cost(form) or None,
         rescinds=form.rescinds,
     )
 
@@ -337,7 +339,9 @@ def in_both(form: OpenDecision, title: str, text: str, errors: dict[str, Finding
         translation = translations[name]
         extra_sums = [written for written, pence in pounds_named(translation).items() if pence not in sums]
         problem = check_words(translation, name=name, limit=limit, required=False)
-        if problem is None and (bad_sum := next(iter(extra_sums), "") or garbled(translation)):
+        if (unreadable := garbled(translation)) not in f"{title}\n{text}":
+            extra_sums.append(unreadable)
+        if problem is None and (bad_sum := next(iter(extra_sums), "")):
             problem = Finding(code="sum-not-in-both", met=False, facts={"named": bad_sum}, reading="entry")
         if problem is not None:
             errors[f"{name}_{form.elsewhere}"] = problem

@@ -309,6 +309,7 @@ def _freeze_decision(tx: Transaction, body: Body, draft: Draft, now: datetime) -
         rescinds=draft.rescinds or None,
         cost_confirmed_by=draft.cost_confirmed_by,
         named_pence=draft.named_pence,
+        lacks_cost=draft.lacks_cost,
     )
     return decision, electorate
 

@@ -48,7 +48,8 @@ class Draft:
     replaced_pence: int | None = None
     cost_confirmed_by: str | None = None
     named_pence: int | None = None
-    """This and the two fields above are as in `Decision`."""
+    lacks_cost: bool | None = None
+    """This and the three fields above are as in `Decision`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

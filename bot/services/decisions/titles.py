@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 RETITLED = "slack:decision:retitled"
+_SCALED = re.compile(r"\b\d+(?:\.\d+)?[km]\b", re.IGNORECASE)
 _NUMBER = re.compile(r"\d(?:[,.]?\d){2,}")
 _YEAR = re.compile(r"(?:19|20)\d\d")
 
@@ -92,9 +93,10 @@ def _is_minuted(tx: Transaction, decision: Decision) -> bool:
 
 
 def _list_amounts(title: str) -> list[int | str]:
-    """List the sums in a title, then any other number that could be read as one: three digits or more, and no year."""
+    """List the sums in a title, then any other number that could be read as one: 50k, or three digits and no year."""
     amounts: list[int | str] = []
     while written := money_named(title):
         amounts.append(pounds_named(written).get(written, written.casefold()))
         title = title.replace(written, " ", 1)
-    return [*amounts, *(number for number in _NUMBER.findall(title) if not _YEAR.fullmatch(number))]
+    numbers = (*_NUMBER.findall(title), *_SCALED.findall(title))
+    return [*amounts, *(number for number in numbers if not _YEAR.fullmatch(number))]

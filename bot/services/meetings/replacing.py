@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.reopening import find_reopened
-from bot.services.decisions.replaced_spending import check_spending_kept
+from bot.services.decisions.replaced_spending import ask_whole_cost, check_spending_kept
 from bot.services.record.confirmers import is_answerable
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import is_in_force
@@ -49,11 +49,13 @@ def check_replaces(tx: Transaction, item: AgendaItem, replaces: str, *, rescinds
 def check_motion_keeps_spending(
     tx: Transaction, terms: Terms, item: AgendaItem, draft: Draft, replaces: str
 ) -> FieldErrors | None:
-    """Return a form error if a motion that is not about money would replace spending in force."""
+    """Return a form error if a motion without a cost would replace spending in force."""
     if draft.rescinds:
         return None
     after = choose_replaced(tx, item, draft.text, replaces)
     earlier = find_reopened(tx, item.body, draft.text, after, put_before(tx, item))
+    if draft.lacks_cost and (problem := ask_whole_cost(tx, Channel.MEETING, earlier)) is not None:
+        return FieldErrors(errors={"amount": problem})
     problem = check_spending_kept(tx, terms, draft.decision_class, Channel.MEETING, earlier)
     return None if problem is None else FieldErrors(errors={"class": problem})
 

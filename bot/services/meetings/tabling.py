@@ -192,6 +192,7 @@ def _check_and_put(
     agreed = sought is not None and command.consensus == AGREED
     is_online = command.is_in_slack and not agreed and dispersed(meeting.terms, meeting.meeting, tx.now()) is None
     error = out_of_order(tx, meeting, item, draft.decision_class, command.supported_by, needs_names=is_online)
+    error = error or (_check_cost_is_stated(draft) if is_online else None)
     error = error or check_replaces(tx, item, command.replaces, rescinds=command.rescinds)
     error = error or check_motion_keeps_spending(tx, meeting.terms, item, draft, command.replaces)
     if (error := error or _check_all_heard(tx, roll, command, draft, agreed=agreed)) is not None:
@@ -209,6 +210,12 @@ def _check_and_put(
     motion = _put(tx, meeting.at_item(item.id), item, draft, agreed=agreed, form=command)
     _record_doubts(tx, meeting, item, links, tx.decision(motion.decision))
     return motion
+
+
+def _check_cost_is_stated(draft: Draft) -> FieldErrors | None:
+    """No correction can add a cost to what members have voted on themselves."""
+    finding = Finding(code="amount-before-online-vote", met=False, reading="entry")
+    return FieldErrors(errors={"amount": finding}) if draft.lacks_cost else None
 
 
 def _choose_earlier(tx: Transaction, item: AgendaItem, draft: Draft, command: PutDecision) -> str:

@@ -137,6 +137,8 @@ class DecisionStatus:
     conditions: Conditions = NO_CONDITIONS
     awaits_nomination: bool = False
     """The member's answer that it waits for is the Chair's, on a nomination to chair."""
+    lacks_cost: bool = False
+    """Its cost was not stated, which is why it authorises no spending if it is carried."""
 
     @property
     def is_final(self) -> bool:
@@ -185,6 +187,7 @@ def derive_status(
         is_veto_open=Waiting.SIGNATURE in steps and _has_finding(outcome, "veto"),
         conditions=conditions,
         awaits_nomination=outcome.awaits_nomination,
+        lacks_cost=outcome.lacks_cost,
     )
 
 
@@ -196,7 +199,8 @@ def _list_steps(outcome: Outcome, conditions: Conditions) -> tuple[Step, ...]:
         steps.add(APPROVAL)
     if conditions.has_casting_lapsed:
         steps.discard(Waiting.CASTING_VOTE)
-    if outcome.result is Result.CARRIED and conditions.is_unannounced and steps <= {Waiting.RATIFICATION}:
+    is_held = conditions.is_unannounced and not outcome.lacks_cost
+    if outcome.result is Result.CARRIED and is_held and steps <= {Waiting.RATIFICATION}:
         steps.add(RECEIPTS)
     return tuple(step for step in _STEP_ORDER if step in steps) if steps else ()
 
@@ -229,7 +233,7 @@ def _find_state(outcome: Outcome, steps: tuple[Step, ...], conditions: Condition
 
 
 def _find_carried_state(outcome: Outcome, steps: tuple[Step, ...], conditions: Conditions) -> State:
-    if conditions.is_unauthorised:
+    if conditions.is_unauthorised or outcome.lacks_cost:
         return State.UNAUTHORISED
     if conditions.is_chairs_action:
         return State.CHAIRS_ACTION_NOT_FINAL if steps else State.CHAIRS_ACTION

@@ -30,6 +30,8 @@ def text_digest(decision: Decision) -> str:
         content["papers"] = decision.papers
     if decision.rescinds:
         content["rescinds"] = True
+    if decision.lacks_cost:
+        content["lacks_cost"] = True
     translations = {name: dict(elsewhere_of(getattr(decision, name))) for name in ("title", "text")}
     if any(translations.values()):
         content["elsewhere"] = translations
@@ -69,7 +71,7 @@ def build_opening_log_entry(tx: Transaction, decision: Decision) -> dict[str, ob
 
 def describe_cost(decision: Decision) -> dict[str, object]:
     """Return what the audit log says of a cost besides its amount. Most decisions have none of these facts."""
-    names = ("replaced_pence", "cost_confirmed_by", "named_pence")
+    names = ("replaced_pence", "cost_confirmed_by", "named_pence", "lacks_cost")
     return {name: value for name in names if (value := getattr(decision, name)) is not None}
 
 

@@ -60,6 +60,7 @@ def _read_version(
         stop=min(_list_stops(tx, decision), default=None) if is_carried else None,
         corrections=(*corrections, *_list_allowed_after_refusal(tx, decision, signings, cost)),
         spent=_find_spent(tx, decision),
+        lacks_cost=bool(decision.lacks_cost),
     )
 
 

@@ -76,6 +76,7 @@ def undo_corrections(tx: Transaction, decision: Decision, since: datetime) -> De
         closed_at=decision.closed_at or decision.opened_at,
         outcome=_as_announced(before.outcome),
         amount_pence=before.pence,
+        lacks_cost=before.outcome.lacks_cost or None,
     )
 
 

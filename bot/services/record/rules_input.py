@@ -231,6 +231,7 @@ def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
         entry=_find_entry(facts, at_close=at_close),
         unnamed=facts.unnamed,
         cost_pence=decision.rule_cost_pence,
+        lacks_cost=bool(decision.lacks_cost),
     )
 
 
@@ -289,8 +290,9 @@ def build_positions(said: tuple[Statement, ...]) -> dict[str, Choice]:
 def serialize_record(record: Record) -> str:
     """Serialise a record canonically for the audit log, so that anyone who has it can recount the decision."""
     values = asdict(record)
-    if not record.stand_in_unconfirmed:
-        del values["stand_in_unconfirmed"]  # Records from before this fact existed keep their hashes.
+    for name in ("stand_in_unconfirmed", "lacks_cost"):
+        if not values[name]:
+            del values[name]  # Records from before these facts existed keep their hashes.
     return canonical(values).decode()
 
 

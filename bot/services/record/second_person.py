@@ -149,7 +149,7 @@ def _find_stake(terms: Terms, decision: Decision, channel: Channel) -> str:
     """Return whether carrying a decision commits "spending" that no signatory will see, binds "partners", or ""."""
     kind = terms.decision_class(decision.judged_as)
     is_signed_for = kind.needs_signature and terms.signature is not None
-    if (kind.financial or decision.amount_pence) and not (is_signed_for or decision.rescinds):
+    if (kind.financial or decision.amount_pence) and not (is_signed_for or decision.rescinds or decision.lacks_cost):
         return "spending"
     has_partners = len({terms.seat(seat).organisation for seat in terms.voters} - {None, ""}) > 1
     return "partners" if has_partners and needs_unanimity(kind.vote_in(channel).condition) else ""

@@ -39,7 +39,7 @@ def find_later_report(tx: Transaction, decision: Decision) -> MoneyWord | None:
 
 def with_cost(tx: Transaction, decision: Decision) -> Decision:
     """Return the decision for display. If it names no amount and a member has named one, it has the member's."""
-    word = None if decision.amount_pence else find_spending_word(tx, decision)
+    word = None if decision.amount_pence or decision.lacks_cost else find_spending_word(tx, decision)
     return replace(decision, amount_pence=word.amount_pence) if word and word.amount_pence else decision
 
 
@@ -48,7 +48,7 @@ def is_spending(tx: Transaction, decision: Decision) -> bool:
     if decision.rescinds:
         return False
     return (
-        bool(decision.amount_pence)
+        bool(decision.amount_pence or decision.lacks_cost)
         or tx.terms(decision.terms).classes[decision.judged_as].financial
         or find_spending_word(tx, decision) is not None
     )

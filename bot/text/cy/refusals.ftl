@@ -501,7 +501,8 @@ finding-amount-zero = Rhowch swm sy’n fwy na £0. Os nad yw’n hysbys eto, rh
 finding-amount-negative = Rhowch swm nad yw’n negatif
 finding-amount-too-large = Rhowch swm llai, gyda hyd at { $digits } digid gan gynnwys ceiniogau
 finding-amount-not-a-number = Rhowch swm fel 12,500 neu 1,234.50, mewn punnoedd. Ni all Quorate ddarllen “{ $typed }”
-finding-amount-garbled = Ysgrifennwch “{ $named }” fel £50,000 neu £1,234.50
+finding-amount-or-not-stated = Rhowch y gost. Os na chytunwyd ar swm, teipiwch “heb ei nodi”
+finding-amount-before-online-vote = Rhowch y gost. Mae ei hangen ar gyfer pleidlais ar-lein
 finding-amount-unclear = Ysgrifennwch y swm mewn ffigurau. Gallai “{ $named }” olygu { $less } neu { $more }
 
 ## Deadlines and dates

@@ -502,7 +502,8 @@ finding-amount-zero = Enter an amount above £0. If it isn’t known yet, enter 
 finding-amount-negative = Enter an amount that isn’t negative
 finding-amount-too-large = Enter a smaller amount, with up to { $digits } digits including pence
 finding-amount-not-a-number = Enter an amount like 12,500 or 1,234.50, in pounds. Quorate can’t read “{ $typed }”
-finding-amount-garbled = Write “{ $named }” like £50,000 or £1,234.50
+finding-amount-or-not-stated = Enter the cost. If no sum was agreed, type “not stated”
+finding-amount-before-online-vote = Enter the cost. A vote online needs one
 finding-amount-unclear = Write the amount in figures. “{ $named }” could mean { $less } or { $more }
 
 ## Deadlines and dates

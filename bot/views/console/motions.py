@@ -11,7 +11,7 @@ from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.services.common.fields import parse_amount
 from bot.services.console.steps import Stage
 from bot.services.console.ways import list_ways
-from bot.services.decisions.amounts import money_named
+from bot.services.decisions.amounts import is_not_stated, money_named
 from bot.services.decisions.decision_types import is_type_settled
 from bot.services.meetings.running import is_split
 from bot.services.record.matter_links import FIELD_PREFIX
@@ -99,7 +99,8 @@ def _ask_text(text: str, words: Words) -> Block:
 
 
 def _ask_cost(cost: str, words: Words) -> Block:
-    return form.typed(Field(name="amount", label=words.say("open-amount"), optional=True), entered=cost, most=AMOUNT)
+    field = Field(name="amount", label=words.say("open-amount"), hint=words.say("motion-cost-hint"), optional=True)
+    return form.typed(field, entered=cost, most=AMOUNT)
 
 
 def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
@@ -111,14 +112,17 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     blocks = [render_quote(item.item.motion_text or "")]
     if cost and isinstance(pence := parse_amount(cost), int):
         blocks.append(section(words.say("console-cost", amount=words.money(pence))))
+    elif is_not_stated(cost):
+        blocks.append(section(words.say("cost-not-stated")))
     blocks.append(form.picked(how, choices, entered=choices[0][0] if len(choices) == 1 else values.get("how", "")))
     if len(terms.classes) > 1 and not is_type_settled(terms):
         field = Field(name="class", label=words.say("open-class"))
         chosen = values.get("class") or _suggest_class(terms, has_cost=bool(cost))
         blocks.append(form.chosen(field, list_classes(terms, words), entered=chosen))
+    has_sum = bool(cost) and not is_not_stated(cost)
     has_supporters = needs_supporters(brief) or "proposed_by" in values or _names_proposers(console)
     blocks += [*ask_replaces(item, words), *(ask_supporters(brief, words) if has_supporters else ())]
-    blocks += funding.asked(item.budgets, words, values, optional=True, preset=item.preset_budget) if cost else []
+    blocks += funding.asked(item.budgets, words, values, optional=True, preset=item.preset_budget) if has_sum else []
     blocks += [block for block in consulted.asked(terms, words) if not block["optional"]]
     blocks += [*ask_different_question(item, brief, words), *_render_warnings(console, words)]
     change = button("console.discuss", words.say("console-change-motion"), console.step.key)

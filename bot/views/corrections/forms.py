@@ -227,13 +227,12 @@ class ChangeForm:
         if business is None:
             return [which_one]
         motion, words, terms = business.decision, self.words, self.brief.terms
+        cost = words.say("cost-not-stated") if motion.lacks_cost else sum_written(motion.amount_pence)
         fields = [
             which_one,
             form.typed(self._field("title", "correct-title"), entered=motion.title, most=TITLE_LIMIT),
             form.typed(self._field("text", "correct-text"), entered=motion.text, lines=True, most=TEXT_LIMIT),
-            form.typed(
-                self._field("amount", "correct-cost", optional=True), entered=sum_written(motion.amount_pence), most=30
-            ),
+            form.typed(self._field("amount", "correct-cost", optional=True), entered=cost, most=30),
         ]
         if motion.rescinds:
             return fields[:-1]  # It has no cost, and its type is that of the decision that it rescinds.

@@ -89,6 +89,7 @@ def describe_change(brief: MeetingBrief, change: Change | None, words: Words) ->
             return _describe_result(brief, change, words)
         case WordingChange():
             cost = words.say("correct-cost-is", cost=words.money(change.amount_pence)) if change.amount_pence else ""
+            cost = words.say("cost-not-stated") if change.lacks_cost else cost
             text = words.say("correct-wording-is", text=own_lines(change.text, MAX_QUOTED))
             return [strong(own(change.title, MAX_TITLE)), text, *filter(None, [cost])]
         case SupportChange():
@@ -206,7 +207,8 @@ def _describe_standing(standing: Standing, words: Words) -> str:
     counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
     figures = "" if standing.is_agreed or not any(counts.values()) else words.say("figures-votes", **counts)
     result = words.say("correct-standing-disputed") if standing.is_disputed else words.result(outcome)
-    return " · ".join(filter(None, (result, figures, words.money(standing.pence) if standing.pence else "")))
+    cost = words.money(standing.pence) if standing.pence else words.say("cost-not-stated") if outcome.lacks_cost else ""
+    return " · ".join(filter(None, (result, figures, cost)))
 
 
 def describe_awaited(brief: MeetingBrief, corrections: CorrectionSet, words: Words, *, author: str = "") -> list[str]:

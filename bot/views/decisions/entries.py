@@ -84,7 +84,7 @@ def describe_cost(decision: Decision, words: Words) -> str:
     """Give the cost and, if it was questioned, the amount that it was said not to be."""
     cost = words.money(decision.amount_pence) if decision.amount_pence else ""
     if decision.cost_confirmed_by is None:
-        return cost
+        return words.say("cost-not-stated") if decision.lacks_cost else cost
     stated = words.say("cost-entry", cost=cost) if cost else words.say("cost-entry.none")
     if decision.named_pence is None:
         return stated

@@ -162,7 +162,7 @@ class NextSteps:
             day = (words.date if self.in_document else words.past)(brief.signature.at, brief.zone)
             return words.say("next-signature-declined", who=by_names(brief, [brief.signature.person], words), date=day)
         if state is State.UNAUTHORISED:
-            return words.say("next-unauthorised")
+            return words.say("next-cost-not-stated" if self.outcome.lacks_cost else "next-unauthorised")
         if self.outcome.lacks_notice:
             return words.say("next-without-notice")
         if self.outcome.is_void:

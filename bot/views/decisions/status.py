@@ -76,7 +76,7 @@ def label_status(status: DecisionStatus, words: Words) -> str:
 
 def explain_status(status: DecisionStatus, words: Words, *, in_record: bool = False) -> list[str]:
     """List the sentences that follow a headline. With `in_record`, as in minutes, none of them is an instruction."""
-    sentences = []
+    sentences = [words.say("full-stop", sentence=words.say("cost-not-stated"))] if status.lacks_cost else []
     if status.successor and status.state is State.DISPUTED:
         sentences.append(words.say("overtaken-by", ref=status.successor))
     if status.state is State.REFERRED:
@@ -104,7 +104,7 @@ def describe_hold(status: DecisionStatus, words: Words) -> str:
         MayAct.NOT_YET: "hold-yet",
         MayAct.ONCE_SIGNED: "hold-veto" if status.is_veto_open else "hold-signature",
     }
-    is_spending = status.conditions.is_spending or status.conditions.is_unauthorised
+    is_spending = status.conditions.is_spending or status.state is State.UNAUTHORISED
     return words.say(keys[status.may_act], money="yes" if is_spending else "no") if status.may_act in keys else ""
 
 

@@ -431,7 +431,7 @@ def _describe_ratification(
     kind = "disputed" if status == "disputed" else "resolved" if answer.ratified else "not-ratified"
     result = words.say(f"minute-result-{kind}")
     label, details = words.say("paper-result", result=result), [_add_amount(decision, words)]
-    if item.spending is not None and item.spending.is_unauthorised:
+    if decision.lacks_cost or (item.spending is not None and item.spending.is_unauthorised):
         details.append(words.say("money-unauthorised"))
     if vote is not None:
         counts, proxied = heads(vote, terms), count_proxy_votes(terms, vote)

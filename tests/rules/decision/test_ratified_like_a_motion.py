@@ -16,7 +16,7 @@ EXCUSED = {
     "attempt": "A ratification is not put again, so a quorum or a stage for a later attempt does not apply.",
     **dict.fromkeys(("decided_by", "vote_called", "opened_at", "closes_at"), "These are for votes between meetings."),
     **dict.fromkeys(("signed", "unopposed", "ratified"), "These follow the count."),
-    "rescinds": "It changes only the steps that follow the count.",
+    **dict.fromkeys(("rescinds", "lacks_cost"), "These change only the steps that follow the count."),
     **dict.fromkeys(("seconds", "unsure", "weighed", "entry"), "Doubts about the answer are settled on the answer."),
     "vouched": "Everyone present is recorded as voting or not, so no proxy competes with their presence.",
     **dict.fromkeys(("positions", "lacks_authority", "unreasoned"), "These are statements on an open decision."),

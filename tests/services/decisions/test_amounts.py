@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from time import process_time
+from timeit import repeat
+
 import pytest
 
 from bot.services.common.fields import FieldErrors
@@ -22,22 +25,17 @@ from tests.services.write_up_world import get_result
         ("A grant of £ 500.", "£ 500"),
         ("It costs 2,000 pounds.", "2,000 pounds"),
         ("It costs 2 million pounds", "2 million pounds"),
-        ("Up to 50k a year", "50k"),
-        ("That we pay 50,000 to the hub.", "pay 50,000"),
-        ("Spend up to 300.", "Spend up to 300"),
-        ("Talu 500 i’r hwb", "Talu 500"),
+        ("Up to £5k a year", "£5k"),
+        ("That we pay Jones 5,000 pounds.", "5,000 pounds"),
+        ("Plots 1,2,3 cost,5,000 pounds", "5,000 pounds"),
+        ("GBP 300, at most", "GBP 300"),
+        ("£0.245 per kWh", "£0.245"),
         ("Costia 500 o bunnoedd", "500 o bunnoedd"),
         ("It needs two thousand pounds", "two thousand pounds"),
         ("For a hundred and fifty pounds", "hundred and fifty pounds"),
         ("A fifty-thousand-pound grant", "fifty-thousand-pound"),
-        ("It needs 50 grand", "50 grand"),
-        ("That we pay Jones 50,000.", "pay Jones 50,000"),
-        ("Give the hub 50,000 for a nurse", "Give the hub 50,000"),
-        ("That we transfer 50,000 to Jones", "transfer 50,000"),
         ("It comes to 50,000 euros", "50,000 euros"),
-        ("With a budget of 50,000", "budget of 50,000"),
-        ("Half a million for the hub", "Half a million"),
-        ("Hanner miliwn i’r hwb", "Hanner miliwn"),
+        ("Half a million pounds for the hub", "Half a million pounds"),
         ("£½m", "£½m"),
     ],
 )
@@ -58,6 +56,9 @@ def test_a_sum_of_money_is_seen_in_plain_words(words, named):
         "That we give 1,200 patients a leaflet, and the budget of 2027 a date.",
         "That we transfer 250 patients to the hub by 2028",
         "That we spend 90 minutes on it",
+        "That we ask the county to resurface 100m of the footpath",
+        "That we hold a 5k run, and pay 2 marshals",
+        "That we grant 300 licences to half a million residents",
         "Half of them, a quarter of a mile away",
     ],
 )
@@ -71,9 +72,10 @@ def test_other_numbers_are_no_money(words):
         ("12 chairs at £250 each, £3,000 in all.", {"£250": 25_000, "£3,000": 300_000}),
         ("£ 12 500.50 for it", {"£ 12 500.50": 1_250_050}),
         ("It costs 2 million pounds", {"2 million pounds": 200_000_000}),
-        ("£1.5m, and 50k more", {"£1.5m": 150_000_000, "50k": 5_000_000}),
+        ("£1.5m, and £50k more", {"£1.5m": 150_000_000, "£50k": 5_000_000}),
+        ("200m of fencing for £900", {"£900": 90_000}),
         ("Pay 2 nurses for a 50m hose at €900", {}),
-        ("Pay 300 to the hub", {"Pay 300": 30_000}),
+        ("£0.245 per kWh, about £900 a year", {"£900": 90_000}),
     ],
 )
 def test_a_sum_in_figures_is_read_to_the_penny_and_other_numbers_are_not_taken_for_one(words, sums):
@@ -158,6 +160,8 @@ async def test_what_was_about_money_is_not_opened_again_as_if_there_were_none(wo
         ("That we grant £50,000, of which £500 now.", "500", "cost-unconfirmed"),
         ("That we grant £50,000, of which £500 now.", "50,000", None),
         ("That we buy a trolley.", "900", None),
+        ("That we buy 200m of fencing for £900.", "900", None),
+        ("That we pay £0.245 per kWh, about £900 a year.", "900", None),
         ("That we buy a trolley.", "0", "amount-zero"),
     ],
 )
@@ -192,10 +196,28 @@ async def test_what_a_member_said_commits_money_is_not_then_decided_alone_as_if_
     assert {"confirmation", "signature"} & {*await get_result(world, action)}
 
 
-@pytest.mark.parametrize("written", ["£50.000", "£1.500,00", "50.000 pounds", "£2-3k", "£1.5 – 2 million"])
-async def test_a_sum_that_cannot_be_read_is_not_taken_for_none(world, written):
-    """Else £50 would be signed for what the words call fifty thousand."""
-    assert wrong(await world.open(text=f"That we pay Jones {written}.", amount="£50")) == {"text": "amount-garbled"}
+@pytest.mark.parametrize("written", ["£50.000", "£1.500,00", "50.000 pounds", "£2-3k", "£1.5 – 2 million", "£2 mil"])
+async def test_a_sum_that_cannot_be_read_is_asked_about(world, written):
+    """Otherwise £50 would be signed for what the words call fifty thousand."""
+    form = {"text": f"That we pay Jones {written}.", "amount": "£50"}
+    answer = await world.open(**form)
+    assert wrong(answer) == {"money": "cost-unconfirmed"}
+    assert answer.errors["money"].facts["named"] == written
+    assert (await world.brief(await world.opened(**form, money="some"))).cost_confirmed_by
+
+
+async def test_a_length_is_agreed_with_no_question_and_no_second_person(world):
+    text = "That we ask the county to resurface 100m of the footpath."
+    answer = await put(world, await gathered(world), consensus="agreed", text=text)
+    assert await get_result(world, answer.decision) == ("carried",)
+
+
+@pytest.mark.parametrize("run", ["123,", "1.", "1,,", "123 ", "one ", "1"])
+def test_a_long_run_of_numbers_is_searched_in_linear_time(run):
+    def measure(count):
+        return min(repeat(lambda: money_named(run * count), timer=process_time, number=1, repeat=3))
+
+    assert measure(8 * 699) < 24 * measure(699)  # It would be 64 times as long if it grew with the square.
 
 
 def test_two_sums_that_are_both_whole_are_no_range_that_is_unclear():

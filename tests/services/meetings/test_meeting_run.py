@@ -69,7 +69,7 @@ async def test_consensus_comes_before_a_vote(world):
 
 async def test_a_decision_about_money_names_its_amount_and_waits_for_the_signatory(world):
     meeting = await gathered(world, [*SEVEN, "third-sector", "medicines"])
-    assert (await put(world, meeting, decision_class="financial")).errors["amount"].code == "amount-missing"
+    assert (await put(world, meeting, decision_class="financial")).errors["amount"].code == "amount-or-not-stated"
     answer = await put(world, meeting, decision_class="financial", amount="500", consensus="agreed")
     assert (await world.brief(answer.decision)).outcome.waiting_for == {"signature"}
 

@@ -7,16 +7,20 @@ from datetime import timedelta
 import pytest
 
 from bot.papers.kept import said_in
-from bot.services.console.commands import put_for_show_of_hands
+from bot.services.console.commands import put_for_show_of_hands, put_with_all_in_favour
+from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.meetings.tabling import PutDecision
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.terms.reading import read_terms_data
 from bot.text import words
 from bot.views.corrections.wording import describe_change
 from bot.views.papers.minutes import minutes
 from storage.facts.record_corrections import SupportChange
 from tests.services import meeting_world as m
 from tests.services.corrections.correcting import correct, draft
+from tests.services.deciding import adopt
 from tests.services.running.own_terms import verified, where
+from tests.services.secrecy.months import accepted
 from tests.services.world import PEOPLE, SECRETARY
 from tests.services.write_up_world import finish_meeting
 from tests.tiers import SERVICE_DATABASES
@@ -55,6 +59,19 @@ async def test_an_agreed_motion_names_only_those_who_were_taken_down(world, seat
     text, held = await read_minutes(world, meeting)
     assert sentence.format_map(held) in text
     assert text.count("Proposed by") + text.lower().count("seconded by") == bool(sentence)
+
+
+async def test_the_council_model_records_agreed_with_neither_name(world):
+    seats = dict(zip(("chair", "vice-chair", *(f"councillor-{n}" for n in range(1, 6))), PEOPLE.values(), strict=False))
+    fill = {"country": "england", "seconder": "needed", "recused_present": "left-out"}
+    await adopt(world, read_terms_data("council"), seats=seats, fill=fill, meetings=(), attendees={})
+    meeting = await m.called(world, kind="extraordinary")
+    world.now = m.HELD + timedelta(days=2)
+    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=tuple(seats)))
+    motion = {"title": "Bench", "text": "That the bench be moved.", "decision_class": "ordinary", "declared": "Asked."}
+    item = (await m.matters(world, meeting))[0].id
+    assert (await world.do(put_with_all_in_favour, PutDecision, SECRETARY, item=item, **motion)).result == "carried"
+    assert "Proposed by" not in (await read_minutes(world, meeting))[0]
 
 
 async def test_a_show_of_hands_needs_no_names(world):

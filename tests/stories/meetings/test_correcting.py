@@ -120,6 +120,29 @@ async def test_a_proposer_and_seconder_are_added_afterwards(workspace):
     assert re.search("Proposed by Huw Bevan.*Anita Desai", await secretary.submit(reason="They were missed."))
 
 
+async def test_a_cost_that_was_not_stated_and_the_venue_are_added_afterwards(workspace):
+    secretary = await start_late(workspace, timedelta(days=2))
+    await secretary.go_to("Winter pressures")
+    result = await secretary.submit(next="agreed", text="That scales be bought.", amount="Not stated")
+    assert "Carried, but no spending is authorised" in result
+    await secretary.press("meeting.close")
+    await secretary.submit(confirmed="yes")
+    await workspace.told(NURSE, "no spending is authorised")
+    await secretary.press("correct.open")
+    await secretary.press("minutes.notes")
+    await secretary.submit(place="Village hall")
+    await workspace.slack.command(secretary.user, secretary.channel, "/quorate minutes")
+    assert "Village hall" in secretary.text
+    await secretary.press("correct.open")
+    await secretary.press_row("wording or cost")
+    assert secretary.field("amount")["element"]["initial_value"] == "Cost not stated"
+    preview = await secretary.submit(amount="900")
+    assert "· Cost not stated\nIf corrected:" in preview
+    minutes = await confirm(workspace, secretary)
+    assert "Amount: £900." in minutes
+    assert "not stated" not in minutes
+
+
 def find_more(screen, label):
     (menu,) = next(block for block in screen.view["blocks"] if block["block_id"].startswith("more"))["elements"]
     return next(option["value"] for option in menu["options"] if option["text"]["text"] == label)
