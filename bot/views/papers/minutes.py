@@ -10,19 +10,28 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Para
+from bot.rules.parsing.links import PLACE_LIMIT
 from bot.services.agenda.items import is_other_business
-from bot.text import body_words, own
+from bot.text import body_words, linked, own
 from bot.views.decisions.funding import list_balances
-from bot.views.meetings.items import item_title
+from bot.views.meetings.items import add_number, item_title, numbered_title
 from bot.views.meetings.papers import describe_changes, papers_lines
 from bot.views.papers.corrected import corrections, list_redrafts
-from bot.views.papers.head import build_lead, by_name, describe_moment, list_time_and_venue, paper_of
+from bot.views.papers.head import (
+    build_lead,
+    by_name,
+    describe_moment,
+    list_opening_words,
+    list_time_and_venue,
+    paper_of,
+)
 from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_actions import build_action_table, list_action_lines
 from bot.views.papers.minute_attendance import list_attendance
 from bot.views.papers.minute_interests import describe_interests, list_declarations, recall_interests
 from bot.views.papers.minute_money import build_spending_table, note_later_amounts
 from bot.views.papers.minute_names import find_meeting_chair, find_occupant, name_person
+from bot.views.papers.minute_notes import lay_out_notes
 from bot.views.papers.minute_order import sort_as_taken
 from bot.views.papers.minute_results import list_results
 from bot.views.papers.minute_write_ups import describe_outside_approval, describe_write_up
@@ -41,7 +50,7 @@ PLACES = {"there": "present", "discussed": "items"}
 
 
 def minutes(brief: MeetingBrief, words: Words) -> Paper:
-    """Return the minutes: attendance, a summary, each item, actions, the financial log, approval, and then Part II."""
+    """Return the minutes: attendance, each item, actions, the financial log, approval, and then Part II."""
     words = by_name(brief, words)
     if brief.sitting.state is SittingState.STOOD_DOWN:
         notice: list[Part] = [_make_sentence("paper-stood-down", words)]
@@ -52,16 +61,16 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     lead = describe_outside_approval(brief, words) or lead
     late_papers = papers_lines(brief, words) if brief.around.papers.late else []
     parts: list[Part] = [*build_lead(brief.body, words, lead), *list_time_and_venue(brief, words)]
+    parts += list_opening_words(brief, words)
     parts += _make_paragraphs([*describe_write_up(brief, words), *_describe_short_notice(brief, words)], words)
     parts += _build_section("there", [*list_attendance(brief, words), *_make_paragraphs(late_papers, words)], words)
-    parts += _build_section("short", in_short(brief, words), words)
     parts += _build_section("discussed", _list_business(brief, words), words)
     parts += _build_section("actions", _list_actions(brief, words), words)
     parts += _build_section("money", _list_spending(brief, words), words)
     parts += _build_section("corrections", [] if brief.part_two else _list_corrections(brief, words), words)
-    parts += _build_section("next", [_describe_next_meeting(brief, words)], words)
+    parts += _build_section("next", _describe_next_meeting(brief, words), words)
     parts = [*_keep_last_with_next(parts), *_build_section("approval", _list_approval(brief, words), words)]
-    paper = paper_of(brief, "minutes", status(brief, words), parts, words)
+    paper = replace(paper_of(brief, "minutes", status(brief, words), parts, words), contents="")
     return add_part_two(paper, _build_part_two(brief, words) if brief.has_part_two else [], brief, words)
 
 
@@ -86,7 +95,7 @@ def status(brief: MeetingBrief, words: Words) -> str:
     if since is None:
         return words.say("paper-status-none")
     accepted = list_redrafts(brief)
-    if sitting.minutes == "none" or (sitting.minutes == "draft" and sitting.reopened_at is not None):
+    if sitting.minutes == "none" or (sitting.minutes == "draft" and brief.minuted.replaces_draft):
         return words.say(f"paper-status-reopened-{sitting.minutes}", day=words.date(max((since, *accepted)), zone))
     if sitting.minutes == "draft" and accepted:
         facts = {"number": len(accepted) + 1, "count": len(accepted), "day": words.date(accepted[-1], zone)}
@@ -138,8 +147,8 @@ def _build_subsection(key: str, parts: list[Part], words: Words) -> list[Part]:
     return [Heading(level=2, runs=runs(words.say(key), words)), *parts] if parts else []
 
 
-def _make_heading(number: int, title: str, words: Words) -> Heading:
-    return Heading(level=2, runs=runs(words.say("item-numbered", number=number, title=title), words))
+def _make_heading(title: str, words: Words) -> Heading:
+    return Heading(level=2, runs=runs(title, words))
 
 
 def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -153,7 +162,8 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
             continue
         was_reached = item.item.state is not ItemState.ACCEPTED or bool(item.put)
         key = "minute-taken-in-part-two" if was_reached else "minute-listed-for-part-two"
-        parts.append(_make_heading(number, words.say(key, reason=_format_reason(item.confidential)), words))
+        title = words.say(key, reason=_format_reason(item.confidential))
+        parts.append(_make_heading(add_number(title, item, brief), words))
     for item in brief.left_off:
         facts = {"title": item_title(item, words), "who": name_person(item.item.left_off_by or "", brief, words)}
         parts += _make_paragraphs([words.say("minute-left-off", **facts)], words)
@@ -174,7 +184,7 @@ def _format_reason(reason: str) -> str:
 
 
 def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
-    parts: list[Part] = [_make_heading(number, item_title(item, words), words)]
+    parts: list[Part] = [_make_heading(numbered_title(item, brief, words), words)]
     # Interests in Part I are set out under the declarations, if the agenda has that item. Part II has its own.
     declarations = (number for number, entry in brief.part_one if entry.item.kind is ItemKind.DECLARATIONS)
     declared_at = next(declarations, None) if item.confidential is None else None
@@ -185,12 +195,13 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
         sentences = [*recall_interests(item, declared_at, brief, words), *_describe_people(item, brief, words)]
         parts += _make_paragraphs([" ".join(sentences)] if sentences else [], words)
     parts += _make_paragraphs(describe_changes(item, brief, words, in_full=True), words)
-    parts += [Para(runs=typed(item.item.note, words))] if item.item.note else []
+    parts += lay_out_notes(item.item.note, words)
     parts += [*_list_views(item.item.id, brief, words), *list_results(item, brief, words)]
     parts += list_action_lines(item.item.id, brief, words)
     if item.item.standing == StandingItem.OTHER_BUSINESS:
         parts += _make_paragraphs(_refer_to_other_business(brief, words), words)
-    if len(parts) == 1 and item.item.standing and brief.sitting.state is SittingState.CLOSED:
+    is_placed = item.item.standing == StandingItem.MATTERS_ARISING and bool(item.item.title)
+    if len(parts) == 1 and item.item.standing and not is_placed and brief.sitting.state is SittingState.CLOSED:
         parts.append(
             _make_sentence("minute-welcome" if item.item.standing == "welcome" else "minute-no-other-business", words)
         )
@@ -199,7 +210,7 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
 
 def _refer_to_other_business(brief: MeetingBrief, words: Words) -> list[str]:
     """Point to the items that were raised as other business, since each is minuted under its own number."""
-    numbers = [str(number) for number, entry in brief.agenda if is_other_business(entry.item)]
+    numbers = [brief.label(number).cited for number, entry in brief.agenda if is_other_business(entry.item)]
     return [words.say("minute-other-business", numbers=words.listing(numbers), count=len(numbers))] if numbers else []
 
 
@@ -233,9 +244,9 @@ def _list_views(item_id: str, brief: MeetingBrief, words: Words) -> list[Part]:
 
 def _list_decisions(items: list[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:
     parts: list[Part] = []
-    for number, item in sort_as_taken(items, brief):
+    for _, item in sort_as_taken(items, brief):
         if item.put or item.about is not None:
-            parts.append(_make_heading(number, item_title(item, words), words))
+            parts.append(_make_heading(numbered_title(item, brief, words), words))
             parts += list_results(item, brief, words, in_full=False)
     return parts
 
@@ -270,11 +281,14 @@ def _list_corrections(brief: MeetingBrief, words: Words) -> list[Part]:
     return [Bullets(items=lines)] if lines else []
 
 
-def _describe_next_meeting(brief: MeetingBrief, words: Words) -> Para:
+def _describe_next_meeting(brief: MeetingBrief, words: Words) -> list[Part]:
     following = brief.minuted.next
     if following is None:
-        return _make_sentence("paper-next-none", words)
-    return Para(runs=runs(describe_moment(following.held_at, following.zone, words), words))
+        return [_make_sentence("paper-next-none", words)]
+    moment, venue = describe_moment(following.held_at, following.zone, words), brief.minuted.next_venue
+    if venue:
+        moment = words.say("minute-next-venue", moment=moment, venue=linked(own(venue, PLACE_LIMIT)))
+    return _make_paragraphs([moment], words)
 
 
 def _list_approval(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -296,7 +310,7 @@ def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:
     for number, item in sort_as_taken(brief.part_two, brief):
         if item.is_withheld:
             parts += [
-                _make_heading(number, item_title(item, words), words),
+                _make_heading(numbered_title(item, brief, words), words),
                 _make_sentence("minute-item-withheld", words),
             ]
         else:

@@ -88,7 +88,7 @@ async def test_it_is_minuted_as_agreed_and_no_one_is_asked_to_sign(world, tmp_pa
 async def test_the_financial_log_lists_it_as_not_to_be_paid(world):
     meeting, _ = await agree_scales(world)
     await finish_meeting(world, meeting)
-    log = await world.ask(document, DocumentQuery, SECRETARY, document=Document.FINANCIAL_LOG, body=world.body)
+    log = await world.ask(document, DocumentQuery, SECRETARY, document=Document.LOG, body=world.body)
     (entry,) = log.about.lines
     assert (entry.pence, classify_permission(entry.line)) == (0, "no")
     assert books.status(entry.line, words()) == "Final, but no spending is authorised"
