@@ -17,6 +17,7 @@ from bot.services.minutes.actions import add_action, change_action, remove_actio
 from bot.services.minutes.corrections import amend_notes, answer_correction
 from bot.services.minutes.minutes import approve_minutes, send_minutes
 from bot.services.minutes.write_up_answers import answer_write_up
+from bot.services.own_minutes import use_own_minutes
 from bot.services.read_models.storing_minutes import (
     StoreEarlierMinutes,
     UnstoredQuery,
@@ -46,6 +47,7 @@ remove_action_and_store = partial(remove_action, redrafter=_REDRAFTER)
 reopen_action_and_store = partial(reopen_action, redrafter=_REDRAFTER)
 tick_actions_and_store = partial(tick_actions, redrafter=_REDRAFTER)
 send_and_store = partial(send_minutes, store_copies=_store_copies)
+use_own_and_store = partial(use_own_minutes, renderer=_RENDERER)
 amend_and_store = partial(amend_notes, store_copies=_store_copies)
 answer_and_store = partial(answer_correction, store_copies=_store_copies)
 confirm_and_store = partial(answer_write_up, store_copies=_store_copies)
