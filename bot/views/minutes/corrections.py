@@ -13,7 +13,7 @@ from bot.views.components.files import file_button
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
 from bot.views.meetings.meeting import render_message, which
-from bot.views.meetings.times import render_times
+from bot.views.meetings.times import render_times, render_venue
 from bot.views.minutes.notes import note_fields
 from bot.views.minutes.own_file import list_download_buttons, own_file_button
 from bot.views.papers.corrected import answer_to, became, redraft
@@ -97,7 +97,8 @@ def answering(brief: MeetingBrief, words: Words, *, asked: str) -> Block:
         upload = own_file_button(brief.meeting.id, words, has_file=True, correction=asked)
         fields.append(section(words.say("minutes-notes-in-file"), accessory=upload))
     if (notes := note_fields(brief, words)) or brief.file is not None:
-        fields += [rich(paragraph(words.say("correction-notes"), bold=True)), *render_times(brief, words), *notes]
+        fields += [rich(paragraph(words.say("correction-notes"), bold=True)), *render_times(brief, words)]
+        fields += [render_venue(brief, words), *notes]
     quoted = rich(
         paragraph(words.say("correction-said", who=person(request.person))), quote(own_lines(request.words, NOTE))
     )
