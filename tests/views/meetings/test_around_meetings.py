@@ -18,6 +18,7 @@ from bot.views.minutes import copy_forms as copying
 from bot.views.minutes import drafted as minutes
 from storage.facts import MinutesState, PresenceState
 from storage.facts.around_meetings import Sending
+from tests.views.meetings import own_minutes_briefs
 from tests.views.meetings.around_briefs import around, copies, items_with_recusal, move, with_around
 from tests.views.meetings.consoles import motion_step, screen
 from tests.views.meetings.meeting_briefs import HELD, brief, called, closed, correction, presences, reader
@@ -52,6 +53,7 @@ def views(own):
         about = NamedMeeting(brief=full, names={"U0DENTAL": own, "U0AHP": own})
         yield f"copying {state}", copying.copying(about, SAY)
         yield f"copying by mail {state}", copying.copying(about, SAY, mails=True)
+    yield from own_minutes_briefs.views(own, SAY)
     yield "move", moving.moving(move(own), SAY, {"reason": own, "place": own, "date": "2026-12-03", "time": "14:00"})
     yield "move, earliest", moving.moving(move(own, notice=None), SAY)
     yield "move, no notice", moving.moving(move(own, notice=None, earliest=None), SAY)
@@ -60,6 +62,7 @@ def views(own):
 
 
 def messages(own, said=SAY):
+    yield from own_minutes_briefs.messages(own, said)
     states = {"called": called(own), "sitting": brief(own), "closed": closed(own)}
     states["approved"] = closed(own, MinutesState.APPROVED)
     for state, made in states.items():
