@@ -190,7 +190,6 @@ CONFIRMED: dict[str, dict[str, str | Shown | None]] = {
 OTHERS = {
     "They only run another act, or are part of one": """
         take_step start_proposal call_drafted_meeting run_for_new_person count_doubts store_minutes store_earlier_minutes
-        store_new_draft
     """,
     "Drafts and requests, which take effect only through another act": """
         draft_change draft_votes draft_wording discard_change accept_objection correct propose decline ask_to_return
