@@ -8,7 +8,12 @@ from tests.views.reading import read
 
 
 class Console:
-    """One person's screen. Fields are named by block ID, and options by value or by part of their label."""
+    """One person's screen. Fields are named by block ID, and options by value or by part of their label.
+
+    A write-up opens on its agenda. Unless `uses_agenda` is set, this driver goes on from there to the first item.
+    """
+
+    uses_agenda = False
 
     def __init__(self, slack, user: str, channel: str) -> None:
         self.slack, self.user, self.channel = slack, user, channel
@@ -63,6 +68,12 @@ class Console:
         while self.view:
             await self.slack.close(self.user)
         await self.slack.command(self.user, self.channel, "/quorate run")
+        return await self.go_item_by_item()
+
+    async def go_item_by_item(self) -> str:
+        blocks = self.view["blocks"] if self.view else ()
+        if not self.uses_agenda and any(block["block_id"] == "write-up" for block in blocks):
+            await self.press("console.steps")
         return self.text
 
     def show_earlier_page(self, *controls: dict[str, Any]) -> None:
@@ -101,7 +112,9 @@ class Console:
         for name, wanted in values.items():
             await self.choose(name, wanted)
         self.taps += 1
-        return "\n".join((await self.slack.submit(self.user, {})).errors.values())
+        outcome = await self.slack.submit(self.user, {})
+        await self.go_item_by_item()
+        return "\n".join(outcome.errors.values())
 
     async def submit(self, **values: Any) -> str:
         errors = await self.try_submit(**values)

@@ -27,6 +27,8 @@ from bot.tenant import TEAM
 from bot.text import Words, words
 from bot.views.components.blocks import Message
 from bot.views.components.typed_words import keep_words
+from bot.views.console.position import Position
+from bot.views.console.screen import read_position
 from bot.views.notifications import as_rich_text
 from storage.store import Command, Store
 from storage.transaction import Transaction
@@ -52,6 +54,8 @@ FROM_CHANNEL = "in."
 RUN_MEETING = "meeting.run"
 _OVER_MEETING = "@"
 """In the external ID of a form that was opened on top of "Run meeting", the meeting's ID follows this."""
+_AT_POSITION = "#"
+"""Before that, the reader's position in a write-up follows this."""
 
 
 class SlowFormError(TimeoutError):
@@ -320,12 +324,19 @@ def mark_origin(tap: Interaction, view: Mapping[str, Any]) -> dict[str, Any]:
     channel = find_origin(tap)
     origin = FROM_HOME if is_from_home(tap) else f"{FROM_CHANNEL}{channel}." if channel else ""
     below = f"{_OVER_MEETING}{tap.view['private_metadata']}" if tap.view.get("callback_id") == RUN_MEETING else ""
+    below = f"{_AT_POSITION}{position}{below}" if (position := read_position(tap.view).encode()) else below
     return {**view, "external_id": f"{origin}{secrets.token_hex(8)}{below}"} if origin or below else dict(view)
 
 
 def get_meeting_below(tap: Interaction) -> str:
     """Return the meeting whose "Run meeting" screen is beneath this modal, or "" if there is none."""
     return str(tap.view.get("external_id") or "").partition(_OVER_MEETING)[2]
+
+
+def get_position_below(tap: Interaction) -> Position:
+    """Return what the "Run meeting" screen beneath this modal shows."""
+    origin = str(tap.view.get("external_id") or "").partition(_OVER_MEETING)[0]
+    return Position.decode(origin.partition(_AT_POSITION)[2])
 
 
 def can_push(tap: Interaction) -> bool:

@@ -18,6 +18,7 @@ from bot.handlers.core.meeting_answers import (
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.unsaved_notes import return_notes
 from bot.handlers.meetings.console_steps import submit_step
+from bot.handlers.meetings.console_write_up import ask_to_close
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.notes import check_notes
 from bot.services.common.fields import FieldErrors
@@ -54,7 +55,9 @@ from bot.views.components.boxes import TYPING, add_spare_boxes, restore_boxes
 from bot.views.console import forms
 from bot.views.console.business import PRESENT, WELCOME, list_apologies
 from bot.views.console.motions import DETAILS, HANDS_FORM, MOTION_TYPING, NAMES, NUMBERS
+from bot.views.console.position import Position
 from bot.views.console.screen import CALLBACK, NOTES, has_long_menu, read_step
+from bot.views.console.write_up import is_agenda
 from bot.views.meetings import left_rules, pages
 from bot.views.minutes.notes import OTHER_ITEM, show_other_item
 
@@ -229,6 +232,8 @@ async def _describe_notes_error(desk: HandlerContext, tap: Interaction, result: 
 
 async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
     """Save the notes, then take the step that "Run meeting" is showing."""
+    if is_agenda(tap.view):
+        return await ask_to_close(desk, tap)
     saved = await _save_notes(desk, tap)
     if isinstance(saved, FieldErrors):
         return {"response_action": "errors", "errors": await _describe_notes_error(desk, tap, saved)}
@@ -288,7 +293,7 @@ async def open_motion(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, FieldErrors):
         return None  # The form stays as it is, and shows the error when it is submitted.
     done = (await desk.words(tap)).say("console-motion-kept") if isinstance(result, ProgressSet) else ""
-    view = await render_current(desk, tap, result, done=done, meeting=meeting)
+    view = await render_current(desk, tap, result, done=done, meeting=meeting, position=Position())
     if is_submitted:
         return {"response_action": "update", "view": view}
     await (desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal)(tap, view)

@@ -49,7 +49,7 @@ from bot.services.meetings.ratification import Ratified, Ratify, ratify
 from bot.services.meetings.ratification_hands import add_hands, list_hands
 from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import CloseMeeting, MeetingClosed, close_meeting
-from bot.services.meetings.tabling import PutDecision
+from bot.services.meetings.tabling import DecisionPut, PutDecision
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
@@ -67,7 +67,8 @@ from bot.views.console import motions
 from bot.views.console.business import APOLOGIES, PRESENT, WELCOME, list_apologies, list_ticked
 from bot.views.console.interest_form import render_declarer
 from bot.views.console.parts import Entered, get_item, get_motion
-from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_step, render_console
+from bot.views.console.position import Mode, Position
+from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_position, read_step, render_console
 from bot.views.decisions.money import MONEY
 from bot.views.meetings.consensus_question import read_reply, render_questions
 from bot.views.meetings.count_form import ask_about_missing, has_count_fields
@@ -172,7 +173,11 @@ async def _put_at_once(desk: HandlerContext, tap: Interaction, item: str) -> Ans
     if result is None or isinstance(result, FieldErrors):
         request = tap.act.request[:8]
         entered = Entered(
-            values={"how": tap.entered("next")}, nonce=request, request=request, boxes=read_boxes(tap.view)
+            values={"how": tap.entered("next")},
+            nonce=request,
+            request=request,
+            boxes=read_boxes(tap.view),
+            position=read_position(tap.view),
         )
         view, errors = (
             render_console(console, words, entered),
@@ -208,9 +213,24 @@ async def _render_next(desk: HandlerContext, tap: Interaction, result: object) -
     if isinstance(result, Ratified):
         key = "ratification-waits-done" if result.waits else "ratification-recorded-done"
         return await render_current(desk, tap, done=words.say(key, ratified="yes" if result.ratified else "no"))
+    if isinstance(result, DecisionPut) and result.result and (row := await _find_finished_row(desk, tap)):
+        return await render_current(desk, tap, done=words.say("write-up-recorded"), position=row)
     done = _NOTICES.get(type(result))
     address = "" if isinstance(result, Refusal) else describe_typed_address(tap, words, "deputy")
     return await render_current(desk, tap, result, done=words.say(done) if done else address)
+
+
+async def _find_finished_row(desk: HandlerContext, tap: Interaction) -> Position | None:
+    """Return the agenda row that an agreed motion came from, unless its result has more to ask of the reader."""
+    position = read_position(tap.view)
+    console = await desk.read(read_console, _build_query(tap)) if position.mode is Mode.ITEM else None
+    if console is None or console.item is None or not console.item.decided:
+        return None
+    outcome, stage = console.decision.outcome if console.decision else None, console.step.stage
+    if outcome is None or outcome.unchecked_rules:
+        return None
+    is_finished = stage is Stage.RESULT or (stage is Stage.CONFIRMATION and console.is_waiting)
+    return replace(position, mode=Mode.AGENDA) if is_finished else None
 
 
 def _show_errors(tap: Interaction, errors: Mapping[str, str], *, has_saved_notes: bool) -> Answer:

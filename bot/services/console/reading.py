@@ -19,6 +19,7 @@ from bot.services.meetings.quorum import count_uncounted_proxies
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
+from bot.services.meetings.untouched import Unfinished, sort_unfinished
 from bot.services.minutes.minutes import will_approval_wait
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_facts import ItemQuery
@@ -146,6 +147,17 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
     if step.stage is Stage.NOT_QUORATE and console.item is not None:
         console = replace(console, uncounted_proxies=count_uncounted_proxies(tx, meeting, console.item.item))
     return _add_details(tx, query, meeting, console)
+
+
+def read_closing(tx: Transaction, query: MeetingQuery) -> tuple[Console, Unfinished] | None:
+    """Return the data for the form that closes a write-up, or None if the reader has no such meeting to close now."""
+    console, meeting = read_console(tx, query), meeting_known_to(tx, query.meeting, query.act.person)
+    if console is None or meeting is None or console.step.stage in (Stage.START, Stage.OVER):
+        return None
+    brief = console.meeting
+    if brief.open_votes or brief.reader is None or not brief.reader.may_run:
+        return None
+    return console, sort_unfinished(tx, meeting, query.act.person)
 
 
 def _find_unput_motions(tx: Transaction, meeting: MeetingBrief, reader: str) -> frozenset[str]:

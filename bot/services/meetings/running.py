@@ -26,6 +26,7 @@ from bot.services.decisions.casting_vote import review_ties
 from bot.services.decisions.signature import bring_vetoes_forward
 from bot.services.meetings.attendance import note
 from bot.services.meetings.seat_returns import return_seats
+from bot.services.meetings.untouched import WriteUpAnswers, finish_write_up, has_list_changed
 from bot.services.people.at_meeting import (
     actors_at,
     announce_at,
@@ -123,6 +124,8 @@ class CloseMeeting:
     log: str = ""
     taken: bool = False
     times: EnteredTimes = NO_TIMES
+    write_up: WriteUpAnswers | None = None
+    """Given if it is closed from a write-up's agenda, where items are not finished one by one."""
 
 
 @service_result
@@ -266,6 +269,8 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     finding = _check_closer(tx, meeting, command) or out_of_phase(meeting, Phase.DURING) or not_yet(tx, meeting)
     if finding is not None:
         return refuse_at(tx, "meeting-closing", finding, meeting)
+    if command.write_up is not None and has_list_changed(tx, meeting, command.write_up):
+        return refuse_unknown("step-changed")
     log = clean_text(command.log, lines=True)
     errors = check_times(meeting, command.times)
     if (error := check_words(log, name="note", limit=LOG_LIMIT, required=False)) is not None:
@@ -276,6 +281,8 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     now = tx.now()
     save_meeting_drafts(tx, meeting)
     meeting = record_times(tx, meeting, command.times)
+    if command.write_up is not None:
+        meeting = finish_write_up(tx, meeting, command.write_up)
     _complete_items(tx, meeting, taken=command.taken)
     _record_absentees(tx, meeting, now)
     meeting = change(

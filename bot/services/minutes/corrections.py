@@ -20,7 +20,7 @@ from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, amend_times, check_times
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.approved_drafts import refresh_approval_requests
-from storage.facts import Act, Correction, MinutesState
+from storage.facts import Act, Correction, MinutesState, SittingState
 from storage.facts.record_corrections import CorrectionState
 from storage.queries.inbox import service_result
 
@@ -103,14 +103,15 @@ class CorrectionAnswered:
 def amend_notes(
     tx: Transaction, command: AmendNotes, store_copies: StoreCopies | None = None
 ) -> NotesAmended | Refusal | FieldErrors:
-    """Change the notes and times of a meeting that is over. The log keeps each version.
+    """Change the notes and times of a meeting that has started. The log keeps each version.
 
     Once the draft has been sent, a change is an accepted correction: it is listed, and members get the new draft.
     """
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "minutes-noting", meeting, command.act.person) or approved_already(meeting)
+    permission = "item" if meeting.sitting.state is SittingState.SITTING else "minutes-noting"
+    finding = unfit_at(tx, permission, meeting, command.act.person) or approved_already(meeting)
     is_sent = meeting.sitting.minutes is not MinutesState.NONE
     if finding is None and is_sent and command.summary is None:
         finding = not_met(meeting.terms, "minutes-sent-already", "meeting")

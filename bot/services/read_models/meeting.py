@@ -19,7 +19,7 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.confidence import decision_told
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
-from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed, is_agenda_past
+from bot.services.people.meeting_hours import EARLY, dispersed, has_day_passed, is_agenda_past, was_observed
 from bot.services.people.room import THERE
 from bot.services.people.seats import held_on, judged_as_of, seated_at, terms_on
 from bot.services.people.short_notice import ShortNotice, read_short_notice
@@ -168,6 +168,11 @@ class MeetingBrief:
     def has_dispersed(self) -> bool:
         """Whether it must have ended, so that no one can join it or vote online."""
         return dispersed(self.terms, self.meeting, self.now) is not None
+
+    @property
+    def is_write_up(self) -> bool:
+        """Whether a meeting that has started is being recorded afterwards, rather than as it happens."""
+        return not was_observed(self.meeting, self.sitting, self.now)
 
     @property
     def is_agenda_past(self) -> bool:

@@ -161,3 +161,41 @@ console-counts = { $decisions ->
    *[other] , { $actions } cam gweithredu
  }
 closing-unput = Teipiwyd cynnig ond ni chafodd ei roi gerbron. Ni fydd yn y cofnodion oni bai eich bod yn mynd yn ôl a’i roi gerbron:
+
+## A write-up's agenda
+
+write-up-footer = Ychwanegwch yr hyn a nodwyd gennych yn unig. Bydd cau’r cyfarfod yn holi am y gweddill.
+write-up-steps = Mynd fesul eitem
+write-up-earlier = Eitemau cynharach
+write-up-later = Eitemau diweddarach
+write-up-decision = Penderfyniad
+write-up-action = Cam gweithredu
+write-up-defer = Gohirio
+write-up-open = Agor
+write-up-interest = Cofnodi buddiant
+write-up-sub-item = Ychwanegu is-eitem
+write-up-no-interests = Dim rhagor
+    .none = Dim wedi’u datgan
+write-up-recorded = Cofnodwyd y penderfyniad.
+write-up-done = Wedi gorffen
+write-up-back = Yn ôl i’r agenda
+write-up-notes = Nodiadau
+write-up-unput = Teipiwyd cynnig, ond nid oes canlyniad iddo eto.
+write-up-earlier-entries = { $count } yn gynharach, a:
+write-up-state-done = Wedi’i thrafod
+write-up-deferred-until = Gohiriwyd tan { $day }
+write-up-approval-waits = Cymeradwywyd, i’w gadarnhau
+write-up-untouched = { $count ->
+    [one] Beth ddigwyddodd i’r eitem sydd heb ddim wedi’i nodi?
+   *[other] Beth ddigwyddodd i’r { $count } eitem sydd heb ddim wedi’i nodi?
+ }
+write-up-untouched-done = Trafodwyd
+    .gloss = Cofnodir heb benderfyniad
+write-up-untouched-later = Heb eu cyrraedd
+    .gloss = Mae’r busnes yn symud i’r cyfarfod nesaf
+write-up-untouched-list = Dim wedi’i nodi:
+write-up-formal = Cofnodir na chyrhaeddwyd y rhain, oni bai eich bod yn mynd yn ôl i’w cofnodi:
+write-up-order = Ym mha drefn y trafododd y cyfarfod yr eitemau?
+write-up-order-agenda = Fel ar yr agenda
+write-up-order-entered = Fel y cawsant eu nodi yma
+write-up-changed = Ni chaewyd y cyfarfod, am fod ei eitemau wedi newid. Gwiriwch nhw ac atebwch eto.

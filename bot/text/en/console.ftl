@@ -161,3 +161,41 @@ console-counts = { $decisions ->
    *[other] , { $actions } actions
  }
 closing-unput = A motion was typed but not put. It won’t be in the minutes unless you go back and put it:
+
+## A write-up's agenda
+
+write-up-footer = Add only what you took down. Closing the meeting asks about the rest.
+write-up-steps = Go item by item
+write-up-earlier = Earlier items
+write-up-later = Later items
+write-up-decision = Decision
+write-up-action = Action
+write-up-defer = Defer
+write-up-open = Open
+write-up-interest = Record interest
+write-up-sub-item = Add sub-item
+write-up-no-interests = No more interests
+    .none = None declared
+write-up-recorded = Decision recorded.
+write-up-done = Done
+write-up-back = Back to agenda
+write-up-notes = Notes
+write-up-unput = A motion was typed, but has no result yet.
+write-up-earlier-entries = { $count } earlier, and:
+write-up-state-done = Dealt with
+write-up-deferred-until = Deferred until { $day }
+write-up-approval-waits = Approved, to be confirmed
+write-up-untouched = { $count ->
+    [one] What happened to the item with nothing entered?
+   *[other] What happened to the { $count } items with nothing entered?
+ }
+write-up-untouched-done = Dealt with
+    .gloss = Minuted with no decision
+write-up-untouched-later = Not reached
+    .gloss = Business moves to the next meeting
+write-up-untouched-list = Nothing entered:
+write-up-formal = These will be minuted as not reached, unless you go back and record them:
+write-up-order = In which order did the meeting take the items?
+write-up-order-agenda = As on the agenda
+write-up-order-entered = As they were entered here
+write-up-changed = The meeting was not closed, because its items have changed. Check them and answer again.

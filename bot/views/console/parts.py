@@ -10,6 +10,7 @@ from bot.text import own, own_lines
 from bot.views.components import form
 from bot.views.components.blocks import Block, context, quote, rich
 from bot.views.components.form import Field
+from bot.views.console.position import Position
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -36,6 +37,7 @@ class Entered:
     """A token in the fields' action IDs. Slack keeps a field's selection for as long as the token is unchanged."""
     request: str = ""
     """Identifies the request that is being answered, and so changes with each redraw."""
+    position: Position = field(default_factory=Position)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

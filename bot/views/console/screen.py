@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 
 from bot.services.console.steps import Stage
 from bot.services.meetings.running import find_following
-from bot.services.people.meeting_hours import was_observed
 from bot.text import holder_of, own, strong
 from bot.views.components import form
 from bot.views.components.blocks import (
@@ -27,6 +26,7 @@ from bot.views.components.boxes import is_box, render_boxes
 from bot.views.components.form import Field
 from bot.views.console import business, motions
 from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, render_details
+from bot.views.console.position import Mode, Position
 from bot.views.meetings import left_rules, pages
 from bot.views.meetings.agenda import details
 from bot.views.meetings.agenda_rows import list_arrangements, number_items
@@ -52,7 +52,7 @@ NOTICE = "notice"
 LONG_MENU = "controls."
 """The prefix of the controls' block ID when there are too many options for an overflow menu."""
 _STEP, _WAITING = "step", "waiting"
-"""The last block's ID is one of these, then the step's key and the nonce, with full stops between them."""
+"""The last block's ID is one of these, then the step's key, the nonce and any position, with full stops between them."""
 _RENDERERS = {
     Stage.START: business.render_start,
     Stage.CHAIR: business.render_chair,
@@ -98,17 +98,37 @@ def render_console(console: Console, words: Words, entered: Entered | None = Non
     if stage is not Stage.START:
         blocks.append(_render_controls(console, middle, entered, words))
     blocks += left_rules.render_reminder(brief, words, has_menu=stage is not Stage.START)
+    is_alone = entered.position.mode is Mode.ITEM
+    submit = "write-up-done" if is_alone and middle.submit == "console-next-item" else middle.submit
+    footer = _describe_next(console, words, is_alone=is_alone)
+    return frame_screen(console, blocks, entered, words, submit=submit, footer=footer)
+
+
+def frame_screen(
+    console: Console, blocks: list[Block], entered: Entered, words: Words, *, submit: str, footer: str
+) -> Block:
+    """Put blocks in the screen's modal, above a footer whose ID says what it shows. `submit` is a message key."""
     marker = f"{_STEP if is_readers_step(console) else _WAITING}.{console.step.key}.{entered.nonce}"
-    blocks.append({**context(_describe_next(console, words)), "block_id": marker})
-    title, submit = words.say("title-run"), words.say(middle.submit)
-    view = form.modal(CALLBACK, title, blocks, close=words.say("console-hide"), submit=submit, about=brief.meeting.id)
+    marker += f".{position}" if (position := entered.position.encode()) else ""
+    view = form.modal(
+        CALLBACK,
+        words.say("title-run"),
+        [*blocks, {**context(footer), "block_id": marker}],
+        close=words.say("console-hide"),
+        submit=words.say(submit),
+        about=console.meeting.meeting.id,
+    )
     return {**view, "notify_on_close": True}
 
 
 def read_step(view: Mapping[str, Any]) -> tuple[str, str]:
     """Return the key of the step that a view shows, and its nonce. Both are empty for any other view."""
-    _, key, nonce = _read_marker(view)
+    _, key, nonce, _ = _read_marker(view)
     return key, nonce
+
+
+def read_position(view: Mapping[str, Any]) -> Position:
+    return Position.decode(_read_marker(view)[3])
 
 
 def is_only_saving(view: Mapping[str, Any]) -> bool:
@@ -121,12 +141,12 @@ def has_long_menu(view: Mapping[str, Any]) -> bool:
     return any(str(block.get("block_id")).startswith(LONG_MENU) for block in view.get("blocks") or ())
 
 
-def _read_marker(view: Mapping[str, Any]) -> tuple[str, str, str]:
+def _read_marker(view: Mapping[str, Any]) -> tuple[str, str, str, str]:
     blocks = view.get("blocks") if view.get("callback_id") == CALLBACK else None
     match str(blocks[-1].get("block_id", "")).split(".") if blocks else []:
-        case [kind, key, nonce] if kind in (_STEP, _WAITING):
-            return kind, key, nonce
-    return "", "", ""
+        case [kind, key, nonce, *position] if kind in (_STEP, _WAITING):
+            return kind, key, nonce, "".join(position)
+    return "", "", "", ""
 
 
 def is_readers_step(console: Console) -> bool:
@@ -160,8 +180,7 @@ def _render_top(console: Console, words: Words) -> Iterator[Block]:
         return
     motion = next(iter(brief.open_votes), None)
     quorum = (motion and motion.quorum) or (item and item.quorum) or brief.quorum
-    is_write_up = not was_observed(brief.meeting, brief.sitting, brief.now)
-    facts = [heading(brief, words) if is_write_up else own(brief.body.name, MAX_NAME)]
+    facts = [heading(brief, words) if brief.is_write_up else own(brief.body.name, MAX_NAME)]
     facts += [] if stage is Stage.NOT_QUORATE else [strong(describe_quorum(quorum, words))]
     facts += [words.say("console-part-two")] if item is not None and item.item.confidential is not None else []
     yield context(" · ".join(facts), marked=True)
@@ -242,20 +261,24 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
     meeting, is_free = brief.meeting.id, not brief.open_votes
     can_defer = is_free and item is not None and item.item.state == "accepted" and not item.decided
     can_defer = can_defer and item is not None and not item.item.standing
+    is_alone = entered.position.mode is Mode.ITEM
+    back = button("console.rows", words.say("write-up-back"), console.step.item or meeting)
     options = [
         button("console.declare", words.say("button-declare-interest"), meeting) if item is not None else None,
         *middle.menu,
-        button("console.agenda", words.say("take-item" if is_free else "title-agenda"), meeting),
+        None if is_alone else button("console.agenda", words.say("take-item" if is_free else "title-agenda"), meeting),
+        back if brief.is_write_up and is_free and not is_alone else None,
         button("console.defer", words.say("console-defer"), console.step.item)
         if can_defer and not console.is_hidden
         else None,
         button("meeting.preside", words.say("title-preside"), meeting) if console.can_hand_over else None,
         left_rules.render_button(brief, words),
         *offer_recording(brief, words),
-        button("meeting.close", words.say("title-closing"), meeting) if is_free and item is not None else None,
+        button("meeting.close", words.say("title-closing"), meeting) if is_free and item and not is_alone else None,
     ]
     attendance = button("meeting.attendance", words.say("title-attendance"), meeting)
     is_crowded = any(block.get("block_id") == "late" for block in middle.blocks)  # A late item has its own buttons.
+    is_crowded |= is_alone and is_free
     listed = [option for option in (attendance if is_crowded else None, *options) if option is not None]
     is_long = len(listed) > OVERFLOW_OPTIONS
     return actions(
@@ -264,13 +287,14 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         *middle.buttons,
         None if console.is_hidden else button("meeting.action", words.say("title-action"), meeting),
         None if is_crowded else attendance,
+        back if is_alone and is_free else None,
         select_menu(words.say("details-more"), *listed) if is_long else menu(*listed),
     )
 
 
-def _describe_next(console: Console, words: Words) -> str:
+def _describe_next(console: Console, words: Words, *, is_alone: bool) -> str:
     brief, item = console.meeting, console.item
-    next_id = find_following([entry.item for entry in brief.items], item.item) if item else ""
+    next_id = find_following([entry.item for entry in brief.items], item.item) if item and not is_alone else ""
     following = next((entry for entry in brief.items if entry.item.id == next_id), None)
     facts = [words.say("console-following", item=item_title(following, words))] if following else []
     if item is not None and (late := sum(entry.item.state == "proposed" for entry in brief.items)):

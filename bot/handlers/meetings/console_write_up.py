@@ -1,0 +1,140 @@
+"""The buttons on a write-up's agenda, and the form that closes the meeting from it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.handlers.core.console_answers import render_current
+from bot.handlers.core.context import mark_origin
+from bot.handlers.core.meeting_answers import make_meeting_handler, open_meeting_modal, respond_to_meeting_form
+from bot.rules.facts.findings import Refusal
+from bot.services.console.opening_items import OpenItem, declare_no_interests, open_item
+from bot.services.console.reading import read_closing
+from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
+from bot.services.read_models.meeting import meeting_of_item
+from bot.views.console.interest_form import render_declarer
+from bot.views.console.motions import DEFER
+from bot.views.console.position import Mode, Position
+from bot.views.console.write_up_closing import read_answers, render_closing
+from bot.views.meetings import forms
+from bot.views.meetings.times import read_times
+from bot.views.minutes.notes import notes
+from storage.facts import ItemKind, ItemState
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.handlers.core.context import Answer, HandlerContext
+    from bot.handlers.core.interactions import Interaction
+    from bot.handlers.core.meeting_answers import Draw
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.views.components.blocks import Block
+
+
+async def _show(
+    desk: HandlerContext,
+    tap: Interaction,
+    position: Position,
+    result: object = None,
+    preset: Mapping[str, str] | None = None,
+) -> None:
+    await desk.update_modal(tap, await render_current(desk, tap, result, position=position, preset=preset))
+
+
+async def show_agenda(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show the page of the agenda that has the button's item."""
+    await _show(desk, tap, Position(Mode.AGENDA, tap.value))
+    return None
+
+
+async def show_steps(desk: HandlerContext, tap: Interaction) -> Answer:
+    await _show(desk, tap, Position())
+    return None
+
+
+async def open_row(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open an item's own screen: as it stands, for a decision, or with its deferral chosen."""
+    command = OpenItem(act=tap.act_on_page, item=tap.value, to_decide=tap.name != "console.open")
+    result = await desk.run(open_item, command)
+    position = Position(Mode.AGENDA if isinstance(result, Refusal) else Mode.ITEM, tap.value)
+    await _show(desk, tap, position, result, {"next": DEFER} if tap.name == "console.put-off" else None)
+    return None
+
+
+async def declare_none(desk: HandlerContext, tap: Interaction) -> Answer:
+    result = await desk.run(declare_no_interests, OpenItem(act=tap.act_on_page, item=tap.value))
+    await _show(desk, tap, Position(Mode.AGENDA, tap.value), result)
+    return None
+
+
+async def _open_form_for_row(desk: HandlerContext, tap: Interaction, draw: Draw, permission: str) -> None:
+    """Open a form of "Run meeting" as if the row's item were the current one."""
+
+    def at_row(brief: MeetingBrief) -> MeetingBrief:
+        return replace(brief, sitting=replace(brief.sitting, item=tap.value))
+
+    on_meeting = replace(tap, value=str(tap.view.get("private_metadata", "")))
+    await open_meeting_modal(desk, on_meeting, lambda brief, words: draw(at_row(brief), words), permission)
+
+
+async def ask_action(desk: HandlerContext, tap: Interaction) -> Answer:
+    await _open_form_for_row(desk, tap, forms.action, "action")
+    return None
+
+
+async def ask_interest(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the form for an interest. A completed item is reopened first, because only an open one can take it."""
+    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    if context and context[1].item.kind is ItemKind.MATTER and context[1].item.state is not ItemState.ACCEPTED:
+        result = await desk.run(open_item, OpenItem(act=tap.act_on_page, item=tap.value))
+        if isinstance(result, Refusal):
+            await _show(desk, tap, Position(Mode.AGENDA, tap.value), result)
+            return None
+    await _open_form_for_row(desk, tap, render_declarer, "item")
+    return None
+
+
+async def _render_closing(desk: HandlerContext, tap: Interaction, notice: str = "") -> Block | None:
+    closing = await desk.read(read_closing, MeetingQuery(act=tap.act, meeting=tap.value))
+    return None if closing is None else render_closing(*closing, await desk.words(tap), notice)
+
+
+async def ask_to_close(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Answer the agenda's submit button with the closing form, unless the meeting has since moved on."""
+    if (view := await _render_closing(desk, tap)) is None:
+        return {"response_action": "update", "view": await render_current(desk, tap)}
+    return {"response_action": "push", "view": mark_origin(tap, view)}
+
+
+async def close(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = CloseMeeting(
+        act=tap.act_on_page,
+        meeting=tap.value,
+        confirmed=tap.entered("confirmed") == "yes",
+        log=tap.entered("log"),
+        times=read_times(tap.all_entered),
+        write_up=read_answers(tap.all_entered),
+    )
+    result = await desk.run(close_meeting, command)
+    is_outdated = isinstance(result, Refusal) and result.finding.code == "step-changed"
+    if is_outdated and (view := await _render_closing(desk, tap, (await desk.words(tap)).say("write-up-changed"))):
+        return {"response_action": "update", "view": view}
+    return await respond_to_meeting_form(desk, tap, result, "meeting-closed-done")
+
+
+ACTIONS = {
+    "console.rows": show_agenda,
+    "console.earlier": show_agenda,
+    "console.later": show_agenda,
+    "console.steps": show_steps,
+    "console.open": open_row,
+    "console.decide": open_row,
+    "console.put-off": open_row,
+    "console.no-interests": declare_none,
+    "console.action": ask_action,
+    "console.interest": ask_interest,
+    "console.notes": make_meeting_handler(notes, "item"),
+}
+VIEWS = {"console.close": close}

@@ -1,0 +1,95 @@
+"""Finish the items of a write-up that were not taken one by one, as the meeting is closed."""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Result
+from bot.services.agenda.items import AFTER_A_VOTE, is_automatic, note_outcome
+from bot.services.agenda.order import is_listed
+from bot.services.people.at_meeting import change, unsettled
+from bot.services.people.confidence import is_item_hidden
+from bot.services.record.outcomes import led_to, put_before
+from storage.facts import ItemKind, ItemState, StandingItem
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+_STATE_AFTER = AFTER_A_VOTE | {Result.INQUORATE: ItemState.DEFERRED}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WriteUpAnswers:
+    dealt_with: str = ""
+    """The fingerprint of the untouched items, if they were dealt with. Empty if they were not reached."""
+    in_agenda_order: bool = False
+    """The meeting followed its agenda, although the items were entered in another order."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Unfinished:
+    """The IDs of the items that are still open, by what closing the write-up does with them."""
+
+    entered: tuple[str, ...] = ()
+    """What was entered under them shows that they were dealt with."""
+    untouched: tuple[str, ...] = ()
+    """Ordinary items with nothing entered. One question covers them all."""
+    formal: tuple[str, ...] = ()
+    """These are never presumed to have been dealt with."""
+
+
+def fingerprint(items: Iterable[str]) -> str:
+    return hashlib.sha256(" ".join(sorted(items)).encode()).hexdigest()[:16]
+
+
+def sort_unfinished(tx: Transaction, meeting: MeetingFacts, person: str) -> Unfinished:
+    """Sort the open items for the person who is closing. They can't answer for an item that they may not read."""
+    ident = meeting.meeting.id
+    with_actions = {action.item for action in tx.actions(meeting.body.id) if action.meeting == ident}
+    from_below = {sent.item for sent in tx.sent_here(meeting.body.id)}
+    entered, untouched, formal = [], [], []
+    for item in unsettled(tx.items(ident)):
+        if led_to(tx, item) is not None or item.first_settled_at is not None:
+            entered.append(item.id)
+        elif item.id in from_below or not _is_ordinary(tx, item) or is_item_hidden(tx, item.id, person):
+            formal.append(item.id)
+        elif item.note or item.id in with_actions or item.standing == StandingItem.WELCOME:
+            entered.append(item.id)
+        else:
+            untouched.append(item.id)
+    return Unfinished(entered=tuple(entered), untouched=tuple(untouched), formal=tuple(formal))
+
+
+def _is_ordinary(tx: Transaction, item: AgendaItem) -> bool:
+    """An item is not ordinary if it needs a formal step, or an earlier vote referred it to this meeting."""
+    if item.kind is ItemKind.STANDING:
+        return item.standing != StandingItem.CONFIRMATION
+    return item.kind is ItemKind.MATTER and not item.decision and not (is_automatic(item) and put_before(tx, item))
+
+
+def has_list_changed(tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnswers) -> bool:
+    """Return whether the untouched items are no longer those that were said to have been dealt with."""
+    return answers.dealt_with not in ("", fingerprint(sort_unfinished(tx, meeting, tx.act.person).untouched))
+
+
+def finish_write_up(tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnswers) -> MeetingFacts:
+    """Complete the items that were dealt with. The rest stay open, and so were not reached."""
+    unfinished = sort_unfinished(tx, meeting, tx.act.person)
+    dealt_with = {*unfinished.entered, *(unfinished.untouched if answers.dealt_with else ())}
+    items = tx.items(meeting.meeting.id)
+    for item in (item for item in items if item.id in dealt_with):
+        result = led_to(tx, item)
+        note_outcome(tx, meeting, item, _STATE_AFTER.get(result, ItemState.DONE) if result else ItemState.DONE, item.note)
+        if result is None:  # With a time, it would be minuted as the last item taken.
+            tx.update_item(item.id, settled_at=None)
+    if answers.in_agenda_order:
+        order = [item.id for item in items if is_listed(item)]
+        tx.log(meeting.body.id, "slack:meeting:order-recorded", {"meeting": meeting.meeting.id, "items": order})
+        meeting = change(tx, meeting, taken_order=" ".join(order))
+    return change(tx, meeting, item="")

@@ -1,0 +1,184 @@
+"""The agenda on which a write-up opens: a row for each item, with what has been entered and what can be added."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from bot.services.console.steps import Stage
+from bot.services.meetings.running import can_reopen
+from bot.text import own, strong
+from bot.views.components.blocks import Block, actions, button, context, menu, row_button, section, select_menu
+from bot.views.console import business
+from bot.views.console.position import Mode, Position
+from bot.views.console.screen import LONG_MENU, NOTICE, frame_screen, number_item
+from bot.views.decisions.status import name_status
+from bot.views.meetings import left_rules
+from bot.views.meetings.items import declared_on, describe_outcome
+from bot.views.meetings.meeting import heading
+from bot.views.meetings.pages import waiting
+from bot.views.meetings.proxy_votes import offer_recording
+from bot.views.meetings.who_is_there import describe_quorum
+from storage.facts import ItemKind, ItemState, StandingItem
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from bot.services.console.reading import Console
+    from bot.services.read_models.items import ItemBrief, PutBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+    from bot.views.console.parts import Entered
+
+PAGE_SIZE = 40
+"""A row takes two of a modal's 100 blocks."""
+MAX_ENTRIES, MAX_WORDING = 5, 100
+"""The most decisions, and the most actions, that a row lists, and the length of each."""
+ROW = "row."
+"""The prefix of a row's block ID. The item's ID follows."""
+_HEADING = "write-up"
+
+
+def is_agenda(view: Mapping[str, Any]) -> bool:
+    return any(str(block.get("block_id")) == _HEADING for block in view.get("blocks") or ())
+
+
+def resolve_position(console: Console, wanted: Position) -> Position:
+    """Return where the reader is now. A finished item leads back to the agenda, but an open vote must be finished."""
+    step, brief = console.step, console.meeting
+    if wanted.mode is Mode.STEPS or step.stage is Stage.START:
+        return wanted
+    if step.stage is Stage.OVER or not brief.is_write_up or brief.reader is None or not brief.reader.may_run:
+        return Position()
+    if brief.open_votes:
+        return Position(Mode.ITEM, step.item)
+    return wanted if wanted.item == step.item else replace(wanted, mode=Mode.AGENDA)
+
+
+def render_write_up(console: Console, words: Words, entered: Entered, notice: str = "") -> Block:
+    brief = console.meeting
+    words, items = words.naming(brief.held), [entry for _, entry in brief.agenda]
+    index = next((at for at, entry in enumerate(items) if entry.item.id == entered.position.item), 0)
+    start = index - index % PAGE_SIZE
+    facts = f"{heading(brief, words)} · {strong(describe_quorum(brief.quorum, words))}"
+    blocks = [{**section(notice), "block_id": NOTICE}] if notice else []
+    blocks += [
+        {**context(facts, marked=True), "block_id": _HEADING},
+        *business.render_missing_chair(console, words),
+        _render_controls(console, entered, words),
+        *_render_pages(items, start, "pages", words),
+    ]
+    for entry in items[start : start + PAGE_SIZE]:
+        blocks += _render_row(entry, console, words)
+    blocks += [
+        *_render_pages(items, start, "pages-below", words),
+        *waiting(brief, words),
+        *left_rules.render_reminder(brief, words, has_menu=True),
+    ]
+    return frame_screen(console, blocks, entered, words, submit="title-closing", footer=words.say("write-up-footer"))
+
+
+def _render_controls(console: Console, entered: Entered, words: Words) -> Block:
+    brief, meeting = console.meeting, console.meeting.meeting.id
+    return actions(
+        f"{LONG_MENU}{entered.request}",
+        button("meeting.attendance", words.say("title-attendance"), meeting),
+        button("console.notes", words.say("button-notes-minutes"), meeting),
+        button("console.add-item", words.say("submit-item"), meeting),
+        select_menu(
+            words.say("details-more"),
+            button("console.steps", words.say("write-up-steps"), meeting),
+            button("meeting.preside", words.say("title-preside"), meeting) if console.can_hand_over else None,
+            left_rules.render_button(brief, words),
+            *offer_recording(brief, words),
+        ),
+    )
+
+
+def _render_pages(items: Sequence[ItemBrief], start: int, block_id: str, words: Words) -> list[Block]:
+    turns = (("console.earlier", "write-up-earlier", -PAGE_SIZE), ("console.later", "write-up-later", PAGE_SIZE))
+    buttons = [
+        button(action, words.say(key), items[start + step].item.id)
+        for action, key, step in turns
+        if 0 <= start + step < len(items)
+    ]
+    return [actions(block_id, *buttons)] if buttons else []
+
+
+def _render_row(entry: ItemBrief, console: Console, words: Words) -> Iterator[Block]:
+    item, title = entry.item, number_item(entry, console.meeting, words)
+    if entry.is_withheld:
+        yield {**section(strong(title), words.say("console-withdrawn")), "block_id": f"{ROW}{item.id}"}
+        return
+    offered, more = (
+        [row_button(action, key, item.id, title, words) for action, key in choices]
+        for choices in _list_choices(entry, console.meeting)
+    )
+    text = section(strong(title), *_describe_entries(entry, console, words), accessory=menu(*more))
+    yield {**text, "block_id": f"{ROW}{item.id}"}
+    yield actions(f"{ROW}{item.id}.add", *offered)
+
+
+def _list_choices(entry: ItemBrief, brief: MeetingBrief) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
+    """Return the action ID and message key of each of a row's buttons, and of each option in its menu."""
+    item = entry.item
+    is_open = item.state is ItemState.ACCEPTED or can_reopen(item, (motion.outcome for motion in entry.put))
+    action, interest = ("console.action", "write-up-action"), ("console.interest", "write-up-interest")
+    opening, sub_item = ("console.open", "write-up-open"), ("console.sub-item", "write-up-sub-item")
+    if item.kind is ItemKind.DECLARATIONS:
+        none = "write-up-no-interests" if any(other.declared for other in brief.items) else "write-up-no-interests.none"
+        return ([("console.no-interests", none), interest], [opening]) if is_open else ([interest], [])
+    if not is_open:
+        return [action], [sub_item] if item.kind is ItemKind.MATTER else []
+    if item.kind is ItemKind.MATTER:
+        defer = [] if entry.decided or item.state is ItemState.REFERRED else [("console.put-off", "write-up-defer")]
+        return [("console.decide", "write-up-decision"), action, *defer], [opening, interest, sub_item]
+    if item.kind is ItemKind.STANDING and item.standing != StandingItem.CONFIRMATION:
+        return [opening, action], [sub_item]
+    return [("console.open", "console-record-outcome"), action], [interest] * (item.kind is ItemKind.RATIFICATION)
+
+
+def _describe_entries(entry: ItemBrief, console: Console, words: Words) -> list[str]:
+    brief, item = console.meeting, entry.item
+    decisions = [_describe_motion(motion, words) for motion in entry.put]
+    tasks = [
+        words.say("colon", label=words.say("write-up-action"), said=own(action.words, MAX_WORDING))
+        for action in brief.actions
+        if action.item == item.id
+    ]
+    return [
+        words.say("console-part-two") if item.confidential is not None else "",
+        declared_on(entry, brief, words),
+        *_shorten(decisions, words),
+        words.say("write-up-unput") if item.id in console.unput_motions else "",
+        *_shorten(tasks, words),
+        words.say("colon", label=words.say("write-up-notes"), said=own(item.note, MAX_WORDING)) if item.note else "",
+        _describe_state(entry, brief, words),
+    ]
+
+
+def _shorten(lines: list[str], words: Words) -> list[str]:
+    """Keep the latest entries, which are the ones to check."""
+    hidden = len(lines) - MAX_ENTRIES
+    return [words.say("write-up-earlier-entries", count=hidden), *lines[hidden:]] if hidden > 0 else lines
+
+
+def _describe_motion(motion: PutBrief, words: Words) -> str:
+    decision = motion.decision
+    line = words.say("colon", label=name_status(motion.status, words), said=own(decision.text, MAX_WORDING))
+    return f"{line} · {words.money(decision.amount_pence)}" if decision.amount_pence else line
+
+
+def _describe_state(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    item = entry.item
+    if item.state is ItemState.ACCEPTED:
+        return words.say("write-up-state-done") if item.first_settled_at and not entry.put else ""
+    if item.state is ItemState.DEFERRED and item.deferred_until:
+        return words.say("write-up-deferred-until", day=words.plain_day(date.fromisoformat(item.deferred_until)))
+    if item.state is ItemState.DONE and entry.answer is None:
+        if item.kind is ItemKind.MINUTES and (entry.minutes_approved or entry.unconfirmed_entry):
+            return words.say("write-up-approval-waits" if entry.unconfirmed_entry else "console-minutes-approved")
+        return "" if entry.put else words.say("write-up-state-done")
+    state = describe_outcome(entry, brief, words)
+    return state[:1].upper() + state[1:]

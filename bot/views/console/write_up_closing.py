@@ -1,0 +1,71 @@
+"""The form that closes a write-up from its agenda. One question covers the items with nothing entered."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.meetings.untouched import WriteUpAnswers, fingerprint
+from bot.views.components import form
+from bot.views.components.blocks import Block, bullets, paragraph, rich, section
+from bot.views.components.form import Field
+from bot.views.console.parts import list_choices
+from bot.views.console.screen import number_item
+from bot.views.meetings.closing import render_log, render_ties, render_unput_motions
+from bot.views.meetings.meeting import which
+from bot.views.meetings.times import render_times
+from bot.views.papers.minute_order import sort_as_taken
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+
+    from bot.services.console.reading import Console
+    from bot.services.meetings.untouched import Unfinished
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+_DEALT_WITH, _AGENDA = "done", "agenda"
+
+
+def render_closing(console: Console, unfinished: Unfinished, words: Words, notice: str = "") -> Block:
+    brief = console.meeting
+    blocks = [section(notice)] if notice else []
+    blocks += [
+        which(brief, words),
+        *render_ties(brief, words),
+        *render_unput_motions(brief, console.unput_motions, words),
+        *_list_items("write-up-formal", unfinished.formal, brief, words),
+        *_ask_about_untouched(unfinished.untouched, words),
+        *_ask_about_order(brief, words),
+        *render_times(brief, words),
+        *(render_log(brief, words) if brief.terms.meetings.closing.financial_log else ()),
+        *_list_items("write-up-untouched-list", unfinished.untouched, brief, words),
+    ]
+    return form.sheet("console.close", "closing", blocks, words, about=brief.meeting.id)
+
+
+def _list_items(key: str, items: Collection[str], brief: MeetingBrief, words: Words) -> list[Block]:
+    titles = [number_item(entry, brief, words) for entry in brief.items if entry.item.id in items]
+    return [rich(paragraph(words.say(key), bold=True), bullets(titles))] if titles else []
+
+
+def _ask_about_untouched(items: Collection[str], words: Words) -> list[Block]:
+    """The answer names the list that it is about, so that it never covers an item that is added meanwhile."""
+    if not items:
+        return []
+    (_, label, gloss), later = list_choices("write-up-untouched", (_DEALT_WITH, "later"), words)
+    field = Field(name="untouched", label=words.say("write-up-untouched", count=len(items)))
+    return [form.picked(field, [(f"{_DEALT_WITH}:{fingerprint(items)}", label, gloss), later])]
+
+
+def _ask_about_order(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Items can be entered in any order, so that order says nothing about the meeting's until someone says so."""
+    if brief.sitting.taken_order or sort_as_taken(brief.agenda, brief) == brief.agenda:
+        return []
+    field = Field(name="order", label=words.say("write-up-order"))
+    return [form.picked(field, list_choices("write-up-order", (_AGENDA, "entered"), words), entered=_AGENDA)]
+
+
+def read_answers(values: Mapping[str, str]) -> WriteUpAnswers:
+    return WriteUpAnswers(
+        dealt_with=values.get("untouched", "").partition(":")[2], in_agenda_order=values.get("order") == _AGENDA
+    )
