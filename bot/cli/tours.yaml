@@ -179,28 +179,19 @@
   steps:
     - number: 1
       words: You’re Mair Hopkin, the secretary. The planning group met without Quorate. Type “/quorate run”, tap “Everyone is here”, then “Start meeting”.
-    # A visitor can reach stages that the tour doesn't use, so this covers any that no later step does.
     - number: 3
       when: {stage: "(?!start).*"}
-      words: Answer what Run meeting asks, and continue with its green button. (/quorate run reopens the window.)
+      words: One item was agreed. Tap “Decision” under it, choose “Record as agreed”, enter the motion and tap “Record outcome”. (/quorate run reopens the window.)
+    - number: 4
+      when: {state: closed}
+      words: That is all you took down. Tap “Close meeting”, choose “Dealt with” for the other items, and tap “Close meeting” again. (/quorate run reopens the window.)
     - number: 2
       when: {stage: declarations}
-      words: No one had an interest to declare, so choose “None” and tap “Continue”. (/quorate run reopens the window.)
-    - number: 2
-      when: {stage: minutes}
-      words: The last meeting’s minutes can wait. Choose “Deferred” and tap “Continue”, which reads Record outcome if you sent them. (/quorate run reopens the window.)
+      words: The write-up shows the agenda. No one had an interest, so tap “None declared”. (/quorate run reopens the window.)
+    # A visitor can reach stages that the tour doesn't use.
     - number: 3
-      when: {stage: discussion, item: matter}
-      words: Everyone agreed on this item. Choose “Record as agreed”, enter the motion and tap “Record outcome”. (/quorate run reopens the window.)
-    - number: 4
-      when: {stage: result}
-      words: Check the result, and tap “Next item”. (/quorate run reopens the window.)
-    - number: 4
-      when: {stage: noting}
-      words: There was nothing to record here, so tap “Next item”. (/quorate run reopens the window.)
-    - number: 5
-      when: {stage: end}
-      words: That was the last item. Tap “Close meeting”. (/quorate run reopens the window.)
+      when: {stage: "chair|ruling|motion|hands|vote|tie"}
+      words: Answer what Run meeting asks, and continue with its green button. (/quorate run reopens the window.)
     - when: {stage: over}
       words: Quorate has drafted the minutes from what you recorded. They’re in your messages, ready to send to members.
     - when: {stage: over, result: undetermined}

@@ -8,6 +8,7 @@ import pytest
 
 from bot.handlers import VIEWS
 from bot.views.components.form import MORE
+from bot.views.console.write_up import ROW
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from tests.gallery.page import render_page
 from tests.gallery.screens import TITLE, Screen, list_samples
@@ -105,7 +106,10 @@ def find_excess(screen: Screen) -> list[str]:
 
     A form without fields is a prompt. The fields that "More options" reveals are counted apart from the others.
     """
-    rows = [element for block in screen.blocks if block["type"] == "actions" for element in block["elements"]]
+    bars = [block for block in screen.blocks if block["type"] == "actions"]
+    if any(block.get("block_id", "").startswith(ROW) for block in bars):  # Each row of a write-up has its own budget.
+        bars = [max(bars, key=lambda block: sum(element["type"] == "button" for element in block["elements"]))]
+    rows = [element for block in bars for element in block["elements"]]
     more = next((at for at, block in enumerate(screen.blocks) if block.get("block_id") == MORE), len(screen.blocks))
     used = {
         "words": count_leading_words(screen.blocks),

@@ -51,6 +51,11 @@ _STORIES = {
         correct.drop correct.oppose correct.confirm correct.settle correct.settle+
     """,
     "test_the_secretary_records_that_the_lead_nominated_a_member": "meeting.nomination",
+    "test_the_secretary_writes_up_from_the_agenda": """
+        console.rows console.earlier console.later console.steps console.open console.decide console.put-off
+        console.no-interests console.action console.interest console.notes console.add-item console.add-item+
+        console.sub-item console.sub-item+ console.close+
+    """,
     "test_the_secretary_enters_a_late_count_again": "console.recount console.names console.numbers",
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """
         /alternate /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms

@@ -6,15 +6,17 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.handlers.core.console_answers import render_current
-from bot.handlers.core.context import mark_origin
+from bot.handlers.core.context import get_meeting_below, mark_origin
 from bot.handlers.core.meeting_answers import make_meeting_handler, open_meeting_modal, respond_to_meeting_form
 from bot.rules.facts.findings import Refusal
+from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
 from bot.services.console.opening_items import OpenItem, declare_no_interests, open_item
 from bot.services.console.reading import read_closing
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.views.console.interest_form import render_declarer
+from bot.views.console.missing_item_form import render_missing_item, render_sub_item
 from bot.views.console.motions import DEFER
 from bot.views.console.position import Mode, Position
 from bot.views.console.write_up_closing import read_answers, render_closing
@@ -96,6 +98,24 @@ async def ask_interest(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def ask_sub_item(desk: HandlerContext, tap: Interaction) -> Answer:
+    await _open_form_for_row(desk, tap, render_sub_item, "item")
+    return None
+
+
+async def add_item(desk: HandlerContext, tap: Interaction) -> Answer:
+    is_sub_item = tap.name == "console.sub-item"
+    command = AddMissingItem(
+        act=tap.act,
+        after=tap.value if is_sub_item else tap.entered("after"),
+        title=tap.entered("title"),
+        is_sub_item=is_sub_item,
+        confidential=tap.entered("confidential"),
+    )
+    result = await desk.run(add_missing_item, command)
+    return await respond_to_meeting_form(desk, tap, result, "item-added-done", get_meeting_below(tap))
+
+
 async def _render_closing(desk: HandlerContext, tap: Interaction, notice: str = "") -> Block | None:
     closing = await desk.read(read_closing, MeetingQuery(act=tap.act, meeting=tap.value))
     return None if closing is None else render_closing(*closing, await desk.words(tap), notice)
@@ -136,5 +156,7 @@ ACTIONS = {
     "console.action": ask_action,
     "console.interest": ask_interest,
     "console.notes": make_meeting_handler(notes, "item"),
+    "console.add-item": make_meeting_handler(render_missing_item, "item"),
+    "console.sub-item": ask_sub_item,
 }
-VIEWS = {"console.close": close}
+VIEWS = {"console.add-item": add_item, "console.sub-item": add_item, "console.close": close}

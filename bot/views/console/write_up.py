@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
+from bot.services.agenda.missing_items import map_main_items
 from bot.services.console.steps import Stage
 from bot.services.meetings.running import can_reopen
 from bot.text import own, strong
@@ -125,17 +126,18 @@ def _list_choices(entry: ItemBrief, brief: MeetingBrief) -> tuple[list[tuple[str
     item = entry.item
     is_open = item.state is ItemState.ACCEPTED or can_reopen(item, (motion.outcome for motion in entry.put))
     action, interest = ("console.action", "write-up-action"), ("console.interest", "write-up-interest")
-    opening, sub_item = ("console.open", "write-up-open"), ("console.sub-item", "write-up-sub-item")
+    opening = ("console.open", "write-up-open")
+    sub_item = [("console.sub-item", "write-up-sub-item")] if item.id in map_main_items(brief.labels) else []
     if item.kind is ItemKind.DECLARATIONS:
         none = "write-up-no-interests" if any(other.declared for other in brief.items) else "write-up-no-interests.none"
         return ([("console.no-interests", none), interest], [opening]) if is_open else ([interest], [])
     if not is_open:
-        return [action], [sub_item] if item.kind is ItemKind.MATTER else []
+        return [action], sub_item if item.kind is ItemKind.MATTER else []
     if item.kind is ItemKind.MATTER:
         defer = [] if entry.decided or item.state is ItemState.REFERRED else [("console.put-off", "write-up-defer")]
-        return [("console.decide", "write-up-decision"), action, *defer], [opening, interest, sub_item]
+        return [("console.decide", "write-up-decision"), action, *defer], [opening, interest, *sub_item]
     if item.kind is ItemKind.STANDING and item.standing != StandingItem.CONFIRMATION:
-        return [opening, action], [sub_item]
+        return [opening, action], sub_item
     return [("console.open", "console-record-outcome"), action], [interest] * (item.kind is ItemKind.RATIFICATION)
 
 

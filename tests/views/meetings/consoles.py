@@ -3,16 +3,22 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import timedelta
 
 from bot.services.console.reading import Console, read_console
 from bot.services.console.starting import Expected
 from bot.services.console.steps import MeetingStep, Stage
+from bot.services.meetings.untouched import Unfinished
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import Hand, HandsEntered, ShowOfHands, Voter
 from bot.views.console import forms
 from bot.views.console.interest_form import render_declarer
+from bot.views.console.missing_item_form import render_missing_item, render_sub_item
 from bot.views.console.parts import Entered
+from bot.views.console.position import Mode, Position
 from bot.views.console.screen import render_console
+from bot.views.console.write_up import render_write_up
+from bot.views.console.write_up_closing import render_closing
 from storage.facts import InError, ItemConflict
 from tests.views import briefs as b
 from tests.views.meetings.meeting_briefs import HELD, HOLDERS, SAY, brief, called
@@ -91,3 +97,15 @@ def views(own):
     yield "withdrawn", screen(meeting, Stage.DISCUSSION, is_hidden=True)
     yield "another item", forms.render_agenda(replace(meeting, items=meeting.items[2:]), SAY)
     yield "whose interest", render_declarer(meeting, SAY)
+    yield from write_up_views(meeting)
+
+
+def write_up_views(meeting):
+    items = tuple(replace(entry, put=tuple(put for put in entry.put if not put.is_open)) for entry in meeting.items)
+    meeting = replace(meeting, items=items, now=HELD + timedelta(days=2))
+    console = Console(meeting=meeting, step=MeetingStep(stage=Stage.END, key="key"), reader="U0LEAD")
+    yield "a write-up", render_write_up(console, SAY, Entered(position=Position(Mode.AGENDA)))
+    yield "an item of a write-up", screen(meeting, Stage.NOTING, entered=Entered(position=Position(Mode.ITEM, "I2")))
+    yield "closing a write-up", render_closing(console, Unfinished(untouched=("I2",), formal=("I4",)), SAY)
+    yield "a missing item", render_missing_item(meeting, SAY)
+    yield "a sub-item", render_sub_item(meeting, SAY)

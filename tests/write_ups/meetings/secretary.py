@@ -112,6 +112,39 @@ class Secretary(Console):
         await self.submit(interests="yes")
         await self.submit(**interest)
 
+    def find_row(self, title: str) -> dict[str, Any]:
+        """Return the first row of a write-up's agenda whose heading contains `title`."""
+        rows = (block for block in self.view["blocks"] if block["block_id"].startswith("row.") and "text" in block)
+        row = next((row for row in rows if title in row["text"]["text"].splitlines()[0]), None)
+        assert row is not None, f"no row {title!r} in: {self.text}"
+        return row
+
+    def read_row(self, title: str) -> list[str]:
+        return self.find_row(title)["text"]["text"].replace("*", "").replace("\N{NO-BREAK SPACE}", " ").splitlines()
+
+    def list_row_controls(self, title: str) -> dict[str, tuple[str, str, str | None]]:
+        """Return the action ID, block ID and menu value of each of a row's buttons and menu options, by label."""
+        row = self.find_row(title)
+        below = next(block for block in self.view["blocks"] if block["block_id"] == f"{row['block_id']}.add")
+        buttons = {button["text"]["text"]: (button["action_id"], below["block_id"], None) for button in below["elements"]}
+        options = row.get("accessory", {}).get("options", ())
+        return buttons | {option["text"]["text"]: ("menu", row["block_id"], option["value"]) for option in options}
+
+    async def tap_row(self, title: str, label: str) -> str:
+        action, block, option = self.list_row_controls(title)[label]
+        self.taps += 2 if option else 1
+        await self.slack.press_view(self.user, action, option, block_id=block)
+        return self.text
+
+    async def add_decision(self, title: str, motion: str, **cost: str) -> None:
+        """From the agenda, record a motion that everyone agreed."""
+        await self.tap_row(title, "Decision")
+        await self.submit(next="agreed", text=motion, **cost)
+
+    async def add_deferral(self, title: str, **until: str) -> None:
+        await self.tap_row(title, "Defer")
+        await self.submit(**until)
+
     async def close(self, **times: str) -> None:
         assert self.submit_label == "Close meeting", self.text
         if "started" not in times and "initial_time" in self.field("started")["element"]:

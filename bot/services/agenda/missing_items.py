@@ -1,0 +1,108 @@
+"""Add an item or sub-item that a meeting took, while it is being written up.
+
+Like the rest of a past meeting's agenda, it needs no one's agreement. Members had no notice of it, so a motion that
+needs notice is still refused. No other item's number changes.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.services.agenda.agenda import ItemAdded
+from bot.services.agenda.coming import update_agendas
+from bot.services.agenda.labels import Label, is_part_of, label_items
+from bot.services.agenda.order import store_order
+from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
+from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.refusals import refuse_unknown
+from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_hours import was_observed
+from storage.facts import Act
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.rules.facts.findings import Refusal
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+_LAST_PART = re.compile(r"(\d+|[a-y])(?=\W*$)")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddMissingItem:
+    """It follows the item `after` and that item's sub-items. A sub-item is as confidential as the item above it."""
+
+    act: Act
+    after: str
+    title: str
+    is_sub_item: bool = False
+    confidential: str = ""
+
+
+def map_main_items(labels: Mapping[str, Label]) -> dict[str, list[str]]:
+    """Return the IDs of each main item's sub-items, by its ID."""
+    main: dict[str, list[str]] = {}
+    heading = ""
+    for ident, label in labels.items():
+        if heading and is_part_of(label.cited, labels[heading].cited):
+            main[heading].append(ident)
+        else:
+            heading = ident
+            main[heading] = []
+    return main
+
+
+def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Refusal | FieldErrors:
+    after = tx.item(command.after)
+    meeting = load_meeting(tx, after.meeting) if after else None
+    if after is None or meeting is None or (command.is_sub_item and is_item_hidden(tx, after.id, command.act.person)):
+        return refuse_unknown("no-such-meeting-here")
+    if (finding := unfit_at(tx, "item", meeting, command.act.person)) is not None:
+        return refuse_at(tx, "agenda-item", finding, meeting)
+    labels = label_items(tx.items(after.meeting))
+    parts = map_main_items(labels).get(after.id)
+    if parts is None or was_observed(meeting.meeting, meeting.sitting, tx.now()):
+        return refuse_unknown("step-changed")
+    title, reason = clean_text(command.title), clean_text(command.confidential, lines=True)
+    errors = {
+        "title": check_words(title, name="title", limit=TITLE_LIMIT),
+        "confidential": check_words(reason, name="reason", limit=REASON_LIMIT, required=False),
+    }
+    if (error := wrong_fields(errors)) is not None:
+        return error
+
+    confidential = after.confidential if command.is_sub_item else reason or None
+    links = find_links_unasked(tx, meeting, title)
+    item = add_linked_item(tx, meeting, tx.now(), links, title=title, confidential=confidential)
+    if command.is_sub_item:
+        tx.update_item(item.id, label=_number_sub_item(labels[after.id], [labels[part] for part in parts]))
+    _insert(tx, item, [after.id, *parts][-1], labels)
+    tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": False, "title": tx.text(item.title)})
+    update_agendas(tx, meeting.body.id, revived=item.meeting)
+    return ItemAdded(item=item.id, meeting=item.meeting, title=title, late=False)
+
+
+def _number_sub_item(heading: Label, parts: list[Label]) -> str:
+    """Continue the numbering of an item's parts, as in 3.3 or c), or start it."""
+    alike = [part.shown for part in parts if not any(is_part_of(part.cited, other.cited) for other in parts)]
+    last = _LAST_PART.search(alike[-1]) if alike else None
+    if last is None:
+        return f"{heading.cited}.{len(alike) + 1}"
+    following = str(int(last[0]) + 1).zfill(len(last[0])) if last[0].isdigit() else chr(ord(last[0]) + 1)
+    return _LAST_PART.sub(following, alike[-1])
+
+
+def _insert(tx: Transaction, item: AgendaItem, after: str, before: Mapping[str, Label]) -> None:
+    """Move an item into place. If that would renumber others, store the numbers that they had."""
+    others = [other for other in tx.items(item.meeting) if other.id != item.id]
+    position = [other.id for other in others].index(after) + 1
+    store_order(tx, [*others[:position], tx.item(item.id) or item, *others[position:]])
+    now = label_items(tx.items(item.meeting))
+    if any(now[ident].cited != label.cited for ident, label in before.items()):
+        for other in others:
+            if other.id in before and not other.label:
+                tx.update_item(other.id, label=before[other.id].shown)

@@ -1,0 +1,46 @@
+"""The form that adds an item or a sub-item during a write-up."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.agenda.missing_items import map_main_items
+from bot.services.common.fields import REASON_LIMIT
+from bot.views.components import form
+from bot.views.components.blocks import Block, context, paragraph, rich
+from bot.views.components.form import question
+from bot.views.console.screen import number_item
+from bot.views.meetings.forms import TITLE
+from storage.facts import StandingItem
+
+if TYPE_CHECKING:
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
+
+
+def render_missing_item(brief: MeetingBrief, words: Words) -> Block:
+    """Ask for an item's title and place. At first it follows the rest of the public business."""
+    main = map_main_items(brief.labels)
+    items = [entry for _, entry in brief.agenda if entry.item.id in main]
+    public = (entry.item for entry in reversed(items) if entry.confidential is None)
+    last = next((item.id for item in public if item.standing != StandingItem.OTHER_BUSINESS), "")
+    places = [(entry.item.id, number_item(entry, brief, words)) for entry in items]
+    fields = [
+        _ask_title(words),
+        form.chosen(question("after", "write-up-after", words), places, entered=last),
+        form.typed(question("confidential", "open-confidential", words, optional=True), most=REASON_LIMIT),
+    ]
+    return form.sheet("console.add-item", "item", fields, words, about=brief.meeting.id)
+
+
+def render_sub_item(brief: MeetingBrief, words: Words) -> Block:
+    """Ask for the title of a sub-item of the current item."""
+    entry = brief.current
+    blocks = [rich(paragraph(number_item(entry, brief, words), bold=True))] if entry else []
+    blocks.append(_ask_title(words))
+    blocks += [context(words.say("write-up-own-interests"))] if entry and entry.declared else []
+    return form.sheet("console.sub-item", "item", blocks, words, about=brief.sitting.item)
+
+
+def _ask_title(words: Words) -> Block:
+    return form.typed(question("title", "item-title", words), most=TITLE)

@@ -1,0 +1,65 @@
+"""A council and a school governing body on the supplied models with their defaults, two days after a meeting."""
+
+from __future__ import annotations
+
+from contextlib import asynccontextmanager
+from datetime import UTC, datetime, timedelta
+from unittest.mock import AsyncMock, patch
+
+from bot.delivery import outbox
+from bot.services.read_models.documents import Document
+from bot.terms.reading import read_terms_data
+from tests.databases import sqlite_url
+from tests.stories.workspace import open_workspace
+from tests.write_ups.meetings.committees import fill_seats
+from tests.write_ups.meetings.playing import DELAY, ZONE, Committee, Story
+from tests.write_ups.meetings.record import Record
+from tests.write_ups.meetings.secretary import Secretary
+
+STARTS = datetime(2027, 3, 3, 19, 0, tzinfo=ZONE)
+SEATS = {
+    "council": ("chair", "vice-chair", *(f"councillor-{number}" for number in range(1, 6))),
+    "school": ("chair", "vice-chair", *(f"governor-{number}" for number in range(1, 8))),
+}
+
+
+@asynccontextmanager
+async def open_write_up(folder, agenda, model="council", delay=DELAY, **details):
+    """Yield the committee, and the secretary's screen before she has opened it. `details` are fields of `Story`."""
+    terms = read_terms_data(model)
+    defaults = {blank["name"]: blank["answers"][0]["name"] for blank in terms["blanks"]}
+    about = {"name": "Sampleton", "terms": terms, "fill": defaults, "seats": fill_seats(SEATS[model])}
+    story = Story(**about, starts=STARTS, agenda=tuple(agenda), enter=AsyncMock(), events=(), **details)
+    begins = (STARTS - timedelta(weeks=4)).astimezone(UTC)
+    with patch.object(outbox.Delivery, "run", AsyncMock()), patch("bot.app.list_jobs", return_value=[]):
+        async with open_workspace(sqlite_url(folder), story=False, begins=begins) as workspace:
+            committee = Committee(workspace, story)
+            await committee.prepare(is_late=True)
+            await committee.move_to(STARTS + delay)
+            screen = committee.open_screen()
+            screen.uses_agenda = True
+            yield committee, screen
+
+
+async def start(screen: Secretary, *apologies: str) -> None:
+    await screen.open()
+    if apologies:
+        await screen.choose("apologies", list(apologies))
+    await screen.press("console.everyone")
+    await screen.submit()
+
+
+async def close(screen: Secretary, **answers: str) -> None:
+    await screen.submit()
+    assert "Meeting closed." in await screen.submit(**answers)
+
+
+async def read_record(committee: Committee) -> Record:
+    paper = await committee.download(Document.MINUTES, about=committee.meeting, part_two=True)
+    return await committee.read_record(paper)
+
+
+async def read_states(committee: Committee) -> dict[str, str]:
+    """Return the state of each item, by its title or, if it has none, its type."""
+    items = await committee.read(lambda tx: tx.items(committee.meeting))
+    return {item.title or item.standing or item.kind.value: item.state.value for item in items}
