@@ -44,6 +44,7 @@ async def test_rows_take_entries_in_any_order_and_the_minutes_follow_the_agenda(
         assert screen.taps - before == 4
         await screen.add_deferral("Budget", until="2027-05-07")
         await screen.add_decision("Parks", "That a swing be bought.", amount="100")
+        await screen.submit()  # It is asked whether a second decision replaces the first.
         await screen.tap_row("Roads", "Action")
         await screen.submit(words="Report the pothole", owner=identify(CAT))
         await screen.tap_row("Declarations", "None declared")
@@ -162,7 +163,9 @@ async def test_every_one_of_100_items_can_be_reached(tmp_path):
     titles = [f"Topic {number:03}" for number in range(3, 100)]
 
     async def prepare(council):
-        await council.run(add_items, AddItems, SECRETARY, meeting=council.meeting, titles="\n".join(titles[1:]))
+        for first in range(1, len(titles), 24):
+            batch = "\n".join(titles[first : first + 24])
+            await council.run(add_items, AddItems, SECRETARY, meeting=council.meeting, titles=batch)
 
     async with open_write_up(tmp_path, titles[:1], prepare=prepare) as (council, screen):
         await start(screen)

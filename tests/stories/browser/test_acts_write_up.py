@@ -1,0 +1,62 @@
+"""Every control on a write-up's agenda, on the page."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from unittest.mock import patch
+
+import pytest
+
+from tests.stories.acts import OPEN, Step, play
+from tests.stories.meetings import running
+
+pytestmark = pytest.mark.browser
+
+
+def step(*shows: str, **action) -> Step:
+    return Step(who="Mair Hopkin", at=OPEN, shows=shows, keeps=True, **action)
+
+
+async def test_the_secretary_writes_up_from_the_agenda(demo, visit):
+    demo.now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
+    await running.called(demo)
+    held = datetime.fromisoformat(f"{running.day(demo, 10)}T14:00:00+00:00")
+    await demo.move(to=(held + timedelta(days=2)).isoformat())
+    secretary = running.console(demo, running.SECRETARY)
+    await secretary.start()
+    await demo.slack.close(secretary.user)
+    window = await visit()
+    with patch("bot.views.console.write_up.PAGE_SIZE", 2):
+        turning = (
+            Step(who="Mair Hopkin", types="/quorate run", shows=("Declarations of interest",), keeps=True),
+            step("Earlier items", taps="console.later"),
+            step("Declarations of interest", taps="console.earlier"),
+        )
+        await play(window, turning)
+    steps = (
+        step("Flu clinics", taps="console.no-interests"),
+        step("Next step", row="Winter pressures", taps="console.decide"),
+        step("Flu clinics", taps="console.rows"),
+        step("Bring back from", row="Flu clinics", taps="console.put-off"),
+        step("Deferred to the next meeting", sends=True),
+        step("What is the interest?", row="Declarations of interest", taps="console.interest"),
+    )
+    await play(window, steps)
+    await window.page.keyboard.press("Escape")
+    await play(window, [step("Due", row="Winter pressures", taps="console.action")])
+    await window.page.keyboard.press("Escape")
+    steps = (
+        step(row="Winter pressures", taps="console.sub-item"),
+        step(".1 Extra beds", fills={"title": "Extra beds"}),
+        step("After which item?", taps="console.add-item"),
+        step("Car parking", fills={"title": "Car parking"}),
+        step("Started", taps="console.notes"),
+        step("Car parking", sends=True),
+        step("Back to agenda", row="Any other business", taps="console.open"),
+        step("Car parking", taps="console.rows"),
+        step("Notes for the minutes", taps="console.steps"),
+        step("Car parking", taps="console.rows"),
+        step("with nothing entered?", sends=True),
+        step("Meeting closed.", fills={"untouched": "Dealt with", "confirmed": "Yes, it’s complete"}),
+    )
+    await play(window, steps)
