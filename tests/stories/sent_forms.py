@@ -20,6 +20,8 @@ if TYPE_CHECKING:
 
 UPDATED = re.compile(r'Updated [^"]*')
 """The time in the footer of "Run meeting", which can move on between the two answers."""
+NEW_MODAL = re.compile(r"[0-9a-f]{16}(?=[#@])")
+"""The random part of the external ID of a form that is pushed on top of it, which Slack needs to be unique."""
 
 
 @contextmanager
@@ -33,7 +35,7 @@ def each_sent_twice(slack: SlackSimulator) -> Iterator[dict[str, list[str]]]:
         if carrier is slack.deliveries and payload.get("type") == "view_submission":
             view = payload["view"]
             sent = json.dumps([view["callback_id"], view["id"], view["hash"], view["state"]])
-            answers.setdefault(sent, []).append(UPDATED.sub("", answer.body))
+            answers.setdefault(sent, []).append(NEW_MODAL.sub("", UPDATED.sub("", answer.body)))
         return answer
 
     Deliveries.send = listening  # type: ignore[method-assign]

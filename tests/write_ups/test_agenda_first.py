@@ -49,8 +49,8 @@ async def test_rows_take_entries_in_any_order_and_the_minutes_follow_the_agenda(
         await screen.submit(words="Report the pothole", owner=identify(CAT))
         await screen.tap_row("Declarations", "None declared")
         assert screen.read_row("Parks")[1:] == [
-            "Carried: That the gate be painted.",
-            "Carried: That a swing be bought. · £100",
+            "Carried and final: That the gate be painted.",
+            "To be confirmed: That a swing be bought. · £100",  # The council has no signatory.
         ]
         assert screen.read_row("Budget")[1:] == ["Deferred until 7 May 2027"]
         assert screen.read_row("Roads")[1:] == ["Action: Report the pothole"]
@@ -63,7 +63,10 @@ async def test_rows_take_entries_in_any_order_and_the_minutes_follow_the_agenda(
         assert OUT_OF_ORDER not in record.part_one
         assert "eport the pothole" in record.find("Roads")
         assert "Not reached" in record.find("Lighting")
-        assert [[title for title in AGENDA if title in agenda] for agenda in record.agendas] == [["Lighting"], ["Budget"]]
+        assert [[title for title in AGENDA if title in agenda] for agenda in record.agendas] == [
+            ["Lighting"],
+            ["Budget"],
+        ]
 
 
 async def test_the_order_of_entry_is_minuted_only_if_she_says_so(tmp_path):
@@ -176,7 +179,7 @@ async def test_every_one_of_100_items_can_be_reached(tmp_path):
         assert [len(page) for page in pages] == [40, 40, 20]
         assert [row for page in pages for row in page][2:-1] == [f"{int(title[6:])}. {title}" for title in titles]
         await screen.add_decision("Topic 099", "That it be adopted.")
-        assert screen.read_row("Topic 099")[1:] == ["Carried: That it be adopted."]
+        assert screen.read_row("Topic 099")[1:] == ["Carried and final: That it be adopted."]
         await screen.press("console.earlier")
         await screen.tap_row("Topic 041", "Action")
         await screen.submit(words="Write back", owner=identify(CAT))

@@ -68,7 +68,15 @@ from bot.views.console.business import APOLOGIES, PRESENT, WELCOME, list_apologi
 from bot.views.console.interest_form import render_declarer
 from bot.views.console.parts import Entered, get_item, get_motion
 from bot.views.console.position import Mode, Position
-from bot.views.console.screen import NOTES, NOTICE, is_only_saving, is_readers_step, read_position, read_step, render_console
+from bot.views.console.screen import (
+    NOTES,
+    NOTICE,
+    is_only_saving,
+    is_readers_step,
+    read_position,
+    read_step,
+    render_console,
+)
 from bot.views.decisions.money import MONEY
 from bot.views.meetings.consensus_question import read_reply, render_questions
 from bot.views.meetings.count_form import ask_about_missing, has_count_fields

@@ -99,7 +99,9 @@ def finish_write_up(tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnsw
     items = tx.items(meeting.meeting.id)
     for item in (item for item in items if item.id in dealt_with):
         result = led_to(tx, item)
-        note_outcome(tx, meeting, item, _STATE_AFTER.get(result, ItemState.DONE) if result else ItemState.DONE, item.note)
+        note_outcome(
+            tx, meeting, item, _STATE_AFTER.get(result, ItemState.DONE) if result else ItemState.DONE, item.note
+        )
         if result is None:  # With a time, it would be minuted as the last item taken.
             tx.update_item(item.id, settled_at=None)
     if answers.in_agenda_order:

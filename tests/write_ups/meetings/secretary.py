@@ -126,7 +126,9 @@ class Secretary(Console):
         """Return the action ID, block ID and menu value of each of a row's buttons and menu options, by label."""
         row = self.find_row(title)
         below = next(block for block in self.view["blocks"] if block["block_id"] == f"{row['block_id']}.add")
-        buttons = {button["text"]["text"]: (button["action_id"], below["block_id"], None) for button in below["elements"]}
+        buttons = {
+            button["text"]["text"]: (button["action_id"], below["block_id"], None) for button in below["elements"]
+        }
         options = row.get("accessory", {}).get("options", ())
         return buttons | {option["text"]["text"]: ("menu", row["block_id"], option["value"]) for option in options}
 
