@@ -137,5 +137,5 @@ ACTS = {
     "minutes-release": "release approved minutes",
     "correction": "request a correction",
     "minutes-approval": "record approval of the minutes",
-    "action": "add an action",
+    "action": "add, change, close or remove an action",
 }

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from slack_sdk.errors import SlackApiError
 
-from bot.handlers.core.context import can_push, find_origin, get_meeting_below
+from bot.handlers.core.context import can_push, find_origin, get_meeting_below, mark_origin
 from bot.handlers.core.meeting_answers import (
     open_meeting_modal,
     read_meeting_brief,
@@ -253,7 +253,7 @@ async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: 
     view = await _render_log(desk, tap, Position.parse(back.removeprefix(_ON_TOP)), notice)
     if back.startswith(_ON_TOP) and (log := tap.view.get("previous_view_id")):
         with suppress(SlackApiError, TimeoutError):
-            await desk.call_with_deadline(desk.client.views_update(view_id=str(log), view=view))
+            await desk.call_with_deadline(desk.client.views_update(view_id=str(log), view=mark_origin(tap, view)))
         return None
     if below := get_meeting_below(tap):
         await refresh_parent_modal(desk, tap, "", below)

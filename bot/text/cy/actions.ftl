@@ -34,6 +34,7 @@ action-minutes-sent = Mae hyn yn cywiro’r cofnodion drafft, a chaiff yr aeloda
 action-minutes-approved = Ni fydd y cofnodion a gymeradwywyd yn newid.
 finding-due-before-meeting = Dewiswch ddiwrnod y cyfarfod neu ddiwrnod diweddarach. Gwiriwch y flwyddyn
 finding-action-removed = Mae’r cam gweithredu hwn wedi’i ddileu
+    .next = Os oes ei angen o hyd, gofynnwch i’r ysgrifennydd ei ychwanegu eto.
 finding-not-action-keeper = Dim ond rhywun sy’n cynnal y cyfarfodydd all newid cam gweithredu
     .next = Gofynnwch i’r ysgrifennydd.
 

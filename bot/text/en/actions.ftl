@@ -34,6 +34,7 @@ action-minutes-sent = This corrects the draft minutes, and members are told.
 action-minutes-approved = The approved minutes won’t change.
 finding-due-before-meeting = Choose the day of the meeting or later. Check the year
 finding-action-removed = This action has been removed
+    .next = If it is still needed, ask the secretary to add it again.
 finding-not-action-keeper = Only someone who runs the meetings can change an action
     .next = Ask the secretary.
 

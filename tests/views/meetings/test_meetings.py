@@ -17,6 +17,7 @@ from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import invitations as inviting
 from bot.views.meetings import pages as meeting_pages
 from bot.views.messages import AT_MEETINGS
+from bot.views.minutes import action_forms
 from bot.views.minutes import actions as points
 from bot.views.minutes import drafted as minutes
 from bot.views.minutes.notes import note_fields
@@ -47,8 +48,9 @@ def views(own):
         call = NamedMeeting(brief=made, names=NAMES | {"U0ALTERNATE1": own})
         for form in (attendance.attendance, attendance.acting, attendance.preside):
             yield f"{form.__name__} {state}", form(call, SAY)
-        for name in ("stand_down", "add_item", "action", "correct"):
+        for name in ("stand_down", "add_item", "correct"):
             yield f"{name} {state}", getattr(meeting_forms, name)(made, SAY)
+        yield f"action {state}", action_forms.render_add(made, SAY)
         yield f"closing {state}", closing.closing(made, SAY)
         for page in (meeting_pages.not_in_progress, meeting_pages.agenda, minutes.minutes):
             yield f"{page.__name__} {state}", page(made, SAY)
