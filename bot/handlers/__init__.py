@@ -50,6 +50,7 @@ from bot.handlers.decisions import (
     vote_papers,
 )
 from bot.handlers.meetings import (
+    action_log,
     after_votes,
     attending,
     beforehand,
@@ -63,6 +64,7 @@ from bot.handlers.meetings import (
     files,
     inviting,
     minutes,
+    own_minutes,
     papers,
     petitions,
     running,
@@ -100,6 +102,7 @@ from bot.handlers.votes import (
 
 HANDLERS = (
     voting,
+    action_log,
     conflicts,
     declaring,
     alternates,
@@ -150,6 +153,7 @@ HANDLERS = (
     running,
     correcting,
     minutes,
+    own_minutes,
     consensus,
     stating,
     casting,

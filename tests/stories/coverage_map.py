@@ -6,6 +6,10 @@ _STORIES = {
     "test_each_short_command_opens_its_screen": """
         /admin /away /coming /extraordinary /leaving /new /quorum /ratify /status /todo /uninvite /urgent
     """,
+    "test_the_secretary_keeps_the_action_log": """
+        action.log action.change action.change+ action.remove action.remove+ action.reopen action.close
+        action.arising action.arising+ action.tick-all action.turn
+    """,
     "test_every_act_around_a_meeting_is_done_on_the_page": """
         agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /here /invite /meeting /minutes /run
         console.agenda console.agenda+ console.declare console.declare+ console.defer console.everyone
@@ -124,6 +128,10 @@ _STORIES = {
     """,
     "test_a_paper_is_uploaded_downloaded_removed_and_erased": """
         papers.show papers.get papers.pack papers.pack-both papers.remove papers.erase papers.erase+ papers.erase-now+
+    """,
+    "test_the_secretarys_own_minutes_are_sent_kept_approved_and_given_a_public_copy": """
+        minutes.own minutes.own+ minutes.download minutes.drop-file minutes.keep-file minutes.keep-file+
+        minutes.public-copy minutes.public-copy+ minutes.remove-copy
     """,
     "test_a_quote_goes_from_a_proposal_to_its_vote_which_is_then_changed": """
         proposal.papers decision.papers vote-papers.get vote-papers.remove vote-papers.wait+ decision.restart+

@@ -501,7 +501,8 @@ finding-amount-zero = Rhowch swm sy’n fwy na £0. Os nad yw’n hysbys eto, rh
 finding-amount-negative = Rhowch swm nad yw’n negatif
 finding-amount-too-large = Rhowch swm llai, gyda hyd at { $digits } digid gan gynnwys ceiniogau
 finding-amount-not-a-number = Rhowch swm fel 12,500 neu 1,234.50, mewn punnoedd. Ni all Quorate ddarllen “{ $typed }”
-finding-amount-garbled = Ysgrifennwch “{ $named }” fel £50,000 neu £1,234.50
+finding-amount-or-not-stated = Rhowch y gost. Os na chytunwyd ar swm, teipiwch “heb ei nodi”
+finding-amount-before-online-vote = Rhowch y gost. Mae ei hangen ar gyfer pleidlais ar-lein
 finding-amount-unclear = Ysgrifennwch y swm mewn ffigurau. Gallai “{ $named }” olygu { $less } neu { $more }
 
 ## Deadlines and dates
@@ -788,7 +789,6 @@ finding-not-all-voted = Yn bresennol ond heb bleidleisio eto: { $seats }
     .next = Gofynnwch iddynt nawr. Os byddwch yn cau’r bleidlais hebddynt, bydd y canlyniad yn eu henwi.
 finding-proxy-not-cast = Pleidlais drwy brocsi heb ei bwrw eto ar ran: { $seats }
     .next = Gofynnwch nawr i’r aelod sy’n dal y procsi. Yna gallwch gau’r bleidlais hebddi.
-finding-owner-missing = Dewiswch pwy fydd yn gwneud hyn
 finding-partner-absent = Mae { $organisation } yn absennol heb anfon safbwynt ysgrifenedig, felly ni all gael cam gweithredu
     .next = Gofynnwch iddynt ar ôl y cyfarfod, neu gohiriwch yr eitem.
 finding-partner-wrote = Mae { $organisation } yn absennol, felly rhaid i gam gweithredu gadw at ei safbwynt ysgrifenedig
