@@ -86,7 +86,7 @@ class Console:
     async def press(self, action: str) -> str:
         self.taps += 1
         await self.slack.press_view(self.user, action)
-        return self.text
+        return await self.go_item_by_item() if action == "meeting.run" else self.text
 
     async def press_row(self, label: str) -> str:
         """Press the button beside the first text that contains `label`."""

@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 from unittest.mock import AsyncMock, patch
 
 from bot.delivery import outbox
+from bot.handlers.meetings import own_minutes
 from bot.services.read_models.documents import Document
 from bot.terms.reading import read_terms_data
 from tests.databases import sqlite_url
@@ -15,6 +16,7 @@ from tests.write_ups.meetings.committees import fill_seats
 from tests.write_ups.meetings.playing import DELAY, ZONE, Committee, Story
 from tests.write_ups.meetings.record import Record
 from tests.write_ups.meetings.secretary import Secretary
+from tests.writers.uploaded import make_word
 
 STARTS = datetime(2027, 3, 3, 19, 0, tzinfo=ZONE)
 SEATS = {
@@ -52,6 +54,14 @@ async def start(screen: Secretary, *apologies: str) -> None:
 async def close(screen: Secretary, **answers: str) -> None:
     await screen.submit()
     assert "Meeting closed." in await screen.submit(**answers)
+
+
+async def send_own_minutes(screen: Secretary) -> None:
+    await screen.press("minutes.own")
+    screen.taps += 2  # Choosing the file, and sending it.
+    with patch.object(own_minutes, "WAIT_SECONDS", 30):
+        file = screen.slack.hand_in("Minutes.docx", make_word("As the clerk wrote them"))
+        assert (await screen.slack.submit(screen.user, {"file": [file]})).errors == {}
 
 
 async def read_record(committee: Committee) -> Record:

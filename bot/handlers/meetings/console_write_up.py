@@ -20,8 +20,8 @@ from bot.views.console.missing_item_form import render_missing_item, render_sub_
 from bot.views.console.motions import DEFER
 from bot.views.console.position import Mode, Position
 from bot.views.console.write_up_closing import read_answers, render_closing
-from bot.views.meetings import forms
 from bot.views.meetings.times import read_times
+from bot.views.minutes.action_forms import render_add
 from bot.views.minutes.notes import notes
 from storage.facts import ItemKind, ItemState
 
@@ -82,7 +82,7 @@ async def _open_form_for_row(desk: HandlerContext, tap: Interaction, draw: Draw,
 
 
 async def ask_action(desk: HandlerContext, tap: Interaction) -> Answer:
-    await _open_form_for_row(desk, tap, forms.action, "action")
+    await _open_form_for_row(desk, tap, render_add, "action")
     return None
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.services.agenda.missing_items import map_main_items
 from bot.services.common.fields import REASON_LIMIT
 from bot.views.components import form
-from bot.views.components.blocks import Block, context, paragraph, rich
+from bot.views.components.blocks import OPTIONS, Block, context, paragraph, rich
 from bot.views.components.form import question
 from bot.views.console.screen import number_item
 from bot.views.meetings.forms import TITLE
@@ -24,7 +24,7 @@ def render_missing_item(brief: MeetingBrief, words: Words) -> Block:
     items = [entry for _, entry in brief.agenda if entry.item.id in main]
     public = (entry.item for entry in reversed(items) if entry.confidential is None)
     last = next((item.id for item in public if item.standing != StandingItem.OTHER_BUSINESS), "")
-    places = [(entry.item.id, number_item(entry, brief, words)) for entry in items]
+    places = [(entry.item.id, number_item(entry, brief, words)) for entry in items[-OPTIONS:]]
     fields = [
         _ask_title(words),
         form.chosen(question("after", "write-up-after", words), places, entered=last),

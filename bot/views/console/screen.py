@@ -52,7 +52,7 @@ NOTICE = "notice"
 LONG_MENU = "controls."
 """The prefix of the controls' block ID when there are too many options for an overflow menu."""
 _STEP, _WAITING = "step", "waiting"
-"""The last block's ID is one of these, then the step's key, the nonce and any position, with full stops between them."""
+"""The last block's ID is one of these, then the step's key, the nonce and any position, joined by full stops."""
 _RENDERERS = {
     Stage.START: business.render_start,
     Stage.CHAIR: business.render_chair,

@@ -73,7 +73,6 @@ async def test_a_ratification_and_a_motion_are_entered_afterwards_and_reach_the_
     await secretary.choose("against", ["gp", "dental"])
     assert "Carried" in await secretary.submit()
     chair = await open_from_notice(workspace, LEAD)
-    await chair.open()
     await chair.press("meeting.close")
     minutes = await chair.submit(confirmed="yes")
     assert "Meeting closed." in minutes
